@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 def test_the_report_card_opens_and_tries_out_marks_on_the_device_alone(visitor, demo, family):
     """JR-04 to JR-06, BY-15: a press on a subject shows dates and works; «what if» sends nothing."""
-    # The year's marks are there on any day but the first of September.
+    # The year has marks on any day: the played one gives him one.
     page = visitor("guardian", PHONE).go(f"/journal/children/{family[0]['id']}/results?period={year(demo)}")
     subject = page.locator("main details").first
     expect(subject.locator("time").first).not_to_be_visible()
@@ -73,7 +73,8 @@ def test_a_test_beside_the_classwork_is_entered_with_a_thumb(visitor):
     submit(page, "Добавить работу")
     cells = [rows.nth(place).locator("input[data-cell]").last for place in range(3)]
     expect(rows.first.locator("input[data-cell]")).to_have_count(columns + 1)
-    cells[0].focus()
+    # The first row lies next to the head, which has a line more now.
+    cells[0].click()
     page.keyboard.type("4/3")
     page.keyboard.press("Enter")
     expect(cells[1]).to_be_focused()
