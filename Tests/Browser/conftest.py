@@ -3,6 +3,7 @@
 `deploy/test` starts a system of its own and names its demo.json in ZVONOK_DEMO. Waiting is done for what a person would see,
 never for a time.
 """
+import contextlib
 import email
 import email.policy
 import json
@@ -34,9 +35,22 @@ def demo():
     return Demo()
 
 
+@contextlib.contextmanager
+def real_clock():
+    """What starts within keeps the machine's clock under `deploy/test --at`: by another one Chromium's waiting threads spin."""
+    libraries = os.environ.pop("LD_PRELOAD", None)
+    try:
+        yield
+    finally:
+        if libraries:
+            os.environ["LD_PRELOAD"] = libraries
+
+
 @pytest.fixture(scope="session")
 def chromium():
-    with sync_playwright() as driver:
+    with contextlib.ExitStack() as running:
+        with real_clock():
+            driver = running.enter_context(sync_playwright())
         # What a page keeps for the time without a network is fetched by the browser itself, which `ignore_https_errors` does not reach.
         browser = driver.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox", "--ignore-certificate-errors"])
         yield browser

@@ -5,7 +5,7 @@ import subprocess
 import uuid
 from pathlib import Path
 
-from conftest import PASSWORD
+from conftest import PASSWORD, real_clock
 
 SEEN = """({
     knowsLayers: "CSSLayerBlockRule" in window, paper: getComputedStyle(document.body).backgroundColor, id: crypto.randomUUID(),
@@ -29,9 +29,10 @@ def test_a_mother_uses_the_cabinet_in_a_browser_of_2020(demo, guardian):
     child = mother.children[0]
     paths = ["/journal/diary", "/journal/results", "/journal/absence", "/canteen/meals", f"/ledger/children/{child.id}/limit"]
     steps = [f"{address}/identity/sign-in", send(login=mother.login, password=PASSWORD), *(address + path for path in paths)]
-    done = subprocess.run(
-        ["/usr/bin/python3", Path(__file__).with_name("old_browser.py"), SEEN], input=json.dumps([*steps, send(limit="777")]),
-        stdout=subprocess.PIPE, text=True, check=True, timeout=180)
+    with real_clock():
+        done = subprocess.run(
+            ["/usr/bin/python3", Path(__file__).with_name("old_browser.py"), SEEN], input=json.dumps([*steps, send(limit="777")]),
+            stdout=subprocess.PIPE, text=True, check=True, timeout=180)
     pages = [json.loads(line) for line in done.stdout.splitlines()]
     assert len(pages) == len(steps) + 1
     for seen in pages:

@@ -27,7 +27,8 @@ def environment(moment: datetime.datetime) -> dict[str, str]:
     timers = folder / f"timers-{os.getpid()}.so"
     subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-o", timers, HERE / "timers.c"], check=True)
     timers.chmod(0o755)
-    ahead = round((moment - datetime.datetime.now(datetime.UTC)).total_seconds())
+    # Whoever asks may live by another clock himself.
+    ahead = int(os.environ.get("FAKETIME", "0")) + round((moment - datetime.datetime.now(datetime.UTC)).total_seconds())
     return {"LD_PRELOAD": f"{timers}:{library}", "FAKETIME": f"{ahead:+d}", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
 
 
