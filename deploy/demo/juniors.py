@@ -68,9 +68,17 @@ def fill(week: dict[tuple[str, int], str], chance: random.Random) -> bool:
     return not any(free.values())
 
 
+def shows_groups_daily(week: list[dict[tuple[str, int], str]]) -> bool:
+    """Whether on any day the second teacher of English has half a class and another lesson: a demo may have one school day only."""
+    lessons = [
+        (day, CLASSES[index] in DIVIDED) for index, own in enumerate(week) for (day, _), name in own.items()
+        if name == "Английский язык" and ENGLISH[1] in shared(name, int(CLASSES[index][0]), index)[0]]
+    return all((day, True) in lessons and sum(other == day for other, _ in lessons) > 1 for day in DAYS)
+
+
 def lines() -> list[list[str]]:
     chance = random.Random(20)
-    week = next(found for found in (arrange(chance) for _ in itertools.count()) if found)
+    week = next(found for found in (arrange(chance) for _ in itertools.count()) if found and shows_groups_daily(found))
     rows = []
     for index, name in enumerate(CLASSES):
         own, room, grade = f"S{index + 1:03d}", str(101 + index), int(name[0])
