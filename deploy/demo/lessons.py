@@ -26,14 +26,15 @@ class Teacher:
         links = (book.get("today") or book.get("classes") or [])[:6]
         child, gender = self.demo.ask(
             f"select id, gender from journal.directory_person where roster_number = '{self.demo.facts['family'][0]}'")[0]
-        acts = [(9 * 60 + 15 + 60 * number, lambda link=link: self.write(link["address"], link is links[-1] and len(links) > 1))
+        acts = [(9 * 60 + 15 + 60 * number, lambda link=link: self.write(
+                    link["address"], link is links[-1] and len(links) > 1, child if link is links[0] else None))
                 for number, link in enumerate(links)]
         for text, readers in ((agree("{Забыл|Забыла} сменную обувь.", gender == "female"), "parents"), ("Хорошая работа на уроке.", "both")):
             acts.append((13 * 60 + 20, lambda text=text, readers=readers: self.demo.patient(
                 self.opener, f"/journal/children/{child}/remarks", form={"id": str(uuid.uuid4()), "text": text, "for": readers})))
         return acts
 
-    def write(self, address, with_test=False):
+    def write(self, address, with_test=False, called=None):
         """One lesson, its form again until it is answered; one of them has a test beside the classwork."""
         status, text = self.demo.patient(self.opener, address)
         if status != 200:
@@ -42,6 +43,9 @@ class Teacher:
         # Whoever is away with a note stands there already.
         marks = {row["field"]: row["value"] if row.get("away") else self.chance.choice(["5", "4", "4 за работу у доски", "3", "", "", "н", "оп 5"])
                  for row in page["rows"]}
+        # On the first day of a term his family would otherwise, by chance, have no mark to look at.
+        if called:
+            marks[f"cell-{called}"] = self.chance.choice(["5", "4 за работу у доски"])
         topic, homework = self.course(page["className"], page["subject"])
         form = marks | {"topic": topic, "homework": homework, "work": "", "weight": "1"}
         if with_test:
