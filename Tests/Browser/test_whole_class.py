@@ -140,5 +140,5 @@ def test_the_whole_term_stands_beside_the_open_lesson(visitor: Any, size: Any) -
 
 
 def school_year(day: re.Match[str]) -> int:
-    """In which the school year of a day began."""
-    return int(day[1]) if int(day[2]) >= 7 else int(day[1]) - 1
+    """In which the demo's school year of a day began."""
+    return int(day[1]) if int(day[2]) >= 9 else int(day[1]) - 1

@@ -31,8 +31,12 @@ def test_the_evening_is_shown_where_no_zone_has_a_school_day():
         assert (here.hour, here.tzinfo) == (hour + 2, ZoneInfo("Europe/Kaliningrad"))
 
 
-def test_midnight_does_not_come_while_the_day_is_played():
-    assert all(there(moment).hour < 23 or there(moment).minute < 15 for moment in EVERY_TEN_MINUTES)
+def test_midnight_does_not_come_while_the_day_is_played_and_tested():
+    assert all(there(moment).date() == (there(moment) + datetime.timedelta(minutes=75)).date() for moment in EVERY_TEN_MINUTES)
+
+
+def test_the_school_day_has_begun_wherever_the_school_lives():
+    assert all(there(moment).time() >= datetime.time(8, 45) for moment in EVERY_TEN_MINUTES)
 
 
 def test_a_day_that_is_over_keeps_its_hours():
@@ -50,9 +54,10 @@ def test_everything_happens_today_in_its_order_and_nothing_in_the_future(now):
 
 
 def test_the_school_year_of_a_day():
-    """August prepares the next year, and July belongs to the last one; every term lies in its year."""
+    """The summer belongs to the year that is over; every term lies in its year."""
     assert first_of_september(datetime.date(2027, 7, 4)) == datetime.date(2026, 9, 1)
-    assert first_of_september(datetime.date(2027, 8, 1)) == datetime.date(2027, 9, 1)
+    assert first_of_september(datetime.date(2027, 8, 31)) == datetime.date(2026, 9, 1)
+    assert first_of_september(datetime.date(2027, 9, 1)) == datetime.date(2027, 9, 1)
     assert first_of_september(datetime.date(2028, 2, 29)) == datetime.date(2027, 9, 1)
     year = terms(datetime.date(2028, 2, 29))
     assert year[0][1] == "2027-09-01" and year[-1][2] == "2028-05-31"

@@ -1,7 +1,6 @@
 """Who is not at school today: a mother writes a note, which waits for the class teacher; two others have told her by telephone."""
 
 import datetime
-import json
 from urllib.request import OpenerDirector
 
 from school import Demo
@@ -37,7 +36,5 @@ def tell(demo: Demo) -> str:
                       {"pupil": pupil, "reason": "illness", "from": str(today), "until": str(until)}))
     calls += release(demo, teacher, klass, others[-1][0])
     for opener, path, form in calls:
-        status, text = demo.patient(opener, path, form=form)
-        if status >= 400:
-            raise SystemExit(f"{path}: {status} {json.dumps(text, ensure_ascii=False)[:300]}")
+        demo.send(opener, path, form)
     return f"absent today: {len(calls)}"

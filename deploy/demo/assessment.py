@@ -6,6 +6,7 @@ import urllib.error
 import urllib.parse
 from pathlib import Path
 
+from opening import terms
 from past import bring, topics
 from past.days import Lesson
 from school import LISTS, Demo, rows
@@ -23,7 +24,7 @@ AHEAD = datetime.timedelta(days=40)
 
 def close_periods(demo: Demo) -> str:
     """All periods but the one that today belongs to: in the holidays that is the last."""
-    starts = [line["starts"] for line in rows(Path(demo.file).parent / "lists" / "terms.csv") if line["starts"] <= str(demo.today)]
+    starts = [first for _, first, _ in terms(demo.today) if first <= str(demo.today)]
     school = demo.ask("select id from journal.directory_school where not ended order by id limit 1")[0][0]
     grades = sorted({int(line["class"].rstrip("АБВГДЕЖЗ")) for line in rows(LISTS / "classes.csv")})
     director, closed = demo.signed_in("director"), 0
@@ -31,9 +32,7 @@ def close_periods(demo: Demo) -> str:
         # The oldest have half-years.
         for part in range(1, (len(starts) + 1) // 2 if grade >= 10 else len(starts)):
             query = urllib.parse.urlencode({"year": starts[0][:4], "part": part, "grade": grade})
-            status, answer = demo.request(director, f"/journal/schools/{school}/closings?{query}", form={})
-            if status >= 400:
-                raise SystemExit(f"period {part} of grade {grade} was not closed: {status} {answer[:200]}")
+            demo.send(director, f"/journal/schools/{school}/closings?{query}", {})
             closed += 1
     return f"periods closed: {closed}"
 

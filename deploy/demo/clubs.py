@@ -1,8 +1,6 @@
 """A chess club of the second half of the day: the deputy head founds it, its teacher keeps its journal (JR-08)."""
 
 import datetime
-import json
-from urllib.request import OpenerDirector
 
 from school import Demo, derived, school_days
 
@@ -13,12 +11,6 @@ LESSONS = [
     ("Мат в два хода", ["", "5", "", "4"]),
     ("Турнир: первый тур", ["5", "4", "н", ""]),
 ]
-
-
-def ask(demo: Demo, opener: OpenerDirector, path: str, form: dict[str, str] | list[tuple[str, str]]) -> None:
-    status, text = demo.patient(opener, path, form=form)
-    if status >= 400:
-        raise SystemExit(f"{path}: {status} {json.dumps(text, ensure_ascii=False)[:300]}")
 
 
 def found(demo: Demo) -> str:
@@ -35,12 +27,12 @@ def found(demo: Demo) -> str:
     start = min(days) - datetime.timedelta(days=7)
     club = derived(school, "chess club")
     deputy = demo.signed_in("deputyHead")
-    ask(demo, deputy, f"/journal/schools/{school}/groups", {"id": club, "kind": "club", "title": TITLE, "subject": TITLE})
-    ask(demo, deputy, f"/journal/groups/{club}/teachers", {"teacher": teacher, "from": start.isoformat()})
+    demo.send(deputy, f"/journal/schools/{school}/groups", {"id": club, "kind": "club", "title": TITLE, "subject": TITLE})
+    demo.send(deputy, f"/journal/groups/{club}/teachers", {"teacher": teacher, "from": start.isoformat()})
     members = [child, *others]
-    ask(demo, deputy, f"/journal/groups/{club}/pupils", [("from", start.isoformat()), *(("pupil", one) for one in members)])
+    demo.send(deputy, f"/journal/groups/{club}/pupils", [("from", start.isoformat()), *(("pupil", one) for one in members)])
     opener = demo.signed_in("subjectTeacher")
     for day, (topic, marks) in zip(sorted(days), LESSONS, strict=False):
         cells = {f"cell-{one}": marks[place % len(marks)] for place, one in enumerate(members)}
-        ask(demo, opener, f"/journal/groups/{club}/journal/{day}", cells | {"topic": topic})
+        demo.send(opener, f"/journal/groups/{club}/journal/{day}", cells | {"topic": topic})
     return f"the club «{TITLE}»: {len(members)} pupils, {len(days)} lessons"

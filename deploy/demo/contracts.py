@@ -1,7 +1,6 @@
 """The family activates a certificate; the child learns at the palace, where one more application waits (SE-01, SE-12)."""
 
 from programmes import PALACE
-from quizzes import ask
 from school import Demo
 
 
@@ -20,10 +19,10 @@ def apply(demo: Demo) -> str:
         " order by p.payment, p.title limit 2")
     mother, organiser = demo.signed_in("guardian"), demo.signed_in("organiser")
     certificate = {"certificate": "0512345678", "name": " ".join(filter(None, name)), "born": born}
-    ask(demo, mother, f"/journal/children/{child}/certificate", certificate | {"presence": "codeWord", "word": "синяя птица"})
+    demo.send(mother, f"/journal/children/{child}/certificate", certificate | {"presence": "codeWord", "word": "синяя птица"})
     for group, programme in groups:
-        ask(demo, mother, f"/journal/programmes/{programme}/apply", certificate | {"child": child, "group": group, "once": "demo"})
+        demo.send(mother, f"/journal/programmes/{programme}/apply", certificate | {"child": child, "group": group, "once": "demo"})
         if group == groups[0][0]:
-            waiting = ask(demo, organiser, f"/journal/schools/{palace}/applications")["rows"]
-            ask(demo, organiser, waiting[0]["confirmation"], {})
+            waiting = demo.send(organiser, f"/journal/schools/{palace}/applications")["rows"]
+            demo.send(organiser, waiting[0]["confirmation"], {})
     return f"applications and contracts: {len(groups)} applications, one of them confirmed"

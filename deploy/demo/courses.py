@@ -1,9 +1,6 @@
 """Modular courses of the family's school: one with a free place, one that is full, with the elder child in its list (TS-06 to TS-09)."""
 
 import datetime
-import json
-from typing import Any
-from urllib.request import OpenerDirector
 
 from school import Demo
 
@@ -14,14 +11,6 @@ COURSES = [
 ]
 
 
-def ask(demo: Demo, opener: OpenerDirector, path: str, form: dict[str, str] | None = None) -> dict[str, Any]:
-    status, text = demo.patient(opener, path, form=form)
-    if status >= 400:
-        raise SystemExit(f"{path}: {status} {text[:300]}")
-    answer: dict[str, Any] = json.loads(text) if text else {}
-    return answer
-
-
 def offer(demo: Demo) -> str:
     """Everything by the pages that people use; repeated it changes nothing."""
     school = demo.ask(f"select school_id from journal.directory_pupil where roster_number = '{demo.facts['family'][0]}'")[0][0]
@@ -30,7 +19,7 @@ def offer(demo: Demo) -> str:
     deputy, pupil = demo.signed_in("deputyHead"), demo.signed_in("pupil")
     today = demo.today
     for title, kind, about, times, largest in COURSES:
-        made = ask(demo, deputy, f"/journal/schools/{school}/course-offers", {
+        made = demo.send(deputy, f"/journal/schools/{school}/course-offers", {
             "title": title, "kind": kind, "about": about, "teacher": teacher, "times": times, "smallest": "1", "largest": str(largest),
             "first": str(today + datetime.timedelta(days=21)), "last": str(today + datetime.timedelta(days=140)),
             "opens": str(today - datetime.timedelta(days=1)), "opens-time": "09:00",
@@ -38,5 +27,5 @@ def offer(demo: Demo) -> str:
         if largest == 1:
             # The pupil's page names the period as the school's does.
             course = made["address"].replace("course-offers", "courses")
-            ask(demo, pupil, course, {"period": made["parts"][0]["id"]})
+            demo.send(pupil, course, {"period": made["parts"][0]["id"]})
     return f"modular courses: {len(COURSES)}"

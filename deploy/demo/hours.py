@@ -16,7 +16,8 @@ FIRST, LAST = 8 * 60, 14 * 60 + 55
 def best_zone(now: datetime.datetime) -> str:
     """Where the school day has just ended, or else where its evening is; when that is over too, the new day of the far east.
 
-    The evening must leave time to load the school and play its day before midnight.
+    The evening must leave time to load the school, play its day and run the browser tests before midnight. It ends when the first
+    lesson of the far east has begun.
     """
     def hour(name: str) -> float:
         local = now.astimezone(ZoneInfo(name))
@@ -24,7 +25,7 @@ def best_zone(now: datetime.datetime) -> str:
 
     if just_ended := [name for name in ZONES if 15 <= hour(name) < 18.3]:
         return min(just_ended, key=lambda name: abs(hour(name) - 16.5))
-    return ZONES[0] if 18 <= hour(ZONES[0]) < 23.25 else ZONES[-1]
+    return ZONES[0] if 18 <= hour(ZONES[0]) < 22.75 else ZONES[-1]
 
 
 def clock(now: datetime.datetime) -> Callable[..., datetime.datetime]:

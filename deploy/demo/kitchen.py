@@ -3,7 +3,7 @@ import datetime
 
 from opening import terms
 from school import DATA, Demo
-from talk import ask, upload
+from talk import upload
 
 #: Answers of the federal index, by their place in its form.
 INDEX = {
@@ -20,10 +20,10 @@ def cook(demo: Demo) -> str:
     breaks = [(before[2], after[1]) for before, after in zip(year, year[1:], strict=False)]
     for last, first in breaks:
         day = datetime.timedelta(days=1)
-        ask(demo, kitchen, "/canteen/kitchen/federal/breaks", {
+        demo.send(kitchen, "/canteen/kitchen/federal/breaks", {
             "from": str(datetime.date.fromisoformat(last) + day), "until": str(datetime.date.fromisoformat(first) - day)})
-    ask(demo, kitchen, "/canteen/kitchen/federal/index", {**INDEX, "valid": year[0][1]})
-    ask(demo, kitchen, "/canteen/kitchen/lending", {"lend": "150"})
+    demo.send(kitchen, "/canteen/kitchen/federal/index", {**INDEX, "valid": year[0][1]})
+    demo.send(kitchen, "/canteen/kitchen/lending", {"lend": "150"})
     cycle = DATA / "menu-federal-tm2025" / "cycle10.csv"
     upload(demo, kitchen, "/canteen/kitchen/cycle", {"ration": "1-4 классы"}, cycle.name, cycle.read_bytes(), field="list")
     return f"a menu of ten days, {len(breaks)} holidays without meals, the index of the school's site"

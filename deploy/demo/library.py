@@ -5,7 +5,7 @@ import time
 from urllib.request import OpenerDirector
 
 from school import Demo
-from talk import ask, upload
+from talk import upload
 
 #: Title, author, year, subject and the classes for which it is made.
 TEXTBOOKS = [
@@ -55,7 +55,7 @@ def bring(demo: Demo, librarian: OpenerDirector, path: str, name: str, lines: li
     """A list as she has it: looked at, then loaded."""
     text = "\n".join(";".join(map(str, line)) for line in lines) + "\n"
     shown = upload(demo, librarian, path, {}, name, text.encode(), field="file")
-    ask(demo, librarian, shown, {})
+    demo.send(librarian, shown, {})
     # A slow machine goes on loading it after it has answered.
     end = time.time() + 120
     while demo.ask(f"select count(*) from access.list_loading where list_id = '{shown.rsplit('/', 1)[1]}'")[0][0] != "0":
@@ -91,7 +91,7 @@ def keep(demo: Demo) -> str:
     for klass, grade in classes_of_school:
         found = demo.ask(
             f"select id from access.library_book where school_id = '{school}' and {grade} between from_grade and to_grade order by title")
-        ask(demo, librarian, f"/access/classes/{klass}/textbooks", {
+        demo.send(librarian, f"/access/classes/{klass}/textbooks", {
             "book": [line[0] for line in found], "until": year_end.isoformat()})
     # The family's first child has kept a book too long; one more is due soon, one is new. Their teacher reads too.
     elder, younger = demo.facts["family"][:2]

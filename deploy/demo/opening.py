@@ -18,8 +18,8 @@ MENU = DATA / "menu-kaspiysk-2026-04" / "menu.csv"
 
 
 def first_of_september(today: datetime.date) -> datetime.date:
-    """When the school year of a day began; August belongs to the next one."""
-    return datetime.date(today.year if today.month >= 8 else today.year - 1, 9, 1)
+    """When the school year of a day began; the summer belongs to the one that is over, so that the school has a past then too."""
+    return datetime.date(today.year if today.month >= 9 else today.year - 1, 9, 1)
 
 
 def terms(today: datetime.date) -> list[list[str]]:
@@ -38,21 +38,23 @@ def holidays(today: datetime.date) -> dict[str, str]:
 
 
 def calendar(demo: Demo, folder: Path) -> list[str]:
-    """Brings in terms and moved days, those of earlier days too: each list is the whole truth. Says what was taken."""
+    """Brings in terms and moved days, those of earlier days and years too: each list is the whole truth. Says what was taken."""
     today = demo.today
     moved = demo.facts.get("movedDays", [])
+    first_year = demo.facts.get("firstYear", first_of_september(today).year)
+    years = [datetime.date(year, 9, 1) for year in range(first_year, first_of_september(today).year + 1)]
     in_term = any(starts <= str(today) <= ends for _, starts, ends in terms(today))
-    off = holidays(today)
+    off = {day: name for year in years for day, name in holidays(year).items()}
     if (today.weekday() > 4 or not in_term or str(today) in off) and str(today) not in moved:
         moved = [*moved, str(today)]
-    write(folder / "terms.csv", ["name", "starts", "ends"], terms(today))
+    write(folder / "terms.csv", ["name", "starts", "ends"], [term for year in years for term in terms(year)])
     write(folder / "calendar.csv", ["date", "works_as", "name"], [
         *([day, "fri", "Учебный день по расписанию пятницы"] for day in moved),
         *([day, "holiday", name] for day, name in off.items() if day not in moved)])
     said = [
         f"{command}: " + demo.run("journal", command, folder / file, "--school", SCHOOL).strip().splitlines()[-1]
         for command, file in (("import-terms", "terms.csv"), ("import-calendar", "calendar.csv"))]
-    demo.save(movedDays=moved, opened=str(today))
+    demo.save(movedDays=moved, firstYear=first_year, opened=str(today))
     return said
 
 
@@ -64,9 +66,7 @@ def short_day(demo: Demo) -> str:
     chosen = next(day for day in days if day > today)
     school = demo.ask("select id from journal.directory_school where not ended order by id limit 1")[0][0]
     form = {"short": chosen.isoformat(), "ring": "30"}
-    status, text = demo.patient(demo.signed_in("deputyHead"), f"/journal/schools/{school}/school-year/short-days", form=form)
-    if status >= 400:
-        raise SystemExit(f"a short day: {status} {text[:200]}")
+    demo.send(demo.signed_in("deputyHead"), f"/journal/schools/{school}/school-year/short-days", form)
     return f"lessons of thirty minutes on {chosen}"
 
 

@@ -1,7 +1,6 @@
 """What pupils have achieved beside their lessons: the class teacher has entered some, the demo mother has added two that wait for him."""
 
 import datetime
-import json
 
 from school import Demo, derived
 
@@ -32,7 +31,5 @@ def gather(demo: Demo) -> str:
         form = {
             "once": f"demo {section}", "section": derived(school, f"achievement section {section}"), "title": title, "subject": subject,
             "day": str(demo.today - datetime.timedelta(days=ago)), "round": number, "result": result}
-        status, text = demo.patient(opener, f"/journal/children/{pupil}/new-achievement", form=form)
-        if status >= 400:
-            raise SystemExit(f"achievement «{title}»: {status} {json.dumps(text, ensure_ascii=False)[:300]}")
+        demo.send(opener, f"/journal/children/{pupil}/new-achievement", form)
     return f"portfolios: {len(calls)} achievements, {len(WAITING)} of them wait for the class teacher"

@@ -5,7 +5,6 @@ import secrets
 import time
 from urllib.request import OpenerDirector
 
-from quizzes import ask
 from school import Demo, write
 
 PALACE = "Дворец творчества «Маяк»"
@@ -69,14 +68,14 @@ def found(demo: Demo) -> str:
 def write_programme(demo: Demo, opener: OpenerDirector, school: str, programme: tuple) -> None:
     """A programme with its group, for families to see; made again it is the same."""
     _, title, direction, (youngest, oldest), payment, price, needs, about, places, week = programme
-    made = ask(demo, opener, f"/journal/schools/{school}/new-programme", {
+    made = demo.send(opener, f"/journal/schools/{school}/new-programme", {
         "title": title, "direction": direction, "about": about, "from-age": str(youngest), "until-age": str(oldest), "payment": payment,
         "price": price, "needs": needs, "once": "demo"})
     hours = {f"{edge}-{day}": time_ for day, times in week.items() for edge, time_ in zip(("from", "until"), times, strict=True)}
-    ask(demo, opener, f"{made['address']}/groups", {
+    demo.send(opener, f"{made['address']}/groups", {
         **period(demo.today), **hours, "title": "Группа 1", "places": str(places), "open": "yes", "once": "demo"})
     if not made["isPublished"]:
-        ask(demo, opener, f"{made['address']}/publication", {})
+        demo.send(opener, f"{made['address']}/publication", {})
 
 
 def publish(demo: Demo) -> str:
@@ -87,10 +86,10 @@ def publish(demo: Demo) -> str:
     }
     openers = {"palace": demo.signed_in("organiser"), "school": demo.signed_in("deputyHead")}
     for whose, school in schools.items():
-        ask(demo, openers[whose], f"/journal/schools/{school}/organisation", ABOUT[whose] | {"open": "yes"})
+        demo.send(openers[whose], f"/journal/schools/{school}/organisation", ABOUT[whose] | {"open": "yes"})
     for programme in PROGRAMMES:
         write_programme(demo, openers[programme[0]], schools[programme[0]], programme)
     # The mother has said where lessons suit her, and how old her elder child is.
     child, born = demo.ask(f"select id, birth_on from identity.person where roster_number = '{demo.facts['family'][0]}'")[0]
-    ask(demo, demo.signed_in("guardian"), f"/journal/children/{child}/navigator", {"born": born, "near": schools["school"]})
+    demo.send(demo.signed_in("guardian"), f"/journal/children/{child}/navigator", {"born": born, "near": schools["school"]})
     return f"supplementary education: {len(PROGRAMMES)} programmes of {len(schools)} organisations"

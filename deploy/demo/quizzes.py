@@ -1,8 +1,6 @@
 """Tests of the class teacher for the family's class: one is open, one is over, taken, marked and may be read through (TS-01 to TS-05)."""
 
 import datetime
-import json
-from typing import Any
 from urllib.request import OpenerDirector
 
 from school import Demo
@@ -39,28 +37,20 @@ DONE = """1. Чем дышит рыба?
 ANSWERS = {"лёгкими", "восемь", "ёж", "медведь"}
 
 
-def ask(demo: Demo, opener: OpenerDirector, path: str, form: dict[str, str] | list[tuple[str, str]] | None = None) -> dict[str, Any]:
-    status, text = demo.patient(opener, path, form=form)
-    if status >= 400:
-        raise SystemExit(f"{path}: {status} {text[:300]}")
-    answer: dict[str, Any] = json.loads(text) if text else {}
-    return answer
-
-
 def make(demo: Demo, teacher: OpenerDirector, title: str, questions: str) -> str:
     """A test with its questions; made again it is the same."""
-    quiz: str = ask(demo, teacher, "/journal/quizzes", {"title": title, "once": title})["address"]
-    ask(demo, teacher, f"{quiz}/list", {"text": questions, "once": title})
+    quiz: str = demo.send(teacher, "/journal/quizzes", {"title": title, "once": title})["address"]
+    demo.send(teacher, f"{quiz}/list", {"text": questions, "once": title})
     return quiz
 
 
 def give(demo: Demo, teacher: OpenerDirector, quiz: str, begin: datetime.datetime, end: datetime.datetime) -> str:
     """Gives it to the class and says where its results are."""
-    groups = ask(demo, teacher, f"{quiz}/groups")["groups"]
+    groups = demo.send(teacher, f"{quiz}/groups")["groups"]
     group = next((one for one in groups if one["subject"] == "Окружающий мир"), groups[0])
-    chosen = ask(demo, teacher, group["address"])
+    chosen = demo.send(teacher, group["address"])
     days = period(begin, end)
-    found = ask(demo, teacher, f"{quiz}/groups", days | {"group": chosen["group"], "subject": chosen["subject"], "once": "demo"})
+    found = demo.send(teacher, f"{quiz}/groups", days | {"group": chosen["group"], "subject": chosen["subject"], "once": "demo"})
     return str(found["given"][0]["address"])
 
 
@@ -72,7 +62,7 @@ def period(begin: datetime.datetime, end: datetime.datetime) -> dict[str, str]:
 def take(demo: Demo, assigned: str) -> None:
     """The family's elder child takes a test as he would by hand."""
     pupil = demo.signed_in("pupil")
-    attempt = ask(demo, pupil, f"/journal/tests/{assigned.rsplit('/', 1)[1]}/attempts", {"number": "1"})
+    attempt = demo.send(pupil, f"/journal/tests/{assigned.rsplit('/', 1)[1]}/attempts", {"number": "1"})
     if not attempt["isOpen"]:
         return
     form = [("sure", "1")]
@@ -80,7 +70,7 @@ def take(demo: Demo, assigned: str) -> None:
         form.append(("shown", question["id"]))
         chosen = [option["value"] for option in question["options"] if option["text"] in ANSWERS]
         form += [(question["name"], value) for value in (chosen if question["isChoice"] else ["восемь"])]
-    ask(demo, pupil, attempt["address"], form)
+    demo.send(pupil, attempt["address"], form)
 
 
 def teach(demo: Demo) -> str:
@@ -91,8 +81,8 @@ def teach(demo: Demo) -> str:
     results = give(demo, teacher, done, now - datetime.timedelta(days=2), now + datetime.timedelta(hours=1))
     take(demo, results)
     pupil = demo.ask(f"select id from journal.directory_pupil where roster_number = '{demo.facts['family'][0]}'")[0][0]
-    ask(demo, teacher, f"{results}/marks", {f"mark-{pupil}": "4"})
-    ask(demo, teacher, results, period(now - datetime.timedelta(days=2), now))
+    demo.send(teacher, f"{results}/marks", {f"mark-{pupil}": "4"})
+    demo.send(teacher, results, period(now - datetime.timedelta(days=2), now))
     quiz = make(demo, teacher, "Солнечная система", OPEN)
     give(demo, teacher, quiz, now - datetime.timedelta(hours=1), now + datetime.timedelta(days=7))
     return "tests: one is open, one is over"

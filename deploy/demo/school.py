@@ -16,6 +16,7 @@ import urllib.parse
 import urllib.request
 import uuid
 from pathlib import Path
+from typing import Any
 from zoneinfo import ZoneInfo
 
 HERE = Path(__file__).parent
@@ -111,6 +112,14 @@ class Demo:
             if status < 500 or time.time() > end:
                 return status, text
             time.sleep(0.5)
+
+    def send(self, opener: urllib.request.OpenerDirector, path: str, form: object = None) -> Any:
+        """Sends a form, or asks for a page, and gives the answer's JSON; whatever is refused ends the program with the reason."""
+        # Rights that have just been given may still be on their way: 503 until they are there.
+        status, text = self.patient(opener, path, form=form)
+        if status >= 400:
+            raise SystemExit(f"{path}: {status} {text[:300]}")
+        return json.loads(text) if text.startswith("{") else {}
 
     def queued(self):
         """Messages in the queues of the services, as the broker counts them: those on their way, and those that were given up."""

@@ -1,7 +1,6 @@
 """What people of the demo school say to each other, by their own pages."""
 
 import datetime
-import json
 import urllib.request
 import uuid
 from collections.abc import Callable
@@ -24,7 +23,7 @@ def speak(demo: Demo, step: Callable[[str], None]) -> None:
     browsers = {who: demo.signed_in(who) for who in ("director", "class-teacher", "guardian")}
     news = announcements(demo.today)
     for who, form in news:
-        ask(demo, browsers[who], "/notifier/announcements", form)
+        demo.send(browsers[who], "/notifier/announcements", form)
     messages = converse(demo, browsers)
     invite(demo, browsers["director"])
     appeal(demo, browsers)
@@ -55,21 +54,21 @@ def announcements(today: datetime.date) -> list[tuple[str, dict[str, Any]]]:
 
 def invite(demo: Demo, director: Any) -> None:
     """What everybody may read without having been written to: news of the school and of the region, and two events."""
-    ask(demo, director, "/notifier/news", {
+    demo.send(director, "/notifier/news", {
         "headline": "Наша команда — первая в районе",
         "text": "Сборная 7–9 классов выиграла районную олимпиаду по физике.\nПоздравляем ребят и их учителей!", "public": "yes"})
     school = demo.ask(f"select school_id from notifier.directory_pupil where roster_number = '{demo.facts['family'][0]}'")[0][0]
-    ask(demo, director, f"/notifier/schools/{school}/page", {
+    demo.send(director, f"/notifier/schools/{school}/page", {
         "open": "yes", "address": "Набережная улица, 12", "shows": ["contacts", "bells", "holidays", "menu"],
         "about": "Канцелярия открыта по будням с 9:00 до 17:00.\nОт остановки «Школа» — две минуты пешком."})
-    ask(demo, demo.signed_in("operator"), "/notifier/news", {
+    demo.send(demo.signed_in("operator"), "/notifier/news", {
         "from": "regionalOperator", "authority": "Центр дополнительного образования", "headline": "Открыта запись в кружки",
         "text": "Программы можно выбрать в кабинете, оплатить их можно сертификатом."})
     for title, days, begins, ends, place, people in (
         ("День открытых дверей", 6, "11:00", "13:00", "Школа, актовый зал", "Будущие первоклассники и родители"),
         ("Ярмарка поделок", 12, "12:30", "15:00", "Школа, холл первого этажа", "Все желающие"),
     ):
-        ask(demo, director, "/notifier/events", {
+        demo.send(director, "/notifier/events", {
             "headline": title, "day": str(demo.today + datetime.timedelta(days=days)), "begins": begins, "ends": ends, "place": place,
             "people": people, "text": ""})
 
@@ -79,24 +78,24 @@ def converse(demo: Demo, browsers: dict[str, Any]) -> int:
     number = next(person["number"] for person in demo.facts["signIns"] if person["who"] == "class-teacher")
     teacher = demo.ask(f"select id from notifier.directory_person where roster_number = '{number}'")[0][0]
     klass = demo.ask(f"select class_id from notifier.directory_pupil where roster_number = '{demo.facts['family'][0]}'")[0][0]
-    question = json.loads(ask(demo, browsers["guardian"], "/notifier/messages", {
+    question = demo.send(browsers["guardian"], "/notifier/messages", {
         "to": f"teachers {klass} {teacher}", "subject": "Что почитать?",
-        "text": "Добрый день! Посоветуйте, пожалуйста, что почитать дома."}))
+        "text": "Добрый день! Посоветуйте, пожалуйста, что почитать дома."})
     upload(demo, browsers["class-teacher"], "/notifier/messages", {
         "answers": question["id"], "subject": "Что почитать?", "link": "https://example.org/knigi",
         "text": "Здравствуйте! Список в файле, начните с любого пункта. О самих книгах рассказывает библиотека."},
         "Список для чтения.txt", HOMEWORK.encode())
-    ask(demo, browsers["class-teacher"], "/notifier/messages", {
+    demo.send(browsers["class-teacher"], "/notifier/messages", {
         "to": f"guardians {klass}", "subject": "Сменная обувь", "text": "Проверьте, пожалуйста, что сменная обувь подписана."})
     return 3
 
 
 def appeal(demo: Demo, browsers: dict[str, Any]) -> None:
     """A question to the school, and its answer."""
-    asked = ask(demo, browsers["guardian"], "/notifier/appeals", {
+    asked = demo.send(browsers["guardian"], "/notifier/appeals", {
         "addressee": "school", "subject": "Холодно в раздевалке",
         "text": "В раздевалке спортзала холодно, дети переодеваются в куртках. Можно ли это исправить?"})
-    ask(demo, browsers["director"], json.loads(asked)["address"], {
+    demo.send(browsers["director"], asked["address"], {
         "text": "Спасибо, что написали. Батарею заменили, сегодня в раздевалке 21 градус."})
 
 
@@ -108,17 +107,8 @@ def application(demo: Demo) -> None:
         f" where p.class_id = (select class_id from notifier.directory_pupil where roster_number = '{child}')"
         f" and p.roster_number <> '{child}' and g.is_primary order by 1 limit 1")
     for (parent,) in found:
-        ask(demo, demo.signed_in("curator"), f"/notifier/applications/{parent}", {
+        demo.send(demo.signed_in("curator"), f"/notifier/applications/{parent}", {
             "phone": "+7 916 000-12-34", "email": "zayavlenie@example.org", "day": str(demo.today), "on": "passages email"})
-
-
-def ask(demo: Demo, opener: Any, path: str, form: dict[str, Any]) -> str:
-    """Sends a form; whatever is refused ends the loading with the reason."""
-    # Rights that have just been given may still be on their way: 503 until they are there.
-    status, text = demo.patient(opener, path, form=form)
-    if status >= 400:
-        raise SystemExit(f"{path}: {status} {text[:200]}")
-    return str(text)
 
 
 def upload(demo: Demo, opener: Any, path: str, form: dict[str, str], name: str, content: bytes, field: str = "files") -> str:

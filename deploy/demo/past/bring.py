@@ -10,7 +10,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from opening import MENU
+from opening import MENU, terms
 from school import DATA, LISTS, SCHOOL, Demo, first_family, rows, write
 
 from past import meals, passages, pupils, results, topics
@@ -39,11 +39,23 @@ def bring(demo: Demo, folder: Path, say: Callable[[str], None]) -> None:
             done = demo.run("journal", f"import-{command}", folder / f"{command}.csv", "--school", SCHOOL)
             say(f"import-{command}: {done.strip().splitlines()[0]}")
         say("gate's log: " + gate.result().strip().splitlines()[0])
-    end = time.time() + 600
+    await_heard(demo, say)
+
+
+def await_heard(demo: Demo, say: Callable[[str], None]) -> None:
+    """Waits for as long as the rest shrinks: a summer's past is more than twice a December's, and machines differ."""
+    least, moved, told = None, time.monotonic(), time.monotonic()
     while waiting := int(demo.ask(UNHEARD)[0][0]):
-        if time.time() > end:
+        now = time.monotonic()
+        if least is None or waiting < least:
+            least, moved = waiting, now
+        if now - moved > 180:
             raise SystemExit(f"{waiting} things of the past have not reached the families' pages")
-        time.sleep(0.5)
+        if now - told > 20:
+            say(f"on their way to the families' pages: {waiting}")
+            told = now
+        # Each look counts all that has come, on the cores that are at work.
+        time.sleep(2)
 
 
 def menus(demo: Demo, folder: Path) -> str:
@@ -55,7 +67,7 @@ def menus(demo: Demo, folder: Path) -> str:
 
 
 def of(demo: Demo, folder: Path) -> Year:
-    """The year by the lists that were brought in, the week by the timetable as it stands."""
+    """Today's school year with the days off that were brought in, the week by the timetable as it stands."""
     week: dict[tuple[str, int], list[tuple[int, str]]] = defaultdict(list)
     for school_class, weekday, number, subject in demo.ask(
             "select distinct c.grade || c.letter, t.weekday, t.number, t.subject from journal.timetable_line t"
@@ -63,9 +75,9 @@ def of(demo: Demo, folder: Path) -> Year:
             " where not c.ended and t.until_on is null"):
         week[school_class, int(weekday)].append((int(number), subject))
     day = datetime.date.fromisoformat
-    terms = [(day(line["starts"]), day(line["ends"])) for line in rows(folder / "terms.csv")]
+    spans = [(day(starts), day(ends)) for _, starts, ends in terms(demo.today)]
     holidays = {day(line["date"]) for line in rows(folder / "calendar.csv") if line["works_as"] == "holiday"}
-    return Year(terms, holidays, dict(week))
+    return Year(spans, holidays, dict(week))
 
 
 def courses(demo: Demo) -> Callable[[str, str], tuple[str, str]]:
