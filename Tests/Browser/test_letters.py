@@ -110,7 +110,9 @@ def letters_survive(demo):
             sender.kill()
         assert sender.wait(120) in (0, -signal.SIGKILL)
     sent = {line[0] for line in demo.ask("select person_id from notifier.digest where state = 'sent'")}
-    found = collections.Counter(message_id(demo, message) for message in messages(demo) if message["id"] not in known)
+    names = (message_id(demo, message) for message in messages(demo) if message["id"] not in known)
+    # Alerts that were waiting go out with them.
+    found = collections.Counter(name for name in names if name.startswith("<digest."))
     assert len(sent) > 100 and {name.split(".")[3].split("@")[0] for name in found} == sent
     # Only what the mail server took while one commit was under way can be said again.
     assert sum(found.values()) - len(found) <= len(found) // 10

@@ -78,7 +78,10 @@ def test_a_teacher_is_ill_for_three_days(visitor, demo, size):
 @pytest.mark.parametrize(("size", "later"), [(DESK, 0), (PHONE, 1)], ids=["desk", "phone"])
 def test_lessons_change_places_and_one_is_added(visitor, demo, guardian, size, later):
     """LS-12: the page offers what is possible; a family reads it at once."""
-    family, added = guardian(), f"Консультация {later + 1}"
+    # In the holidays only today has lessons, and those that a teacher has written down stay where they are.
+    written = {line[0] for line in demo.ask(f"select class_id from journal.lesson where day = '{demo.today}'")}
+    family = next(one for one in iter(guardian, None) if one.children[0].school_class not in written)
+    added = f"Консультация {later + 1}"
     school_class = family.children[0].school_class
     days = [line[0] for line in demo.ask(f"""
         select day from journal.class_day where class_id = '{school_class}' and day > '{demo.today}' and jsonb_array_length(lessons) > 1
