@@ -37,8 +37,8 @@ ROOMS = {"GIM1": "Спортзал 1", "GIM2": "Спортзал 2", "PISTA1": "
 
 def names():
     text = (importlib.resources.files("mimesis") / "datasets" / "ru" / "person.json").read_text("utf-8")
-    # The list misspells the daughter of Илья.
-    person = json.loads(text.replace('"Ильна"', '"Ильинична"'))
+    # The list misspells the daughter of Илья and the children of Евстафий.
+    person = json.loads(text.replace('"Ильна"', '"Ильинична"').replace("Ефстаф", "Евстаф"))
     surnames = sorted({name for name in person["surnames"]["male"] if re.search(r"(ов|ев|ин|ский)$", name)})
     return surnames, person["names"], person["patronymic"]
 
