@@ -43,6 +43,29 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         #expect(found.map { "\($0.first) \($0.last)" } == ["2026-10-26 2026-11-01", "2026-11-04 2026-11-04", "2026-12-31 2027-08-31"])
         #expect(found.map(\.name) == [nil, "День народного единства", nil])
     }
+
+    @Test("JR-14: in the summer one reads when it ends, whether the next year is planned or not; the year looked back on is the last")
+    func summer() throws {
+        func terms(_ days: [(String, String)]) throws -> [SchoolCalendar.Term] {
+            try days.map { .init(name: "", starts: try day($0), ends: try day($1)) }
+        }
+        let over = try terms([("2026-09-01", "2026-12-30"), ("2027-01-11", "2027-05-31")])
+        let next = try terms([("2027-08-30", "2027-12-30"), ("2028-01-10", "2028-05-31")])
+        for today in try ["2027-07-01", "2027-08-29"].map(day) {
+            let unplanned = SchoolCalendar(terms: over, unusual: [:])
+            let planned = SchoolCalendar(terms: over + next, unusual: [:])
+            #expect(
+                unplanned.holidays(inYearWith: today).map { "\($0.first) \($0.last)" } == [
+                    "2026-12-31 2027-01-10", "2027-06-01 2027-08-31",
+                ])
+            #expect(
+                planned.holidays(inYearWith: today).map { "\($0.first) \($0.last)" } == [
+                    "2027-06-01 2027-08-29", "2027-12-31 2028-01-09", "2028-06-01 2028-08-31",
+                ])
+            #expect([unplanned, planned].map { $0.firstDay(ofYearBegunBy: today).iso } == ["2026-09-01", "2026-09-01"])
+        }
+        #expect(SchoolCalendar(terms: over + next, unusual: [:]).firstDay(ofYearBegunBy: try day("2027-08-30")).iso == "2027-08-30")
+    }
 }
 
 @Suite("The timetable", .serialized, .database(JournalService.migrations)) struct TimetableTests {
@@ -51,6 +74,19 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
     private func story(_ tell: @escaping @Sendable (TestClient) async throws -> Void) async throws {
         try await divided.open()
         try await divided.school.serve(tell)
+    }
+
+    @Test("A school day that is moved to a Sunday stands in the timetable of its week alone") func sunday() async throws {
+        try await story { [school = divided.school] client in
+            try await school.database.transaction { tx in
+                _ = try ImportCalendar(table: CSVTable("date,works_as,name\n2026-11-22,tue,\n")).run(school: school.school, in: tx)
+            }
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let week = try await ShownTimetable.read(mother)
+            #expect(week.lessons(on: "22") == ["3 Английский язык 2 группа · И. П. Громова · 310"])
+            let next = try await ShownTimetable.read(mother, "?week=2026-11-23")
+            #expect((next.left + next.right).count == 5)
+        }
     }
 
     @Test("7Б has English in two groups at one hour: a pupil sees his own, the deputy head both; informatics is in odd weeks")

@@ -58,7 +58,7 @@ extension StatisticsPage {
                 } else {
                     try StandingWeeks(of: parallel, from: from, to: today, at: visit.now, in: tx)
                 }
-            let year = timetable.calendar.firstDay(ofYearWith: today)
+            let year = timetable.calendar.firstDay(ofYearBegunBy: today)
             return Reading(
                 child: record, weeks: weeks, region: try RegionStanding.of(child, in: tx),
                 readiness: ExamReadiness(try WorkMark.of([child], from: year, to: today, in: tx)),

@@ -58,7 +58,7 @@ extension MissedPage {
                 case .month: today - (today.day - 1)
                 // Between terms the one that has just ended.
                 case .term: timetable.calendar.terms(of: record.name.grade).last { $0.starts <= today }?.starts ?? today.monday
-                case .year: min(timetable.calendar.firstDay(ofYearWith: today), today)
+                case .year: timetable.calendar.firstDay(ofYearBegunBy: today)
                 }
             let pupils = try Directory.pupils(of: schoolClass, in: tx)
             return (

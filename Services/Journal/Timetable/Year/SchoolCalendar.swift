@@ -52,6 +52,12 @@ struct SchoolCalendar: Sendable, Equatable {
         return terms.map(\.starts).filter { abs($0.days(until: september)) < 60 }.min() ?? september
     }
 
+    /// The same for whoever looks back: in July and August that is the year that is over.
+    func firstDay(ofYearBegunBy day: Day) -> Day {
+        let begin = firstDay(ofYearWith: day)
+        return begin <= day ? begin : firstDay(ofYearWith: begin - 180)
+    }
+
     /// «Third week» of the term, counted from the week in which it begins.
     func week(of day: Day) -> Int? {
         term(on: day).map { $0.starts.monday.days(until: day) / 7 + 1 }
@@ -75,8 +81,18 @@ struct SchoolCalendar: Sendable, Equatable {
     }
 
     /// The holidays of the school year of a day: between the terms, after the last one, and single days off (JR-14).
+    ///
+    /// In the summer they begin with the summer's own; until the next year has terms they are those of the year that is over.
     func holidays(inYearWith day: Day) -> [Holidays] {
         let begin = firstDay(ofYearWith: day)
+        let planned = holidays(ofYearFrom: begin)
+        guard day < begin else { return planned }
+        let over = holidays(ofYearFrom: firstDay(ofYearBegunBy: day))
+        guard !planned.isEmpty else { return over }
+        return over.filter { day <= $0.last }.map { Holidays(first: $0.first, last: begin - 1, name: $0.name) } + planned
+    }
+
+    private func holidays(ofYearFrom begin: Day) -> [Holidays] {
         let end = Day(year: begin.year + 1, month: 8, day: 31) ?? begin + 364
         let terms = general.filter { begin <= $0.starts && $0.starts <= end }
         var found: [Holidays] = []
