@@ -32,7 +32,8 @@ def test_a_test_is_made_taken_and_marked(visitor, demo, size):
     expect(teacher.locator("main")).to_contain_text("верно: лист")
     fits(teacher)
     teacher.get_by_role("link", name="Назначить ученикам").click()
-    teacher.locator("main .rows a").first.click()
+    # The marks need a lesson that has been, and this subject has one on every school day.
+    teacher.locator("main .rows a", has_text="Математика").first.click()
     fits(teacher)
     submit(teacher, "Назначить тест")
     expect(teacher.get_by_role("status").filter(has_text="Тест назначен")).to_be_visible()
