@@ -76,6 +76,20 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         try await divided.school.serve(tell)
     }
 
+    @Test("On the first days of a term a gradebook opens at its first lesson, later and in the holidays at the last that has been")
+    func nearestLesson() async throws {
+        try await divided.open()
+        let found = try await divided.school.database.transaction { [school = divided.school] tx in
+            let terms = CSVTable("name,starts,ends\n2,2026-11-02,2026-12-30\n3,2027-01-11,2027-03-21\n")
+            _ = try ImportTerms(table: terms).run(school: school.school, in: tx)
+            let timetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
+            return try ["2027-01-08", "2027-01-11", "2027-01-18"].map {
+                timetable.lesson(of: school.schoolClass, near: try day($0), number: nil) { $0.subject == DividedClass.english }?.key.day.iso
+            }
+        }
+        #expect(found == ["2026-12-29", "2027-01-12", "2027-01-12"])
+    }
+
     @Test("A school day that is moved to a Sunday stands in the timetable of its week alone") func sunday() async throws {
         try await story { [school = divided.school] client in
             try await school.database.transaction { tx in

@@ -195,10 +195,13 @@ struct SchoolTimetable: Sendable {
     private static let farthest = 120
 
     /// The lesson asked for on a day; when none is named, the one nearest to the day: that day's, the last before, the next.
+    /// A lesson of an earlier term, which may be closed, comes after all those.
     func lesson(
         of schoolClass: UUID, near day: Day, number: Int?, where fits: (Slot) -> Bool
     ) -> (key: LessonKey, slot: Slot)? {
-        let offsets = number == nil ? Array(0...Self.farthest).map { -$0 } + Array(1...Self.farthest) : [0]
+        let back = (0...Self.farthest).map { -$0 }
+        let withinTerm = calendar.term(on: day).map { $0.starts.days(until: day) + 1 } ?? back.count
+        let offsets = number == nil ? Array(back.prefix(withinTerm)) + Array(1...Self.farthest) + Array(back.dropFirst(withinTerm)) : [0]
         for offset in offsets {
             let fitting = slots(of: schoolClass, on: day + offset).filter { fits($0) && (number == nil || $0.number == number) }
             // Going back one meets a day's last lesson first.
