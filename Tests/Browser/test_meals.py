@@ -168,6 +168,20 @@ def test_a_till_sells_without_a_network(visitor, demo, family, size):
     cashier.complaints[:] = [said for said in cashier.complaints if "net::ERR" not in said]
 
 
+def test_a_card_that_is_read_as_the_network_goes_is_not_lost(visitor, family):
+    """BY-01: half of the number comes before, the rest and Enter before the till has read what it keeps."""
+    page = visitor("cashier").go("/canteen/till")
+    wait_for(lambda: page.evaluate("Number(localStorage.getItem('till')) > 0"), "the till is kept")
+    page.get_by_label("Карта").fill(family[0]["card"][:4])
+    page.evaluate("""(rest) => {
+        dispatchEvent(new Event("offline"));
+        document.activeElement.value += rest;
+        document.activeElement.form.requestSubmit();
+    }""", family[0]["card"][4:])
+    expect(page.get_by_role("heading", name=re.compile(family[0]["given"]))).to_be_visible()
+    expect(page.get_by_text("Нет сети, но касса работает")).to_be_visible()
+
+
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 def test_a_pupil_reads_his_own_purchases(visitor, size):
     """CA-02, CA-05, AC-06: what was bought for how much, from the menu on; nothing of the account, of bans and complaints."""

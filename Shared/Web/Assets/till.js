@@ -68,7 +68,7 @@
   if (shift && window.caches) forget().catch(() => {});
 
   if (away && window.caches && window.indexedDB) {
-    let supply, day, buyer, saleID, bill = new Map(), isTried = false, spent = 0;
+    let opened, supply, day, buyer, saleID, bill = new Map(), isTried = false, spent = 0;
     const now = () => new Date(Date.now() + Number(remembered("till-clock") || 0));
 
     const clock = (moment) => new Date(moment).toLocaleTimeString(document.documentElement.lang, { hour: "numeric", minute: "2-digit", timeZone: document.body.dataset.zone || undefined });
@@ -237,16 +237,17 @@
       document.getElementById("offline")?.remove();
       online.hidden = document.querySelector("[data-ready]").hidden = true;
       away.hidden = false;
+      // The reader may be in the middle of a number, and goes on while the supply is read.
+      const field = part("find").querySelector("input"), begun = online.querySelector("[data-card] input");
+      if (begun && begun.value !== begun.defaultValue) field.value = begun.value;
+      field.focus();
       const answer = await supplied(words.supply);
       supply = answer && await read(answer);
       await status();
       if (!supply) return;
       const person = typed?.get("person"), card = typed?.get("card") || "", found = card ? find(card) : [];
       const pupil = supply.pupils.find((one) => one.person === person) || (found.length === 1 ? found[0] : undefined);
-      if (!pupil) {
-        next();
-        return look(card);
-      }
+      if (!pupil) return look(card);
       await take(pupil);
       saleID = typed.get("sale") || saleID;
       for (const [name, value] of typed) {
@@ -272,24 +273,25 @@
       }
     }
 
-    part("find").addEventListener("submit", (event) => { event.preventDefault(); look(event.target.querySelector("input").value); });
+    function ask(event) {
+      event.preventDefault();
+      const text = event.target.querySelector("input").value;
+      opened.then(() => look(text));
+    }
+    part("find").addEventListener("submit", ask);
     part("sell").addEventListener("submit", (event) => { event.preventDefault(); sell(); });
     away.addEventListener("keydown", (event) => { if (event.key === "Escape") next(); });
     // The reader types into the form of the usual page.
-    addEventListener("submit", (event) => {
-      if (away.hidden || !event.target.matches("[data-card]")) return;
-      event.preventDefault();
-      look(event.target.querySelector("input").value);
-    }, true);
+    addEventListener("submit", (event) => { if (!away.hidden && event.target.matches("[data-card]")) ask(event); }, true);
     const typed = new URLSearchParams(location.hash.slice(1)), bought = online.querySelector("[data-bill]");
     // The card was read before anybody knew that there is no network.
     if (!typed.has("card")) typed.set("card", new URLSearchParams(location.search).get("card") || "");
-    addEventListener("offline", () => { if (away.hidden) open(bought && new URLSearchParams(new FormData(bought))); });
+    addEventListener("offline", () => { if (away.hidden) opened = open(bought && new URLSearchParams(new FormData(bought))); });
     addEventListener("online", back);
     setInterval(() => { if (!away.hidden) back(); }, 15000);
 
     if (typed.has("sale")) history.replaceState(history.state, "", location.pathname);
-    if (!away.hidden || !navigator.onLine || typed.has("sale")) open(typed);
+    if (!away.hidden || !navigator.onLine || typed.has("sale")) opened = open(typed);
     else {
       if (new URLSearchParams(location.search).has("sent")) {
         online.before(make("p", { className: "notice", role: "status" }, words.sent));
