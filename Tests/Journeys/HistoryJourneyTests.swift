@@ -68,7 +68,7 @@ import Testing
                 _ = try ImportBells(table: CSVTable("number,starts,ends\n3,23:10,23:55\n")).run(school: school, in: tx)
                 _ = try ImportCalendar(table: CSVTable(days)).run(school: school, in: tx)
                 _ = try ImportTimetable(table: CSVTable("class,day,number,subject,teacher,room\n7Б,mon,3,Физика,,\n")).run(
-                    school: school, in: tx)
+                    school: school, from: yesterday, in: tx)
                 _ = try ImportLessons(table: CSVTable("class,date,number,topic,homework\n7Б,\(yesterday),3,Рычаг,§ 7\n"))
                     .run(school: school, at: now, in: tx, outbox: outbox)
                 let marks = try ImportPupilList(list: .marks, table: CSVTable(lists)).run(school: school, at: now, in: tx, outbox: outbox)
