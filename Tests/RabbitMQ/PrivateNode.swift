@@ -74,12 +74,20 @@ actor PrivateNode {
         try await start()
     }
 
-    /// Starts the node and waits until it takes connections.
+    /// Starts the node and waits until it takes connections. One that ends while it boots is started again, as on a server.
     func start() async throws {
-        server = try ChildProcess(
-            "/usr/lib/rabbitmq/bin/rabbitmq-server", [], environment: environment, output: folder.appending(path: "out").path)
-        try await eventually(within: .seconds(90), "the private broker takes connections") {
-            await (try? BrokerChannel(BrokerConfiguration(url: url, name: "probe")).state(ofQueue: "unrouted")) != nil
+        let output = folder.appending(path: "out").path
+        do {
+            try await eventually(within: .seconds(90), "the private broker takes connections") {
+                if server == nil || server?.end != nil {
+                    server = try ChildProcess("/usr/lib/rabbitmq/bin/rabbitmq-server", [], environment: environment, output: output)
+                }
+                return await (try? BrokerChannel(BrokerConfiguration(url: url, name: "probe")).state(ofQueue: "unrouted")) != nil
+            }
+        } catch is NeverHappened {
+            // Its folder goes with the tests.
+            let said = (try? String(contentsOfFile: output, encoding: .utf8)) ?? ""
+            throw ChildProcess.Failed(description: "the private broker said last: \(said.suffix(4_000))")
         }
     }
 
