@@ -73,7 +73,7 @@ def test_a_test_beside_the_classwork_is_entered_with_a_thumb(visitor):
     submit(page, "Добавить работу")
     cells = [rows.nth(place).locator("input[data-cell]").last for place in range(3)]
     expect(rows.first.locator("input[data-cell]")).to_have_count(columns + 1)
-    # The first row lies next to the head, which has a line more now.
+    # The first row lies next to the head, whose line of works must not cover it.
     cells[0].click()
     page.keyboard.type("4/3")
     page.keyboard.press("Enter")

@@ -69,7 +69,7 @@ def fill(week: dict[tuple[str, int], str], chance: random.Random) -> bool:
 
 
 def shows_groups_daily(week: list[dict[tuple[str, int], str]]) -> bool:
-    """Whether on any day the second teacher of English has half a class and another lesson: a demo may have one school day only."""
+    """Whether on every day the second teacher of English has half a class and another lesson: a demo may have one school day only."""
     lessons = [
         (day, CLASSES[index] in DIVIDED) for index, own in enumerate(week) for (day, _), name in own.items()
         if name == "Английский язык" and ENGLISH[1] in shared(name, int(CLASSES[index][0]), index)[0]]
