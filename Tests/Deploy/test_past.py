@@ -12,7 +12,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy" / "demo"))
 from past import bring
 from past.days import Year
 from past.pupils import agree
-from school import LISTS, rows
+from school import LISTS, first_family, rows
 from subjects import PLAN, grade
 
 DAY = datetime.date
@@ -33,9 +33,9 @@ def year(first: int) -> Year:
     return Year(spans, {DAY(first, 11, 4)}, dict(week))
 
 
-def lists(folder: Path, today: datetime.date) -> dict[str, list[dict[str, str]]]:
+def lists(folder: Path, today: datetime.date, is_short: bool = False) -> dict[str, list[dict[str, str]]]:
     folder.mkdir(exist_ok=True)
-    bring.make(year(today.year if today.month >= 9 else today.year - 1), today, folder)
+    bring.make(year(today.year if today.month >= 9 else today.year - 1), today, folder, is_short)
     return {file.stem: rows(file) for file in folder.glob("*.csv")}
 
 
@@ -65,6 +65,17 @@ def test_the_past_ends_yesterday_and_agrees_with_itself(tmp_path, today):
 def test_the_same_school_each_time(tmp_path):
     one, other = (lists(tmp_path / name, DAY(2026, 10, 9)) for name in "ab")
     assert one == other
+
+
+def test_a_short_past_is_whole_for_the_classes_of_the_family(tmp_path, december):
+    """The tests about the past look at the demo's family; everybody else has the last ten school days."""
+    short = lists(tmp_path, DAY(2026, 12, 18), is_short=True)
+    siblings = first_family(rows(LISTS / "guardians.csv"))
+    family = {line["class"] for line in rows(LISTS / "pupils.csv") if line["pupil_number"] in siblings}
+    assert short["lessons"] == [line for line in december["lessons"] if line["class"] in family or line["date"] >= "2026-12-04"]
+    for child in siblings:
+        assert min(line["date"] for line in short["marks"] if line["pupil_number"] == child) < "2026-09-15"
+    assert len(short["marks"]) < len(december["marks"]) / 3
 
 
 def test_what_teachers_write_fits_grade_and_subject(december):

@@ -20,6 +20,7 @@ def main():
     parser.add_argument("--detach", action="store_true")
     parser.add_argument("--empty", action="store_true")
     parser.add_argument("--release", action="store_true")
+    parser.add_argument("--for-tests", action="store_true")
     parser.add_argument("--supervise", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("--down", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("--wipe", action="store_true", help=argparse.SUPPRESS)
@@ -56,16 +57,16 @@ def up(layout: Layout, arguments):
     layout.make()
     pidfile = layout.folder / "supervisor.pid"
     if is_alive(pidfile) and is_outdated(layout, pidfile):
-        say("the executables are newer than what runs: starting again")
+        say("the build is newer than what runs: starting again")
         stop_supervisor(pidfile)
     if is_alive(pidfile) is None:
         if taken := layout.ports.taken():
             raise servers.Failed(
                 f"somebody listens already at port {', '.join(map(str, taken))}: another installation? ZVONOK_PORTS=19000 chooses others")
-        prepare(layout, arguments.empty)
+        prepare(layout, arguments.empty, arguments.for_tests)
         start(layout, pidfile, arguments)
     wait_for_start(layout, pidfile)
-    write_demo(layout)
+    write_demo(layout, arguments.for_tests)
     if not arguments.empty:
         load_demo(layout)
     say(addresses(layout))
@@ -89,10 +90,13 @@ def first_step(layout: Layout) -> str:
 
 
 def is_outdated(layout: Layout, pidfile: Path) -> bool:
-    return any(layout.binary(name).stat().st_mtime > pidfile.stat().st_mtime for name in SERVICES)
+    """Whether a program has changed since the start, or what programs read then: templates, texts, styles."""
+    programs = [layout.binary(name) for name in SERVICES]
+    files = [*programs, *programs[0].parent.glob("Zvonok_*.resources/**/*")]
+    return any(file.is_file() and file.stat().st_mtime > pidfile.stat().st_mtime for file in files)
 
 
-def prepare(layout: Layout, is_empty: bool):
+def prepare(layout: Layout, is_empty: bool, is_for_tests: bool):
     """Writes everything that is needed before anything runs."""
     if not is_empty:
         portal.prepare(layout)
@@ -100,7 +104,7 @@ def prepare(layout: Layout, is_empty: bool):
     tls.prepare(layout)
     proxy.prepare(layout)
     services.write_configuration(layout, secrets)
-    servers.prepare_postgres(layout, secrets["postgres"], throw_away=False)
+    servers.prepare_postgres(layout, secrets["postgres"], throw_away=is_for_tests)
     layout.definitions.parent.mkdir(exist_ok=True)
     secrets_file.write_private(
         layout.definitions, json.dumps(services.definitions(layout, secrets), indent=1, sort_keys=True))
@@ -209,11 +213,12 @@ def acquirer_command(layout: Layout, secret: str) -> dict:
     }
 
 
-def write_demo(layout: Layout):
+def write_demo(layout: Layout, is_for_tests: bool):
     """Tells programs where everything is; what others have added to the file stays."""
     secrets = secrets_file.load(layout.secrets, [])
     ports = layout.ports
     demo = json.loads(layout.demo.read_text()) if layout.demo.exists() else {}
+    demo.setdefault("isForTests", is_for_tests)
     demo.update({
         "address": layout.public_address,
         "authority": str(layout.authority),

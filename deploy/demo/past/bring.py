@@ -18,6 +18,8 @@ from past.days import Year
 
 #: The same school each time.
 SEED = 1809
+#: A short past has this many school days, but for the classes of the demo's family.
+SHORT = 10
 #: Of what Journal and Access know, how much Notifier has not heard yet.
 UNHEARD = """
     select (select count(*) from journal.lesson where topic is not null) - (select count(*) from notifier.lesson_record)
@@ -30,7 +32,7 @@ UNHEARD = """
 def bring(demo: Demo, folder: Path, say: Callable[[str], None]) -> None:
     """Lessons, marks, absences, words and passages until yesterday; over when everybody has heard of them."""
     year = of(demo, folder)
-    make(year, demo.today, folder)
+    make(year, demo.today, folder, is_short=demo.facts.get("isForTests", False))
     # The gate's log is another service's: both come in at once.
     with ThreadPoolExecutor(1) as beside:
         gate = beside.submit(
@@ -98,15 +100,20 @@ def courses(demo: Demo) -> Callable[[str, str], tuple[str, str]]:
     return course
 
 
-def make(year: Year, today: datetime.date, folder: Path) -> None:
+def make(year: Year, today: datetime.date, folder: Path, is_short: bool = False) -> None:
     """Writes the lists."""
     chance = random.Random(SEED)
     known = topics.table(rows(LISTS / "topics.csv"))
     written = [one for school_class in year.classes for one in topics.of_class(year, school_class, known) if one.lesson.day < today]
+    everybody = pupils.listed(rows(LISTS / "pupils.csv"), real_pupils())
+    siblings = first_family(rows(LISTS / "guardians.csv"))
+    family = {pupil.school_class for pupil in everybody if pupil.number in siblings}
+    if is_short:
+        last_days = [day for day in year.days if day < today][-SHORT:]
+        written = [one for one in written if one.lesson.school_class in family or one.lesson.day in last_days]
     lessons = defaultdict(list)
     for one in written:
         lessons[one.lesson.school_class].append(one.lesson)
-    everybody = pupils.listed(rows(LISTS / "pupils.csv"), real_pupils())
     classes: dict[str, list[pupils.Pupil]] = defaultdict(list)
     for pupil in everybody:
         classes[pupil.school_class].append(pupil)
@@ -120,7 +127,6 @@ def make(year: Year, today: datetime.date, folder: Path) -> None:
     marks = list(pupils.marks(written, classes, half, chance))
     write(folder / "marks.csv", ["pupil_number", "date", "number", "subject", "value", "weight", "work", "comment"], marks)
     subjects = {(one.lesson.school_class, one.lesson.day, one.lesson.number): one.lesson.subject for one in written}
-    family = {pupil.school_class for pupil in everybody if pupil.number in first_family(rows(LISTS / "guardians.csv"))}
     write(folder / "results.csv", ["pupil_number", "year", "grade", "part", "subject", "value", "date"], [
         *results.of_years([pupil for pupil in everybody if pupil.school_class in family], known, year, random.Random(SEED)),
         *results.of_periods(marks, subjects, everybody, year, today)])
