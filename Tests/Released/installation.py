@@ -17,7 +17,7 @@ sys.path += [str(ROOT / "deploy"), str(ROOT / "deploy" / "demo"), str(ROOT / "Te
 
 import another_clock  # noqa: E402
 from school import Demo  # noqa: E402
-from stack import secrets_file, servers, services  # noqa: E402
+from stack import secrets_file, servers, services, tls  # noqa: E402
 from stack.layout import SERVICES, Layout, Ports  # noqa: E402
 from stack.supervisor import Supervisor  # noqa: E402
 
@@ -37,7 +37,7 @@ class Installation:
             "ZVONOK_PORTS": str(base)}
         self.end()
         self.restore(released)
-        self.deploy("up", "--empty", "--detach")
+        self.deploy("up", "--empty", "--detach", "--for-tests")
         os.environ["ZVONOK_DEMO"] = str(self.layout.demo)
         self.demo = Demo()
         self.demo.save(family=self.facts["family"], zone=self.facts["zone"])
@@ -45,6 +45,8 @@ class Installation:
 
     def restore(self, released: Path) -> None:
         self.layout.make()
+        # By the clock of whoever asks for the pages, not by that of the kept day.
+        tls.prepare(self.layout)
         passwords = {f"postgres.{name}": "released" for name in SERVICES}
         secrets_file.write_private(self.layout.secrets, json.dumps({**self.facts["keys"], **passwords}))
         secrets = secrets_file.load(self.layout.secrets, services.secret_names())

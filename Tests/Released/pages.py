@@ -2,48 +2,72 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import re
-from collections.abc import Iterator
+import urllib.error
+import urllib.request
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from installation import Demo
 
-# Who asks for what. Days are those of the released data, so that a page says the same whenever it is asked.
-ADDRESSES = {
-    "guardian": [
-        "/access/children/{child}/attendance?week={monday}", "/access/children/{child}/cards", "/access/children/{child}/kept",
-        "/canteen/children/{child}/bans", "/canteen/children/{child}/kept", "/canteen/children/{child}/menu?day={day}",
-        "/canteen/children/{child}/purchases", "/identity/children/{child}/consents", "/identity/children/{child}/contract",
-        "/identity/children/{child}/export", "/identity/family", "/identity/profile", "/identity/profile/export",
-        "/journal/children/{child}/diary?week={monday}", "/journal/children/{child}/kept", "/journal/children/{child}/remarks",
-        "/ledger/children/{child}/balance", "/ledger/children/{child}/kept", "/ledger/children/{child}/limit",
-        "/ledger/children/{child}/services", "/ledger/children/{child}/statement?from={monday}&to={day}",
-        "/ledger/children/{child}/subsidies", "/ledger/money", "/notifier/children/{child}/kept", "/notifier/kept", "/notifier/letters",
-    ],
-    "pupil": ["/journal/children/{child}/diary?week={monday}", "/canteen/children/{child}/purchases", "/journal/kept"],
-    "class-teacher": ["/identity/classes/{class}/invitations", "/journal/classes/{class}/gradebook?day={day}"],
-    "accountant": ["/ledger/settlement", "/ledger/subsidies", "/ledger/cash-outs", "/ledger/catalogue"],
-    "curator": ["/identity/staff", "/identity/consent-texts", "/identity/modules"],
-    "operator": ["/access/devices"],
-    "kitchen": ["/canteen/kitchen?day={day}"],
-}
+#: Balances, statements and marks: their figures are promised. Of every other page, the names of its fields.
+WITH_FIGURES = re.compile(
+    r"/ledger/children/[^/]+/(balance|statement)(\?.*)?$|/journal/children/[^/]+/(marks|written-marks|results|results/all-years)$")
 
 
-def asked(demo: Demo, days: dict[str, str]) -> dict[str, Any]:
-    """Every address with its answer, by who asked."""
+def askable(demo: Demo, documents: Iterable[dict[str, Any]]) -> list[str]:
+    """«Who address» for every sign-in and every page of these OpenAPI documents that needs no more than a child, a class or a school."""
     family = "','".join(demo.facts["family"])
-    children = demo.ask(f"select id, class_id from ledger.directory_pupil where roster_number in ('{family}') order by 1")
-    said = {}
-    for who, addresses in ADDRESSES.items():
+    children = demo.ask(f"select id, class_id, school_id from ledger.directory_pupil where roster_number in ('{family}')")
+    addresses = set()
+    for document, (child, group, school) in itertools.product(documents, children):
+        for path, methods in document["paths"].items():
+            address = path.replace("{child}", child).replace("{class}", group).replace("{school}", school)
+            if "{" not in address and "application/json" in methods.get("get", {}).get("responses", {}).get("200", {}).get("content", {}):
+                addresses.add(address)
+    return [f"{person['who']} {address}" for person in demo.facts["signIns"] for address in addresses]
+
+
+def asked(demo: Demo, pages: Iterable[str]) -> dict[str, Any]:
+    """Each «who address» with its answer, or with the status of a refusal. Reading changes what is unread, so the order is fixed."""
+    wanted = defaultdict(list)
+    for page in sorted(pages):
+        who, address = page.split(" ", 1)
+        wanted[who].append(address)
+
+    def of(who: str) -> dict[str, Any]:
         opener = demo.signed_in(who)
-        for address in addresses:
-            for child, group in children:
-                path = address.replace("{child}", child).replace("{class}", group)
-                path = path.replace("{day}", days["day"]).replace("{monday}", days["monday"])
-                status, text = demo.request(opener, path)
-                said[f"{who} {path}"] = json.loads(text) if status == 200 else status
-    return said
+        return {f"{who} {address}": answer_of(opener, demo.facts["address"] + address) for address in wanted[who]}
+
+    with ThreadPoolExecutor(3) as readers:
+        return {page: answer for answers in readers.map(of, wanted) for page, answer in answers.items()}
+
+
+def answer_of(opener: urllib.request.OpenerDirector, address: str) -> Any:
+    """What a program reads there; the status alone of a refusal or a file."""
+    try:
+        with opener.open(urllib.request.Request(address, headers={"Accept": "application/json"}), timeout=90) as answer:
+            return json.load(answer) if answer.headers.get_content_type() == "application/json" else answer.status
+    except urllib.error.HTTPError as refusal:
+        return refusal.code
+
+
+def promised(said: dict[str, Any]) -> dict[str, Any]:
+    """What is kept of the answers of a new release."""
+    return {page: answer if WITH_FIGURES.search(page) else outline(answer) for page, answer in said.items()}
+
+
+def outline(value: Any) -> Any:
+    """The fields without their values; of a list, each form that its elements have."""
+    if isinstance(value, dict):
+        return {key: outline(inner) for key, inner in value.items()}
+    if isinstance(value, list):
+        return list({json.dumps(form, sort_keys=True): form for form in map(outline, value)}.values())
+    return None
 
 
 def steady(first: Any, second: Any) -> Any:
@@ -72,15 +96,18 @@ def figures(value: Any) -> set[str]:
             for number in re.findall(r"[0-9a-f]{8}-[0-9a-f-]{27}|\d[\d\xa0\u202f:.,-]*\d|\d", leaf.lower())}
 
 
+def amounts(value: Any) -> Counter[tuple[str, Any]]:
+    """How often each sum and mark stands in each field: that a «5» stands somewhere does not say that none was lost."""
+    return Counter(
+        (place, leaf) for place, leaf in leaves(value)
+        if type(leaf) is int or (isinstance(leaf, str) and re.fullmatch(r"[+−]?\d[\d\s,]*₽?", leaf)))
+
+
 def lost(released: dict[str, Any], today: dict[str, Any]) -> list[str]:
     """What pages said, or let programs read, and do so no more."""
     missing = []
-    # CA-02 to CA-05: the pupil was refused his purchases, which was wrong. He reads his own, and nobody else's.
-    own = [address for address, now in today.items() if address.startswith("pupil ") and address.endswith("/purchases") and now != 404]
     for address, before in released.items():
-        now = today.get(address)
-        if own == [address]:
-            continue
+        now = today[address]
         if isinstance(before, int) or isinstance(now, int):
             # Only a refusal is kept as a number.
             if before != now:
@@ -90,4 +117,6 @@ def lost(released: dict[str, Any], today: dict[str, Any]) -> list[str]:
         known = {place for place, _ in leaves(now)}
         missing += [f"{address}: no field {place}" for place in sorted({place for place, _ in leaves(before)} - known)]
         missing += [f"{address}: does not say {figure}" for figure in sorted(figures(before) - figures(now))]
+        if WITH_FIGURES.search(address):
+            missing += [f"{address}: {place} is no longer {amount}" for place, amount in amounts(before) - amounts(now)]
     return missing

@@ -1,42 +1,67 @@
--- Makes a small database of a demo school's: the family of the demo, its children's classes and everybody who works there.
--- Ledger keeps its books whole, so that they still add up.
+-- Makes a small database of a demo school's: the families of its sign-ins, the classes of the pupil's family, everybody who works
+-- there, and whoever else it takes for every table to keep a row. Ledger keeps its books whole, so that they still add up.
 \set ON_ERROR_STOP on
 set session_replication_role = replica;
 
+create temporary table filled (name regclass, is_shrunk boolean);
+do $$
+declare
+    place record;
+    has_rows boolean;
+begin
+    for place in
+        select format('%I.%I', schemaname, tablename)::regclass as name, schemaname <> 'ledger' or tablename like 'directory_%' as is_shrunk
+        from pg_tables where schemaname in ('identity', 'ledger', 'canteen', 'access', 'journal', 'notifier')
+    loop
+        execute format('select exists (select from %s)', place.name) into has_rows;
+        insert into filled select place.name, place.is_shrunk where has_rows;
+        if place.name::text like '%.inbox' then
+            -- What was heard is remembered for repeats alone.
+            execute format('delete from %s where ctid not in (select ctid from %1$s limit 100)', place.name);
+        end if;
+    end loop;
+end $$;
+
 create temporary table leaver as
-with family as (
-    select g.guardian_id, g.child_id
-    from identity.guardianship g join identity.person p on p.id = g.guardian_id
-    where p.roster_number = :'guardian'
-), kept_class as (
-    select class_id from identity.pupil where person_id in (select child_id from family)
+with signed_in as (
+    select id from identity.person where roster_number = any(string_to_array(:'people', ','))
+), child as (
+    select guardian_id, child_id from identity.guardianship where guardian_id in (select id from signed_in)
+), family as (
+    select child_id from child where guardian_id in (select guardian_id from child where child_id in (select id from signed_in))
 ), kept_pupil as (
-    select person_id from identity.pupil where class_id in (select class_id from kept_class)
+    select person_id from identity.pupil
+    where class_id in (select class_id from identity.pupil where person_id in (select child_id from family))
+        or person_id in (select child_id from child)
 )
 select person_id as id from identity.pupil where person_id not in (select person_id from kept_pupil)
 union
 select guardian_id from identity.guardianship g
 where not exists (select from identity.guardianship o join kept_pupil k on k.person_id = o.child_id where o.guardian_id = g.guardian_id)
     and not exists (select from identity.role_held r where r.person_id = g.guardian_id);
+create index on leaver (id);
+
+-- The leavers whom a row names, in whichever of its columns.
+create function pg_temp.named(whole text) returns setof uuid language sql as $$
+    select id from regexp_matches(whole, '[0-9a-f]{8}-[0-9a-f-]{27}', 'gi') as named join leaver on id = named[1]::uuid
+$$;
 
 do $$
 declare
-    place record;
+    place regclass;
+    keeps_one boolean;
 begin
-    for place in
-        select schemaname as schema, tablename as name from pg_tables
-        where schemaname in ('identity', 'ledger', 'canteen', 'access', 'journal', 'notifier')
-            and (schemaname <> 'ledger' or tablename like 'directory_%' or tablename = 'inbox')
-    loop
-        if place.name = 'inbox' then
-            -- What was heard is remembered for repeats alone.
-            execute format('delete from %I.%I', place.schema, place.name);
-        else
-            execute format(
-                'delete from %I.%I as kept where exists (
-                    select from regexp_matches(kept::text, ''[0-9a-f]{8}-[0-9a-f-]{27}'', ''g'') as named
-                    where named[1]::uuid in (select id from leaver))', place.schema, place.name);
+    for place in select name from filled where is_shrunk order by name::text loop
+        execute format('select exists (select from %s as kept where not exists (select from pg_temp.named(kept::text)))', place)
+            into keeps_one;
+        if not keeps_one then
+            execute format('delete from leaver where id in (select pg_temp.named((select kept::text from %s as kept limit 1)))', place);
         end if;
+    end loop;
+    -- A child that stays keeps its parents.
+    delete from leaver where id in (select guardian_id from identity.guardianship where child_id not in (select id from leaver));
+    for place in select name from filled where is_shrunk loop
+        execute format('delete from %s as kept where exists (select from pg_temp.named(kept::text))', place);
     end loop;
 end $$;
 
@@ -67,4 +92,17 @@ begin
             all_gone := all_gone + gone;
         end loop;
     end loop;
+end $$;
+
+do $$
+declare
+    place regclass;
+    has_rows boolean;
+    emptied regclass[];
+begin
+    for place in select name from filled loop
+        execute format('select exists (select from %s)', place) into has_rows;
+        if not has_rows then emptied := emptied || place; end if;
+    end loop;
+    if emptied is not null then raise exception 'no row is left in %', emptied; end if;
 end $$;

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import corrections
 import interface
 import pages
 import pytest
@@ -57,7 +58,8 @@ def test_listeners_find_their_messages(released: Path) -> None:
 
 
 def test_pages_say_what_they_said(installation: Installation, released: Path) -> None:
-    lost = pages.lost(kept(released, "pages"), pages.asked(installation.demo, installation.facts["days"]))
+    before = kept(released, "pages")
+    lost = corrections.unexplained(pages.lost(before, pages.asked(installation.demo, before)), corrections.of(released))
     assert not lost, "\n".join(lost[:40])
 
 

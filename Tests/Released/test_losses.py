@@ -1,0 +1,23 @@
+"""The comparison itself: it finds what is lost, and an exception excuses what it names alone."""
+
+import corrections
+import pages
+from corrections import Correction
+
+MARKS, HOME = "guardian /journal/children/1/marks", "guardian /notifier/home"
+
+
+def test_marks_keep_their_figures_and_other_pages_their_fields():
+    marks = {"marks": [{"value": "5"}, {"value": "5"}, {"value": "4"}], "count": 3}
+    kept = pages.promised({MARKS: marks, HOME: {"rows": [{"sum": "12 ₽"}, {"sum": "7 ₽", "note": "late"}]}})
+    assert pages.lost(kept, {MARKS: marks | {"new": 1}, HOME: {"rows": [{"sum": "9 ₽", "note": "other"}]}}) == []
+    assert pages.lost(kept, {MARKS: {"marks": [{"value": "5"}, {"value": "4"}], "count": 2}, HOME: {"rows": [{"sum": "12 ₽"}]}}) == [
+        f"{MARKS}: .marks[].value is no longer 5", f"{MARKS}: .count is no longer 3", f"{HOME}: no field .rows[].note"]
+    assert pages.lost(kept, {MARKS: marks, HOME: 404}) == [f"{HOME}: answered 200, now 404"]
+
+
+def test_an_exception_excuses_what_it_names_and_needs_its_reason():
+    losses = [f"{HOME}: no field .rows[].note", f"{HOME}: no field .rows[].sum"]
+    assert corrections.unexplained(losses, [Correction("It was a stranger's.", ["* /notifier/home: no field .rows[].note"])]) == losses[1:]
+    assert corrections.unexplained([], [Correction("Why.", losses[:1])]) == [f"corrected.toml names what is not lost: {losses[0]}"]
+    assert corrections.unexplained(losses[:1], [Correction("", losses[:1])]) == [f"corrected.toml gives no reason for: {losses[0]}"]
