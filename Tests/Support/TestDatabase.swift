@@ -18,7 +18,7 @@ public struct TestDatabase: Sendable {
     }
 }
 
-/// Gives each test case a database cloned from one that was migrated before: everything is real, nothing is shared, and
+/// Gives each test case a database that is as its migrations left it: everything is real, nothing is shared, and
 /// all cases run at once.
 public struct DatabaseTrait: SuiteTrait, TestTrait, TestScoping {
     public let isRecursive = true
@@ -27,15 +27,15 @@ public struct DatabaseTrait: SuiteTrait, TestTrait, TestScoping {
     @concurrent public func provideScope(
         for test: Test, testCase: Test.Case?, performing body: @concurrent @Sendable () async throws -> Void
     ) async throws {
-        let name = try await TestDatabases.shared.make(migrations)
-        let conninfo = "\(try TestServers.postgres) dbname=\(name)"
+        let used = try await TestDatabases.shared.take(migrations)
+        let conninfo = "\(try TestServers.postgres) dbname=\(used.name)"
         let database = Database(
             DatabaseConfiguration(conninfo: conninfo, poolSize: 8, acquireTimeout: .seconds(30)), logger: Logger(label: "test"))
         let current = TestDatabase(database: database, conninfo: conninfo)
         var failure: (any Error)?
         do { try await TestDatabase.$running.withValue(current, operation: body) } catch { failure = error }
         await database.close()
-        try await TestDatabases.shared.drop(name)
+        try await TestDatabases.shared.giveBack(used)
         if let failure { throw failure }
     }
 }
@@ -49,18 +49,18 @@ extension Trait where Self == DatabaseTrait {
 extension TestDatabase {
     /// A database of its own, beside the case's: for tests of several services at once.
     ///
-    /// - Parameter body: after it the database is gone.
+    /// - Parameter body: after it the database is somebody else's.
     public static func with<T: Sendable>(
         _ migrations: [Migrations], poolSize: Int = 4, _ body: @Sendable (TestDatabase) async throws -> T
     ) async throws -> T {
-        let name = try await TestDatabases.shared.make(migrations)
-        let conninfo = "\(try TestServers.postgres) dbname=\(name)"
+        let used = try await TestDatabases.shared.take(migrations)
+        let conninfo = "\(try TestServers.postgres) dbname=\(used.name)"
         let database = Database(
             DatabaseConfiguration(conninfo: conninfo, poolSize: poolSize, acquireTimeout: .seconds(30)), logger: Logger(label: "test"))
         let result: Result<T, any Error>
         do { result = .success(try await body(TestDatabase(database: database, conninfo: conninfo))) } catch { result = .failure(error) }
         await database.close()
-        try await TestDatabases.shared.drop(name)
+        try await TestDatabases.shared.giveBack(used)
         return try result.get()
     }
 }

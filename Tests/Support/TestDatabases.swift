@@ -3,22 +3,51 @@ import Logging
 import Postgres
 import Testing
 
-/// Makes the cases' databases: clones of templates that are migrated once and then shared by all runs on the server.
+/// Lends the cases their databases: clones of templates that are migrated once and then shared by all runs on the server.
 actor TestDatabases {
     static let shared = TestDatabases()
 
     /// Recognises this run's databases. While the run lives it holds an advisory lock of this number.
     private let run = UInt32.random(in: 0x1000_0000...0x7fff_ffff)
     private var templates: [String: Task<String, any Error>] = [:]
+    /// By template: the databases that wait for a case, and what fills them again once they are emptied.
+    private var idle: [String: [UsedDatabase]] = [:]
+    private var refillings: [String: String] = [:]
     private var opening: Task<Database, any Error>?
     /// Holds the run's lock: one connection that stays open as long as the process lives.
     private var presence: Database?
 
-    /// A fresh database with the migrations applied; gives its name.
-    func make(_ migrations: [Migrations]) async throws -> String {
+    /// A database with the migrations applied and nothing else in it.
+    func take(_ migrations: [Migrations]) async throws -> UsedDatabase {
         let template = try await template(of: migrations)
-        let unique = UUID().uuidString.lowercased().replacing("-", with: "")
-        let name = "case_\(run)_\(unique)"
+        while let refilling = refillings[template], var used = idle[template]?.popLast() {
+            if try await used.empty(refilling: refilling) { return used }
+            try await drop(used.name)
+        }
+        let name = try await clone(template)
+        if refillings[template] == nil { refillings[template] = try await UsedDatabase.refilling(of: name) }
+        return try await UsedDatabase(name: name, template: template)
+    }
+
+    /// Keeps a database for the next case, under a new name: what the last one left running does not find it again.
+    func giveBack(_ database: UsedDatabase) async throws {
+        let administrator = try await administrator()
+        var kept = database
+        kept.name = newName()
+        try await administrator.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = \(database.name)")
+        do {
+            try await administrator.execute("alter database \(unescaped: database.name) rename to \(unescaped: kept.name)")
+            idle[kept.template, default: []].append(kept)
+        } catch let error as PostgresError where error.sqlState == "55006" {
+            // Somebody has connected again.
+            try await drop(database.name)
+        }
+    }
+
+    private func newName() -> String { "case_\(run)_\(UUID().uuidString.lowercased().replacing("-", with: ""))" }
+
+    private func clone(_ template: String) async throws -> String {
+        let name = newName()
         let administrator = try await administrator()
         // A session that is just leaving the template refuses the clone for a moment.
         for attempt in 0... {
@@ -32,7 +61,7 @@ actor TestDatabases {
         return name
     }
 
-    func drop(_ name: String) async throws {
+    private func drop(_ name: String) async throws {
         try await administrator().execute("drop database if exists \(unescaped: name) with (force)")
     }
 
@@ -82,7 +111,7 @@ actor TestDatabases {
         let task = Task { [run] () throws -> Database in
             let administrator = Database(
                 DatabaseConfiguration(
-                    conninfo: "\(server) dbname=postgres", poolSize: 4, acquireTimeout: .seconds(120),
+                    conninfo: "\(server) dbname=postgres", poolSize: 8, acquireTimeout: .seconds(120),
                     statementTimeout: .seconds(60)), logger: Logger(label: "test"))
             try await presence.execute("select pg_advisory_lock(\(Self.lockClass), \(Int32(run)))")
             try await Self.sweep(administrator)

@@ -1,0 +1,77 @@
+import Foundation
+import Logging
+import Postgres
+import Support
+import Testing
+
+/// What every other test relies on: its database holds nothing of the case before.
+@Suite("A database that served another case") struct UsedDatabaseTests {
+    /// Of this case alone, so that nobody else takes its database in between.
+    private let migrations = [
+        Migrations(
+            "test",
+            files: [
+                (
+                    "001-books",
+                    """
+                    -- \(UUID())
+                    create table book (id bigint generated always as identity primary key, title text not null);
+                    create table page (id bigint generated always as identity, book_id bigint not null references book);
+                    insert into book (title) values ('«Первая», with ''quotes''');
+                    create function refuse() returns trigger language plpgsql as $$ begin raise exception 'kept'; end $$;
+                    create trigger kept before delete or truncate on page execute function refuse()
+                    """
+                )
+            ])
+    ]
+
+    /// Runs a case, and gives the server's own number of its database.
+    private func number(after script: String) async throws -> String {
+        try await TestDatabase.with(migrations) { one in
+            try await one.database.transaction { tx in
+                try tx.script(script)
+                return try tx.rows("select oid::text from pg_database where datname = current_database()", as: String.self).joined()
+            }
+        }
+    }
+
+    @Test("is used again, with the rows and sequences of its migrations alone") func rows() async throws {
+        let first = try await number(
+            after: "insert into book (title) values ('other'); insert into page (book_id) values (2); delete from book where id = 1")
+        try await TestDatabase.with(migrations) { next async throws in
+            let database = next.database
+            #expect(try await database.rows("select title from book", as: String.self) == ["«Первая», with 'quotes'"])
+            #expect(try await database.rows("insert into book (title) values ('new') returning id", as: Int.self) == [2])
+            #expect(try await database.rows("insert into page (book_id) values (1) returning id", as: Int.self) == [1])
+            #expect(try await database.rows("select count(*) from page", as: Int.self) == [1])
+            await #expect(throws: PostgresError.self) { try await database.execute("delete from page") }
+        }
+        #expect(try await number(after: "select 1") == first)
+    }
+
+    @Test(
+        "is not used again when more than its rows was changed",
+        arguments: [
+            "create table more ()", "alter table book alter title drop not null", "alter table page disable trigger kept",
+            "drop table page", "create schema more", "grant select on book to public", "analyze book",
+            "create or replace function refuse() returns trigger language plpgsql as $$ begin return null; end $$",
+            "do $$ begin execute format('alter database %I set work_mem = 99', current_database()); end $$",
+        ])
+    func changed(_ change: String) async throws {
+        let first = try await number(after: change)
+        #expect(try await number(after: "select 1") != first)
+    }
+
+    @Test("is out of reach of what the case before left running") func leftRunning() async throws {
+        let left = try await TestDatabase.with(migrations) { first in
+            let left = Database(DatabaseConfiguration(conninfo: first.conninfo, acquireTimeout: .seconds(1)), logger: Logger(label: "test"))
+            try await left.execute("select 1")
+            return left
+        }
+        try await TestDatabase.with(migrations) { next async throws in
+            await #expect(throws: (any Error).self) { try await left.execute("insert into book (title) values ('late')") }
+            #expect(try await next.database.rows("select count(*) from book", as: Int.self) == [1])
+        }
+        await left.close()
+    }
+}
