@@ -236,7 +236,10 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
 
     @Test("a signal's wait ends by its time, however short") func shortWaits() async {
         let signal = CommitSignal()
-        for _ in 0..<200 { await signal.wait(upTo: .nanoseconds(1)) }
+        for _ in 0..<200 { #expect(await signal.wait(upTo: .nanoseconds(1)) == false) }
+        // None of those waits is left behind to take the next firing.
+        signal.fire()
+        #expect(await signal.wait(upTo: .seconds(60)))
     }
 }
 
