@@ -47,14 +47,25 @@ def real_clock():
 
 
 @pytest.fixture(scope="session")
-def chromium():
+def launch():
+    """Starts a Chromium by the name of its program."""
     with contextlib.ExitStack() as running:
         with real_clock():
             driver = running.enter_context(sync_playwright())
-        # What a page keeps for the time without a network is fetched by the browser itself, which `ignore_https_errors` does not reach.
-        browser = driver.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox", "--ignore-certificate-errors"])
-        yield browser
-        browser.close()
+
+        def start(program):
+            # What a page keeps for the time without a network is fetched by the browser itself, which `ignore_https_errors` does not reach.
+            browser = driver.chromium.launch(executable_path=f"/usr/bin/{program}", args=["--no-sandbox", "--ignore-certificate-errors"])
+            running.callback(browser.close)
+            return browser
+
+        yield start
+
+
+@pytest.fixture(scope="session")
+def chromium(launch):
+    """The same engine without tabs and address bar, which the whole browser builds anew for every visitor at more cost than our pages."""
+    return launch("chromium-headless-shell")
 
 
 @pytest.fixture(scope="session")

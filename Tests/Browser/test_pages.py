@@ -74,12 +74,21 @@ CHECKS = """() => {
     return wrong;
 }"""
 
+# Puts the keyboard where it is when a page has just been loaded.
+FROM_THE_TOP = """() => {
+    scrollTo(0, 0);
+    const asking = document.querySelector('[autofocus]');
+    if (asking) return asking.focus();
+    document.body.tabIndex = -1;
+    document.body.focus();
+    document.body.removeAttribute('tabindex');
+}"""
 
-@pytest.mark.parametrize("size", [PHONE, DESK], ids=["390", "1280"])
+
 @pytest.mark.parametrize("who", list(PAGES), ids=lambda who: who or "nobody")
-def test_pages(visitor, demo, family, who, size):
+def test_pages(visitor, demo, family, who):
     """Semantic, quick, beautiful on a phone, usable by keyboard and screen reader."""
-    one = visitor(who, size)
+    one = visitor(who, PHONE)
     child = family[0]["id"]
     school_class, parent, school = demo.ask(
         f"select u.class_id, g.guardian_id, u.school_id from identity.pupil u join identity.guardianship g on g.child_id = u.person_id"
@@ -88,14 +97,25 @@ def test_pages(visitor, demo, family, who, size):
     for path in (path.replace("{child}", child).replace("{class}", school_class).replace("{parent}", parent)
                  .replace("{school}", school) for path in PAGES[who]):
         page = one.go(path)
-        sticks_out = page.evaluate("document.documentElement.scrollWidth - document.documentElement.clientWidth")
-        if sticks_out > 0:
-            wrong.append(f"{path}: scrolls sideways by {sticks_out}")
-        wrong += [f"{path}: {what}" for what in page.evaluate(CHECKS)]
-        # The first Tab goes to what skips the navigation, or to a field that asks for it; where it is can be seen.
-        page.keyboard.press("Tab")
-        focus = page.evaluate("""() => { const e = document.activeElement, s = getComputedStyle(e), b = e.getBoundingClientRect();
-            return [e.tagName, s.outlineStyle !== 'none' || s.boxShadow !== 'none', b.width > 0 && b.bottom > 0]; }""")
-        if focus[0] == "BODY" or not focus[1] or not focus[2]:
-            wrong.append(f"{path}: Tab leads to {focus}")
+        # The next page is loaded at the width at which this one ends: half of them begin on a phone, half on a desk.
+        first = page.viewport_size
+        wrong += [f"{path} at {first['width']}: {what}" for what in faults(page)]
+        other = DESK if first == PHONE else PHONE
+        page.set_viewport_size(other)
+        page.evaluate(FROM_THE_TOP)
+        wrong += [f"{path} at {other['width']}: {what}" for what in faults(page)]
     assert wrong == []
+
+
+def faults(page):
+    """What is wrong with a page at its present width."""
+    sticks_out, wrong = page.evaluate(f"() => [document.documentElement.scrollWidth - document.documentElement.clientWidth, ({CHECKS})()]")
+    if sticks_out > 0:
+        wrong.append(f"scrolls sideways by {sticks_out}")
+    # The first Tab goes to what skips the navigation, or to a field that asks for it; where it is can be seen.
+    page.keyboard.press("Tab")
+    focus = page.evaluate("""() => { const e = document.activeElement, s = getComputedStyle(e), b = e.getBoundingClientRect();
+        return [e.tagName, s.outlineStyle !== 'none' || s.boxShadow !== 'none', b.width > 0 && b.bottom > 0]; }""")
+    if focus[0] == "BODY" or not focus[1] or not focus[2]:
+        wrong.append(f"Tab leads to {focus}")
+    return wrong

@@ -17,6 +17,12 @@ PushManager.prototype.subscribe = async () => ({
 SHOWN = "navigator.serviceWorker.ready.then((own) => own.getNotifications()).then((all) => all.map((one) => [one.title, one.body]))"
 
 
+@pytest.fixture(scope="module")
+def chromium(launch):
+    """Only the whole browser shows notifications."""
+    return launch("chromium")
+
+
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 def test_a_browser_asks_and_shows(visitor, size):
     """NT-06, NT-09: the button asks the browser; the school says which push services it speaks to."""
