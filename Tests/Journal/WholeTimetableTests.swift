@@ -181,7 +181,9 @@ extension School {
 /// Timetables of real schools whose licence keeps them out of the repository: ZVONOK_TIMETABLES names the folder that has them.
 private let folder = ProcessInfo.processInfo.environment["ZVONOK_TIMETABLES"].map { URL(fileURLWithPath: $0) }
 
-@Suite("Timetables from outside", .serialized, .enabled(if: folder != nil), .database(JournalService.migrations))
+@Suite(
+    "Timetables from outside", .serialized, .enabled(if: folder != nil, "ZVONOK_TIMETABLES names no folder"),
+    .database(JournalService.migrations))
 struct OutsideTimetableTests {
     private let school = School()
     private static let monday = Day(year: 2026, month: 11, day: 23) ?? Day(daysSince1970: 0)

@@ -26,12 +26,18 @@ def layout_of(folder: str, base: int | None = None) -> Layout:
     return layout
 
 
+def has_broker(layout: Layout) -> bool:
+    return layout.definitions.exists()
+
+
 def variables(layout: Layout, secrets: dict[str, str]) -> dict[str, str]:
     """What the tests read to find their servers."""
     ports = layout.ports
+    postgres = {"ZVONOK_TEST_POSTGRES": f"host=127.0.0.1 port={ports.postgres} user=postgres password={secrets['postgres']}"}
+    if not has_broker(layout):
+        return postgres
     return {
-        "ZVONOK_TEST_POSTGRES":
-            f"host=127.0.0.1 port={ports.postgres} user=postgres password={secrets['postgres']}",
+        **postgres,
         "ZVONOK_TEST_AMQP": f"amqp://admin:{secrets['rabbitmq']}@127.0.0.1:{ports.amqp}",
         "ZVONOK_TEST_MANAGEMENT": f"http://admin:{secrets['rabbitmq']}@127.0.0.1:{ports.management}",
         "ZVONOK_TEST_MQTT": f"127.0.0.1:{ports.mqtt}",
@@ -51,21 +57,23 @@ def serve(layout: Layout):
     signal.signal(signal.SIGTERM, stop)
     signal.signal(signal.SIGINT, stop)
     supervisor.start("postgres", servers.postgres_command(layout))
-    supervisor.start("rabbitmq", servers.broker_command(layout))
+    if has_broker(layout):
+        supervisor.start("rabbitmq", servers.broker_command(layout))
     supervisor.watch()
     supervisor.stop()
 
 
-def start(layout: Layout) -> dict[str, str]:
+def start(layout: Layout, with_broker: bool = True) -> dict[str, str]:
     """Starts both, unless they run, and waits until they answer."""
     secrets = secrets_file.load(layout.secrets, ["postgres", "rabbitmq"])
     pidfile = layout.folder / "supervisor.pid"
     if is_alive(pidfile) is None:
         servers.prepare_postgres(layout, secrets["postgres"], throw_away=True)
-        layout.definitions.parent.mkdir(exist_ok=True)
-        secrets_file.write_private(
-            layout.definitions, json.dumps(servers.fresh_definitions(secrets["rabbitmq"])))
-        servers.prepare_broker(layout, layout.definitions, secrets["rabbitmq"])
+        if with_broker:
+            layout.definitions.parent.mkdir(exist_ok=True)
+            secrets_file.write_private(
+                layout.definitions, json.dumps(servers.fresh_definitions(secrets["rabbitmq"])))
+            servers.prepare_broker(layout, layout.definitions, secrets["rabbitmq"])
         log = open(layout.logs / "supervisor.log", "ab")
         child = subprocess.Popen(
             [sys.executable, "-m", "stack.servers_command", "serve", str(layout.folder)],
@@ -78,6 +86,8 @@ def start(layout: Layout) -> dict[str, str]:
 def wait_for(layout: Layout, secrets: dict[str, str]):
     servers.wait_until(
         "PostgreSQL answers", 60, lambda: servers.postgres_answers(layout), layout.logs / "postgres.log")
+    if not has_broker(layout):
+        return
     servers.wait_until(
         "RabbitMQ answers", 120, lambda: servers.broker_answers(layout, secrets["rabbitmq"]),
         layout.folder / "rabbitmq" / "log" / "node.log")
@@ -91,6 +101,7 @@ def main():
         command.add_argument("folder")
         if name == "start":
             command.add_argument("--ports", type=int, help="the first of a hundred ports (19000)")
+            command.add_argument("--without-broker", action="store_true", help="PostgreSQL alone, which is there in a second")
         if name == "stop":
             command.add_argument("--wipe", action="store_true")
         if name == "restart":
@@ -107,7 +118,7 @@ def run(arguments):
     if arguments.command == "serve":
         serve(layout)
     elif arguments.command == "start":
-        for name, value in start(layout).items():
+        for name, value in start(layout, not arguments.without_broker).items():
             print(f'export {name}="{value}"')
     elif arguments.command == "restart":
         pidfile = servers.broker_command(layout)["pidfile"] if arguments.name == "rabbitmq" else layout.pids / "postgres"

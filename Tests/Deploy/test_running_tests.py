@@ -1,0 +1,72 @@
+"""`deploy/test` itself: it finds what is named, refuses what is not there, and says what was skipped."""
+
+import re
+import sys
+from pathlib import Path
+
+import pytest
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy"))
+from testing import names, phases
+from testing.phases import Phase
+
+SOURCE = """
+@Suite("The books", .serialized) struct BooksTests {
+    @Test("AC-01: both legs of a movement add up") func legs() {}
+    @Test(
+        "AC-02: nothing is changed", arguments: [1, 2])
+    func legsStay(_ number: Int) {}
+}
+struct DeskTests {
+    @Test func legs() {}
+}
+"""
+LEGS, STAY, DESK = (
+    f"LedgerTests.{test}/Money.swift:3:5" for test in ("BooksTests/legs()", "BooksTests/legsStay(_:)", "DeskTests/legs()"))
+
+
+@pytest.mark.parametrize(("name", "found"), [
+    ("BooksTests", [LEGS, STAY]), ("the books", [LEGS, STAY]), ("DeskTests", [DESK]), ("legs", [LEGS, DESK]), ("legsStay", [STAY]),
+    ("BooksTests/legs", [LEGS]), ("DeskTests/legs()", [DESK]), ("AC-02", [STAY]), ("Money", [LEGS, STAY, DESK]),
+    ("Tests/Ledger/Money.swift", [LEGS, STAY, DESK]),
+])
+def test_a_swift_test_is_found_by_any_of_its_names(tmp_path, name, found):
+    (tmp_path / "Money.swift").write_text(SOURCE)
+    pattern = names.swift_filter([tmp_path / "Money.swift"], name)
+    assert [test for test in (LEGS, STAY, DESK) if re.search(pattern, test)] == found
+
+
+def test_a_name_that_nothing_has_is_refused_with_the_nearest(tmp_path):
+    (tmp_path / "Money.swift").write_text(SOURCE)
+    with pytest.raises(names.Unknown, match="perhaps BooksTests"):
+        names.swift_filter([tmp_path / "Money.swift"], "BookTests")
+    with pytest.raises(names.Unknown, match="perhaps Ledger"):
+        names.modules("Journal,Leger")
+    with pytest.raises(names.Unknown, match="perhaps diary"):
+        names.pytest_choice("Browser", ["dairy"])
+    with pytest.raises(names.Unknown, match="no test of test_diary.py"):
+        names.pytest_choice("Browser", ["diary", "no such words"])
+
+
+@pytest.mark.parametrize("words", [["diary", "ticks off"], ["Tests/Browser/test_diary.py::ticks_off"], ["test_diary", "ticks", "off"]])
+def test_a_browser_test_is_found_as_people_name_it(words):
+    assert names.pytest_choice("Browser", words) == ["Tests/Browser/test_diary.py", "-k", "ticks_off"]
+
+
+def test_the_last_line_names_what_failed_and_what_was_skipped():
+    swift = Phase("Swift tests", 0, 61, True, ['➜ Suite "From outside" skipped: "no folder"', "✔ Test run with 12 tests passed"])
+    browser = Phase("browser tests", 61, 70, False, ["SKIPPED [2] test_a.py:3: no screen", "1 failed, 4 passed, 2 skipped in 9.00s"])
+    assert phases.last_line([Phase("build", 0, 1, True, [])]) == "all tests passed"
+    assert phases.last_line([swift]) == 'all tests that ran passed; skipped: "From outside"'
+    assert phases.last_line([swift, browser]) == 'failed: browser tests; skipped: "From outside"; test_a.py:3: no screen'
+    assert phases.table([swift], 61).splitlines()[1].split() == ["Swift", "tests", "0:00", "1:01", "12"]
+
+
+def test_a_command_that_stays_silent_is_ended_and_fails(monkeypatch):
+    monkeypatch.setattr(phases, "SILENCE", 0)
+    monkeypatch.setattr(phases, "threads", lambda _: "")
+    monkeypatch.setenv("ZVONOK_TEST_PORTS", "1")
+    run = phases.Run()
+    assert not run.phase("asleep", ["sleep", "600"])
+    assert "nothing was said" in run.log.read_text()
+    run.log.unlink()

@@ -1,0 +1,73 @@
+"""Finds the tests that somebody names: by type, function or file, or by words of the title that a run prints."""
+
+import difflib
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+from stack.layout import ROOT
+
+TESTS = ROOT / "Tests"
+#: A suite or a test with its title, if it has one, and the name that is declared next.
+DECLARATION = re.compile(r'@(?:Suite|Test)\b(?:\(\s*"((?:[^"\\]|\\.)*)")?.*?\b(struct|class|enum|func) (\w+)', re.DOTALL)
+
+
+class Unknown(Exception):
+    """Nothing has that name; the text says what has a similar one."""
+
+    def __init__(self, what: str, name: str, known: Iterable[str]) -> None:
+        near = difflib.get_close_matches(name, sorted(set(known)), n=3)
+        super().__init__(f"no {what} is called «{name}»" + (f"; perhaps {', '.join(near)}" if near else ""))
+
+
+def modules(names: str, others: Iterable[str] = ()) -> list[str]:
+    """The modules of a list with commas, as their folders are spelt. `others` are what else a misspelt name may have meant."""
+    known = {folder.name.lower(): folder.name for folder in TESTS.iterdir() if any(folder.glob("*Tests.swift"))}
+    for name in names.split(","):
+        if name.lower() not in known:
+            raise Unknown("module with tests", name, [*known.values(), *others])
+    return [known[name.lower()] for name in names.split(",")]
+
+
+def swift_filter(files: list[Path], name: str) -> str:
+    """A pattern for identifiers of tests, which read `Module.Suite/function(labels)/File.swift:line:column`."""
+    suite, _, function = name.removesuffix("()").rpartition("/")
+    by_name, by_title, known = [], [], []
+    for file in files:
+        place = rf"/{re.escape(file.name)}:"
+        if Path(name).name in (file.name, file.stem) and Path(name).suffix:
+            return place
+        text = file.read_text()
+        if file.stem == name and not re.search(rf"\bstruct {name}\b", text):
+            return place
+        for title, kind, declared in DECLARATION.findall(text):
+            known.append(declared)
+            pattern = rf"[./]{declared}\(.*{place}" if kind == "func" else rf"[./]{declared}/"
+            if declared == function and not suite:
+                by_name.append(pattern)
+            elif declared == function and re.search(rf"\b(struct|extension) {re.escape(suite)}\b", text):
+                by_name.append(rf"[./]{suite}/{declared}[(/]")
+            elif name.casefold() in title.casefold():
+                by_title.append(pattern)
+        # A suite needs no `@Suite`.
+        if re.search(rf"\bstruct {re.escape(name)}\b", text) and "@Test" in text:
+            by_name.append(rf"[./]{name}/")
+    if not by_name and not by_title:
+        raise Unknown("suite or test", name, known)
+    return "|".join(dict.fromkeys(by_name or by_title))
+
+
+def pytest_choice(folder: str, words: list[str]) -> list[str]:
+    """What pytest is told for no name, for a file like `diary`, or for a file and words of its tests' names."""
+    if not words:
+        return [f"Tests/{folder}"]
+    file, _, test = words[0].partition("::")
+    known = {path.stem.removeprefix("test_"): path for path in (TESTS / folder).glob("test_*.py")}
+    stem = Path(file).stem.removeprefix("test_")
+    if stem not in known:
+        raise Unknown(f"file of Tests/{folder}", file, known)
+    chosen = "_".join(" ".join([test, *words[1:]]).split())
+    tests = re.findall(r"^def (test_\w+)", known[stem].read_text(), re.MULTILINE)
+    if not any(chosen.partition("[")[0].lower() in one.lower() for one in tests):
+        raise Unknown(f"test of {known[stem].name}", chosen, tests)
+    return [str(known[stem].relative_to(ROOT)), *(["-k", chosen] if chosen else [])]

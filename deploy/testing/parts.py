@@ -1,0 +1,103 @@
+"""The parts of a run, each as the phases that it takes."""
+
+import os
+import re
+import shlex
+import subprocess
+import sys
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from stack.layout import ROOT, TOOLS
+
+from testing.phases import Run, count
+
+PYTHON = TOOLS / "tests" / "bin" / "python"
+BUILT = ROOT / ".build" / "debug"
+NOTHING = re.compile(r"(?!)")
+#: What services under test say of the faults they are given would bury what a reader looks for: it stays in the log.
+VERDICTS = re.compile(r"^✘ |^↳ |^✔ Suite |^✔ Test run |^error: |Fatal error|unexpected signal")
+
+
+def side_by_side(run: Run, *lanes: Callable[[], object]) -> None:
+    """Does all of them at once."""
+    with ThreadPoolExecutor(len(lanes)) as pool:
+        try:
+            for lane in [pool.submit(lane) for lane in lanes]:
+                lane.result()
+        except BaseException:
+            run.interrupt()
+            raise
+
+
+def checks(run: Run) -> None:
+    run.phase("checks of new code", ["deploy/checks/run"])
+    catalogues = sorted(str(file.relative_to(ROOT)) for folder in ("Shared", "Services") for file in (ROOT / folder).rglob("*.po"))
+    # One at a time, for they have texts in common; a broken one does not hide the next.
+    each = "; ".join(f"msgfmt --check -o /dev/null {shlex.quote(catalogue)} || failed=1" for catalogue in catalogues)
+    run.phase("catalogues", ["sh", "-c", f"failed=0; {each}; exit $failed"], shown=re.compile("^(?!.*warning: header field)"))
+
+
+def pytest(run: Run, name: str, choice: list[str], environment: dict[str, str] | None = None) -> None:
+    run.phase(name, [PYTHON, "-m", "pytest", "-q", "-rfEs", "-p", "no:cacheprovider", *choice], environment)
+
+
+def build(run: Run, modules: list[str] | None) -> None:
+    """The tests of these modules, of all for none; for `None` the programs alone. Under another clock they are built already."""
+    if "FAKETIME" in os.environ or (modules is None and "ZVONOK_BIN" in os.environ):
+        return
+    command = ["swift", "build", *([] if modules is None else ["--build-tests"])]
+    # Progress line by line is for somebody who watches.
+    shown = None if sys.stdout.isatty() else re.compile(r"^(?!\[\d+/\d+\] )")
+    run.phase("build", command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown)
+
+
+def start_servers(run: Run, modules: list[str]) -> dict[str, str]:
+    """Starts Postgres, and the broker if tests of these modules ask for it; gives the variables by which tests find them."""
+    files = [file for module in modules for file in (ROOT / "Tests" / module).rglob("*.swift")]
+    needs_broker = not modules or any(re.search(r"TestServers\.(amqp|management|mqtt)", file.read_text()) for file in files)
+    command = ["deploy/servers", "start", str(run.folder / "servers"), "--ports", str(run.ports)]
+    run.phase("test servers", command + ([] if needs_broker else ["--without-broker"]), shown=re.compile("^(?!export )"))
+    said = [line for phase in run.phases if phase.name == "test servers" for line in phase.said]
+    return {found[1]: found[2] for line in said if (found := re.fullmatch(r'export (\w+)="(.*)"', line))}
+
+
+def swift_tests(run: Run, servers: dict[str, str], chosen: str | None) -> None:
+    # `DoomedProcesses` are no tests: `CrashTests` start them as processes that die.
+    command: list[str | Path] = [BUILT / "ZvonokPackageTests.xctest", "--testing-library", "swift-testing", "--skip", "DoomedProcesses"]
+    # All tests at once would only wait for each other, and for their time to be over.
+    width = {"SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH": str(4 * len(os.sched_getaffinity(0)))}
+    run.phase("Swift tests", command + (["--filter", chosen] if chosen else []), servers | width, VERDICTS)
+    for phase in run.phases:
+        if phase.name == "Swift tests" and phase.is_passed and not count(phase):
+            print("error: no test was run")
+            phase.is_passed = False
+    stop_servers(run)
+
+
+def stop_servers(run: Run) -> None:
+    if (run.folder / "servers").exists():
+        subprocess.run([ROOT / "deploy" / "servers", "stop", run.folder / "servers", "--wipe"])
+
+
+def installation(run: Run, name: str) -> dict[str, str]:
+    """Where an installation of this run lives, and from which programs."""
+    programs = os.environ.get("ZVONOK_BIN", str(BUILT))
+    return {"ZVONOK_BIN": programs, "ZVONOK_RUN": str(run.folder / name), "ZVONOK_PORTS": str(run.ports + 100)}
+
+
+def released(run: Run, choice: list[str]) -> None:
+    pytest(run, "released versions", choice, installation(run, "released"))
+
+
+def browser(run: Run, choice: list[str]) -> None:
+    place = installation(run, "browser")
+    if run.phase("demo for the browser", ["deploy/up", "--detach", "--for-tests"], place):
+        pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(run.folder / "browser" / "demo.json")})
+
+
+def stop_installations(run: Run) -> None:
+    """Also those of tests that were interrupted."""
+    for secrets in list(run.folder.glob("**/secrets.json")):
+        subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=os.environ | {"ZVONOK_RUN": str(secrets.parent)}, capture_output=True)

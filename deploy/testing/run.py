@@ -1,0 +1,134 @@
+"""`deploy/test`: which parts a run has, and in which order."""
+
+import argparse
+import os
+import shutil
+import signal
+import subprocess
+import sys
+
+from stack.layout import ROOT, demo_layout
+from stack.supervisor import is_alive
+
+from testing import names, parts
+from testing.phases import Run
+
+#: What is no module of Swift.
+OTHERS = ["Browser", "Released", "Deploy", "Checks", "Year", "Packages"]
+
+
+def is_green(run: Run) -> bool:
+    return all(phase.is_passed for phase in run.phases)
+
+
+def build_with_servers(run: Run, modules: list[str]) -> dict[str, str]:
+    """The servers start while the compiler works."""
+    servers: dict[str, str] = {}
+    parts.side_by_side(run, lambda: parts.build(run, modules), lambda: servers.update(parts.start_servers(run, modules)))
+    return servers
+
+
+def everything(run: Run) -> None:
+    """What fails in seconds goes first, and ends the run when it does."""
+    parts.side_by_side(run, lambda: parts.checks(run), lambda: parts.pytest(run, "commands and demo", ["Tests/Deploy"]))
+    if not is_green(run):
+        return
+    servers = build_with_servers(run, [])
+    if not is_green(run):
+        return
+    parts.swift_tests(run, servers, None)
+    parts.released(run, ["Tests/Released"])
+    parts.browser(run, ["Tests/Browser"])
+
+
+def of_modules(run: Run, modules: list[str], name: str) -> None:
+    files = sorted(file for module in modules for file in (names.TESTS / module).rglob("*.swift"))
+    chosen = names.swift_filter(files, name) if name else None
+    servers = build_with_servers(run, modules)
+    if is_green(run):
+        parts.swift_tests(run, servers, chosen)
+
+
+def against_running(run: Run, choice: list[str]) -> None:
+    """Builds and starts nothing, and says so where the sources have moved on."""
+    layout = demo_layout()
+    supervisor = layout.folder / "supervisor.pid"
+    if not is_alive(supervisor) or not layout.played.exists():
+        sys.exit(f"deploy/test: no demo school runs in {layout.folder}; `deploy/up --detach` starts one")
+    sources = [file for folder in ("Services", "Shared") for file in (ROOT / folder).rglob("*") if file.is_file() and file.suffix != ".md"]
+    newest = max(sources, key=lambda file: file.stat().st_mtime)
+    parts.pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(layout.demo)})
+    if newest.stat().st_mtime > supervisor.stat().st_mtime:
+        print(f"{newest.relative_to(ROOT)} is newer than what runs: `deploy/up --detach` brings it in")
+
+
+def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
+    if not what:
+        everything(run)
+    elif what == "Checks":
+        parts.checks(run)
+    elif what == "Deploy":
+        parts.pytest(run, "commands and demo", names.pytest_choice(what, words))
+    elif is_running:
+        against_running(run, names.pytest_choice(what, words))
+    elif what in ("Browser", "Released"):
+        choice = names.pytest_choice(what, words)
+        parts.build(run, None)
+        if is_green(run):
+            (parts.browser if what == "Browser" else parts.released)(run, choice)
+    else:
+        of_modules(run, names.modules(what, OTHERS), " ".join(words))
+
+
+def by_another_clock(run: Run, moment: str, what: str, words: list[str]) -> None:
+    """Builds, since nothing can be compiled by another clock, and becomes the same command at that moment."""
+    if what in ("Browser", "Released"):
+        parts.build(run, None)
+    elif what != "Deploy":
+        parts.build(run, names.modules(what, OTHERS) if what else [])
+    if is_green(run):
+        os.chdir(ROOT)
+        again = ["deploy/test", *filter(None, [what]), *words]
+        os.execv(parts.PYTHON, [str(parts.PYTHON), "Tests/Deploy/another_clock.py", moment, *again])
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="deploy/test", add_help=False, usage="see deploy/test --help")
+    parser.add_argument("--at")
+    parser.add_argument("--running", action="store_true")
+    parser.add_argument("what", nargs="?", default="")
+    parser.add_argument("words", nargs="*")
+    arguments = parser.parse_intermixed_args()
+    what = next((other for other in OTHERS if other.lower() == arguments.what.lower()), arguments.what)
+    if arguments.running and (what != "Browser" or arguments.at):
+        parser.error("--running goes with Browser, and without --at")
+    if what in ("Checks", "Year", "Packages") and (arguments.at or arguments.words):
+        parser.error(f"{what} takes no --at and no names")
+
+    if subprocess.run([ROOT / "deploy" / "install", "checks" if what == "Checks" else "tests"]).returncode != 0:
+        sys.exit("deploy/test: deploy/install failed")
+    os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
+    if what in ("Year", "Packages"):
+        os.chdir(ROOT)
+        os.execv(parts.PYTHON, [str(parts.PYTHON), "-m", "pytest", "-v", "-s", f"Tests/Deploy/{what.lower()}.py"])
+
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    run = Run()
+    try:
+        if arguments.at:
+            by_another_clock(run, arguments.at, what, arguments.words)
+        else:
+            chosen(run, what, arguments.words, arguments.running)
+    except names.Unknown as unknown:
+        sys.exit(f"deploy/test: {unknown}")
+    except KeyboardInterrupt:
+        run.interrupt()
+        sys.exit(130)
+    finally:
+        parts.stop_installations(run)
+        shutil.rmtree(run.folder, ignore_errors=True)
+    sys.exit(0 if run.verdict() else 1)
+
+
+if __name__ == "__main__":
+    main()
