@@ -159,6 +159,15 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         }
     }
 
+    @Test("the menu's file has no key that nobody reads, and names only sections that it has") func menuFile() throws {
+        let file = try #require(JSONSerialization.jsonObject(with: Data(contentsOf: Menu.file)) as? [String: Any])
+        let lines = file.values.flatMap { $0 as? [[String: Any]] ?? [$0 as? [String: Any] ?? [:]] }
+        let known = Set(Mirror(reflecting: Navigation.profile).children.compactMap(\.label))
+        #expect(lines.count > 40 && Set(lines.flatMap(\.keys)).subtracting(known) == [])
+        #expect(Menu.shared.ofParents.subtracting(Navigation.family.map(\.section)) == [])
+        #expect(Set(Navigation.starts).subtracting(Navigation.staff.map(\.section)) == [])
+    }
+
     @Test("what does not fit stands under «more»: nothing is lost on a wide screen or a phone") func more() throws {
         let sections = Navigation.staff.map(\.section)
         let frame = Frame(for: try visit(sections: sections, viewer: mother), title: "x", section: "people")
