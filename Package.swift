@@ -41,11 +41,12 @@ extension [SwiftSetting] {
 extension Target {
     /// A module that services share.
     static func shared(
-        _ name: String, _ dependencies: [Dependency] = [], resources: [Resource] = [], beside: [String] = ["README.md"]
+        _ name: String, _ dependencies: [Dependency] = [], resources: [Resource] = [], beside: [String] = ["README.md"],
+        linking: [LinkerSetting] = []
     ) -> Target {
         .target(
             name: name, dependencies: dependencies, path: "Shared/\(name)", exclude: beside,
-            resources: resources, swiftSettings: .strict)
+            resources: resources, swiftSettings: .strict, linkerSettings: linking)
     }
 
     /// A service is one executable; what it has in common with the others comes from `Shared`.
@@ -106,7 +107,8 @@ let shims: [Target] = [
 ]
 
 let sharedModules: [Target] = [
-    .shared("Kernel", [.crypto], beside: []),
+    // Every program stands on Kernel, so all debug builds are linked by lld, which is several times quicker than gold.
+    .shared("Kernel", [.crypto], beside: [], linking: [.unsafeFlags(["-use-ld=lld"], .when(configuration: .debug))]),
     .shared("Events", ["Kernel"], beside: ["README.md", "asyncapi.json"]),
     .shared("Executors", ["CEpoll", .deque]),
     .shared("Postgres", ["CLibPQ", "Executors", "Kernel", .logging, .metrics, .deque, .crypto]),
