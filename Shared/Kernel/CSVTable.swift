@@ -102,6 +102,10 @@ public struct CSVTable: Sendable {
                     Damage(line: record.line, reason: "\(record.fields.count) fields where the header has \(columns.count)"))
                 continue
             }
+            guard record.fields.allSatisfy(\.canBeKept) else {
+                damage.append(Damage(line: record.line, reason: "a field holds signs that are no text"))
+                continue
+            }
             var named: [String: String] = [:]
             for (column, value) in zip(columns, record.fields) { named[column] = value.trimmingCharacters(in: .whitespacesAndNewlines) }
             rows.append(Row(line: record.line, fields: named))

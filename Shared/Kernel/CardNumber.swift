@@ -66,6 +66,8 @@ public struct CardNumber: Sendable, Hashable, Codable {
     ///   and ten digits mean DEZ 10, unless they are more than 32 bits hold: then they can only be hexadecimal.
     /// - Throws: ``CardNumberRefused`` with what is wrong with it.
     public init(_ text: String, as notation: Notation? = nil) throws(CardNumberRefused) {
+        // The longest notation has 34 signs, and may have a blank behind each.
+        guard text.utf8.count <= 200 else { throw .notANumber(String(decoding: text.utf8.prefix(40), as: UTF8.self)) }
         var letters: [Character] = []
         for character in text.uppercased() where !character.isWhitespace {
             letters.append(Self.latin[character] ?? character)

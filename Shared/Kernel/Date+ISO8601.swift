@@ -9,7 +9,7 @@ extension Date {
         let day = Day(daysSince1970: rest < 0 ? days - 1 : days)
         let (seconds, millisecond) = milliseconds.quotientAndRemainder(dividingBy: 1000)
         func digits(_ number: Int, _ width: Int) -> [UInt8] {
-            var rest = number
+            var rest = max(0, number)
             var result = [UInt8](repeating: 48, count: width)
             for index in stride(from: width - 1, through: 0, by: -1) {
                 result[index] += UInt8(rest % 10)

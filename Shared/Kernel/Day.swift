@@ -1,7 +1,11 @@
 /// A calendar day without a time or a zone: school days, birth dates, terms.
 ///
-/// Counted by the proleptic Gregorian calendar; `2026-11-20` in every text form.
+/// Counted by the proleptic Gregorian calendar; `2026-11-20` in every text form. What is read lies in ``range``; what is counted from it, or
+/// comes from a database, may lie outside and can still be counted with and written.
 public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConvertible {
+    /// The days that are taken from people and programs: from 1900 to 2199.
+    public static let range = Day(daysSince1970: count(1900, 1, 1))...Day(daysSince1970: count(2199, 12, 31))
+
     public let year: Int
     /// 1 to 12.
     public let month: Int
@@ -31,8 +35,13 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
         year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
     }
 
-    /// Reads `2026-11-20`; nil for any other form.
+    /// Reads `2026-11-20`; nil for any other form, and outside ``range``.
     public init?(_ iso: String) {
+        guard let day = Day(ofAnyYear: iso), Self.range.contains(day) else { return nil }
+        self = day
+    }
+
+    private init?(ofAnyYear iso: String) {
         var iso = iso
         let day: Day? = iso.withUTF8 { Day(ascii: UnsafeRawBufferPointer($0)) }
         guard let day else { return nil }
@@ -72,16 +81,17 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
     /// `2026-11-20`.
     public var iso: String {
         let two = { (number: Int) in number < 10 ? "0\(number)" : "\(number)" }
-        return String(repeating: "0", count: 4 - String(year).count) + "\(year)-\(two(month))-\(two(day))"
+        return String(repeating: "0", count: max(0, 4 - String(year).count)) + "\(year)-\(two(month))-\(two(day))"
     }
 
+    /// A day outside ``range`` is read as its nearest end: what was kept or told «until 9999-12-31» still means «for ever».
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         let text = try container.decode(String.self)
-        guard let day = Day(text) else {
+        guard let day = Day(ofAnyYear: text) else {
             throw DecodingError.dataCorruptedError(in: container, debugDescription: "«\(text)» is no day")
         }
-        self = day
+        self = min(max(day, Self.range.lowerBound), Self.range.upperBound)
     }
 
     public func encode(to encoder: any Encoder) throws {

@@ -1,14 +1,20 @@
 /// An amount of roubles in whole kopecks. Never floating; negative for what goes out.
+///
+/// Counting with it never traps: a result that does not fit stays at the end of what fits, where it is not ``isPossible``.
 public struct Money: Sendable, Hashable, Comparable, Codable {
     public let kopecks: Int64
 
     public static let zero = Money(kopecks: 0)
+    /// The most that is taken from a form or a list, with either sign: a thousand million roubles.
+    public static let mostWritten = Money(kopecks: 100_000_000_000)
+    /// The most that sums come to, with either sign: ten thousand times ``mostWritten``.
+    public static let mostPossible = Money(kopecks: 1_000_000_000_000_000)
 
     public init(kopecks: Int64) { self.kopecks = kopecks }
 
     /// Reads an amount as people type it: `45`, `45,5`, `45.50`, `1 200,00`, with a sign or without.
     ///
-    /// Gives nil for anything else, for more than two decimals, and for what does not fit.
+    /// Gives nil for anything else, for more than two decimals, and beyond ``mostWritten``.
     public init?(_ text: String) {
         var digits = text.filter { !$0.isWhitespace }
         var sign: Int64 = 1
@@ -25,23 +31,34 @@ public struct Money: Sendable, Hashable, Comparable, Codable {
             guard (1...2).contains(parts[1].count), let read = Int64(parts[1]) else { return nil }
             kopecks = parts[1].count == 1 ? read * 10 : read
         }
-        let (whole, overflows) = roubles.multipliedReportingOverflow(by: 100 * sign)
-        guard !overflows, case let (sum, tooLarge) = whole.addingReportingOverflow(sign * kopecks), !tooLarge else {
-            return nil
-        }
-        self.init(kopecks: sum)
+        let sum = Money(roubles: roubles) + Money(kopecks: kopecks)
+        guard sum <= Self.mostWritten else { return nil }
+        self.init(kopecks: sign * sum.kopecks)
     }
 
     /// An amount of whole roubles.
-    public init(roubles: Int64) { self.init(kopecks: roubles * 100) }
+    public init(roubles: Int64) { self = Money(kopecks: roubles) * 100 }
 
     /// Without its sign.
-    public var absolute: Money { Money(kopecks: abs(kopecks)) }
+    public var absolute: Money { kopecks < 0 ? -self : self }
 
-    public static func + (left: Money, right: Money) -> Money { Money(kopecks: left.kopecks + right.kopecks) }
-    public static func - (left: Money, right: Money) -> Money { Money(kopecks: left.kopecks - right.kopecks) }
-    public static prefix func - (money: Money) -> Money { Money(kopecks: -money.kopecks) }
-    public static func * (money: Money, count: Int) -> Money { Money(kopecks: money.kopecks * Int64(count)) }
+    /// Whether it is within ``mostPossible``; anything else is a mistake, and is shown as one.
+    public var isPossible: Bool { absolute <= Self.mostPossible }
+
+    private init(_ result: (partialValue: Int64, overflow: Bool), isNegative: Bool) {
+        kopecks = result.overflow ? (isNegative ? Int64.min : Int64.max) : result.partialValue
+    }
+
+    public static func + (left: Money, right: Money) -> Money {
+        Money(left.kopecks.addingReportingOverflow(right.kopecks), isNegative: right.kopecks < 0)
+    }
+    public static func - (left: Money, right: Money) -> Money {
+        Money(left.kopecks.subtractingReportingOverflow(right.kopecks), isNegative: right.kopecks > 0)
+    }
+    public static func * (money: Money, count: Int) -> Money {
+        Money(money.kopecks.multipliedReportingOverflow(by: Int64(count)), isNegative: (money.kopecks < 0) != (count < 0))
+    }
+    public static prefix func - (money: Money) -> Money { Money.zero - money }
     public static func += (left: inout Money, right: Money) { left = left + right }
     public static func -= (left: inout Money, right: Money) { left = left - right }
     public static func < (left: Money, right: Money) -> Bool { left.kopecks < right.kopecks }

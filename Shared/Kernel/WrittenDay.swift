@@ -10,6 +10,8 @@ public struct WrittenDay: Sendable, Equatable {
         case ambiguous
         /// `31.02.2013`.
         case notInCalendar
+        /// `31.12.9999`: outside ``Day/range``.
+        case tooFar
     }
 
     /// - Parameter lastYear: the latest year that two digits may mean: of `14` and `98` the one is 2014 and the other 1998.
@@ -66,6 +68,7 @@ public struct WrittenDay: Sendable, Equatable {
         default: throw .unreadable
         }
         guard let found = Day(year: full, month: month, day: ofMonth) else { throw .notInCalendar }
+        guard Day.range.contains(found) else { throw .tooFar }
         return found
     }
 

@@ -12,7 +12,7 @@ public enum RefusedRows {
             for damage in table.damage where why[damage.line] != nil { rows[damage.line] = damage.cells }
         }
         let header = tables.first?.header ?? []
-        let width = max(header.count, rows.values.map(\.count).max() ?? 0)
+        let width = min(max(header.count, rows.values.map(\.count).max() ?? 0), TableLimits.columns)
         func filled(_ cells: [String]) -> [Spreadsheet.Cell] {
             (0..<width).map { cells.indices.contains($0) && !cells[$0].isEmpty ? .text(cells[$0]) : .empty }
         }

@@ -13,7 +13,7 @@ extension Day: Column {
     private static var epochOffset: Int { 10_957 }
 
     public static var postgresType: PostgresType { .date }
-    public func encode(into bytes: inout [UInt8]) -> Bool { Int32(daysSince1970 - Self.epochOffset).encode(into: &bytes) }
+    public func encode(into bytes: inout [UInt8]) -> Bool { Int32(clamping: daysSince1970 - Self.epochOffset).encode(into: &bytes) }
     public static func decode(_ bytes: UnsafeRawBufferPointer?, type: PostgresType) throws(ColumnMismatch) -> Day {
         Day(daysSince1970: Int(try Int32.decode(bytes, type: type)) + epochOffset)
     }

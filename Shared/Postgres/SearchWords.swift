@@ -28,9 +28,9 @@ public enum SearchWords {
         return words.dropFirst().reduce(either(first)) { "\($0) && \(either($1))" }
     }
 
-    /// Whether a name has all the words, or words that begin so.
+    /// Whether a name has all the words, or words that begin so. It is asked of every name, so only the beginning of a long text counts.
     public static func match(_ text: String, in name: String) -> Bool {
-        let (wanted, there) = (of(text), of(name))
+        let (wanted, there) = (of(String(text.prefix(200))), of(name))
         return !wanted.isEmpty && wanted.allSatisfy { word in there.contains { $0.hasPrefix(word) } }
     }
 }

@@ -28,7 +28,7 @@ extension CSVTable {
             table = CSVTable(try Table(try TableFile(data, name: name), as: [kind]))
         } catch {
             // An importer that finds columns missing says so by itself, as it always did.
-            guard let text = String(validating: data, as: UTF8.self), !text.contains("\0") else { throw error }
+            guard let text = String(validating: data, as: UTF8.self), text.canBeKept else { throw error }
             table = CSVTable(text)
         }
         self = table

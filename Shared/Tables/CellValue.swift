@@ -76,6 +76,7 @@ public enum CellValue: Sendable {
         case .unreadable: Sentence("This is no day: write it like 14.05.2013.")
         case .ambiguous: Sentence("This may be two days, for some countries write the month first: write it like 14.05.2013.")
         case .notInCalendar: Sentence("There is no such day in the calendar: write it like 14.05.2013.")
+        case .tooFar: Sentence("This day is too far away: the years from 1900 to 2199 are taken.")
         }
     }
 

@@ -47,6 +47,8 @@ public enum TableLimits {
 
     static let tooLarge = FileRefused(
         Sentence("The file is larger than any list of a school: it may have %@ MB and %@ rows.", "\(bytes >> 20)", "\(rows)"))
+    static let cannotBeKept = FileRefused(
+        Sentence("The file holds signs that are no text: the character 0, or letters with dozens of accents."))
 }
 
 extension String {

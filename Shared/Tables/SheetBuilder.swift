@@ -1,3 +1,5 @@
+import Kernel
+
 /// Gathers the cells of one sheet as a reader comes upon them.
 struct SheetBuilder {
     private var rows: [Sheet.Row] = []
@@ -11,7 +13,7 @@ struct SheetBuilder {
 
     /// - Parameter number: of the row; nil for the one after the last.
     mutating func beginRow(_ number: Int? = nil, isHidden: Bool = false) {
-        lastNumber = min(number ?? lastNumber + 1, Self.last)
+        lastNumber = min(max(1, number ?? lastNumber + 1), Self.last)
         self.isHidden = isHidden
         cells = []
         column = 0
@@ -23,6 +25,7 @@ struct SheetBuilder {
         column = place + 1
         let text = text.cell
         guard !text.isEmpty else { return }
+        guard text.canBeKept else { throw TableLimits.cannotBeKept }
         guard place < TableLimits.columns else {
             throw FileRefused(Sentence("Something stands in column %@: no list is so wide.", Sheet.letters(ofColumn: place)))
         }

@@ -10,7 +10,10 @@ extension Table {
         for one in damage { lines[one.line] = one.cells.isEmpty ? "\"" : line(one.cells, instead: "…") }
         let first = max(2, lines.keys.min() ?? 2)
         lines[first - 1] = Self.joined(header)
-        return (1...max(first, lines.keys.max() ?? first)).map { lines[$0] ?? "" }.joined(separator: "\n")
+        // A damaged file may name any row: those beyond the last of a spreadsheet follow one another.
+        let last = min(max(first, lines.keys.max() ?? first), 1 << 20)
+        let numbers: [Int] = Array(1...last) + lines.keys.filter { $0 > last }.sorted()
+        return numbers.map { lines[$0] ?? "" }.joined(separator: "\n")
     }
 
     /// - Parameter instead: of what stands where nobody asked.

@@ -18,9 +18,9 @@ enum TextBytes {
     static func decode(_ data: Data) throws(FileRefused) -> (text: String, encoding: Encoding) {
         // The byte 1A ends a text of old programs.
         let bytes = [UInt8](data.contains(0) ? data : data.prefix { $0 != 0x1A })
-        if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { return (composed(String(decoding: bytes.dropFirst(3), as: UTF8.self)), .utf8) }
-        if bytes.starts(with: [0xFF, 0xFE]) { return (composed(utf16(bytes.dropFirst(2), isLittle: true)), .utf16) }
-        if bytes.starts(with: [0xFE, 0xFF]) { return (composed(utf16(bytes.dropFirst(2), isLittle: false)), .utf16) }
+        if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { return (try composed(String(decoding: bytes.dropFirst(3), as: UTF8.self)), .utf8) }
+        if bytes.starts(with: [0xFF, 0xFE]) { return (try composed(utf16(bytes.dropFirst(2), isLittle: true)), .utf16) }
+        if bytes.starts(with: [0xFE, 0xFF]) { return (try composed(utf16(bytes.dropFirst(2), isLittle: false)), .utf16) }
         // Separators and digits have an empty half in UTF-16; in no other text there is a zero.
         let beginning = bytes.prefix(4096)
         if beginning.contains(0) {
@@ -28,11 +28,12 @@ enum TextBytes {
             let isLittle = empty.count { $0 % 2 == 1 } * 2 > empty.count
             // A picture has one here and there, and on both sides.
             guard empty.count * 100 > beginning.count, empty.allSatisfy({ ($0 % 2 == 1) == isLittle }) else { throw noText }
-            return (composed(utf16(bytes[...], isLittle: isLittle)), .utf16)
+            return (try composed(utf16(bytes[...], isLittle: isLittle)), .utf16)
         }
         // No text has control characters but tabs and the ends of lines and pages.
         if beginning.contains(where: { $0 < 32 && !(9...13).contains($0) }) { throw noText }
-        if let text = String(validating: bytes, as: UTF8.self) { return (composed(text), .utf8) }
+        if let text = String(validating: bytes, as: UTF8.self) { return (try composed(text), .utf8) }
+        guard !bytes.contains(0) else { throw TableLimits.cannotBeKept }
         // The right table gives Russian: the letters that are frequent in it, and no capitals inside a word.
         let candidates: [(Encoding, [Unicode.Scalar])] = [(.windows1251, windows1251), (.koi8, koi8), (.dos, dos)]
         var best = (encoding: Encoding.windows1251, table: windows1251, score: Int.min)
@@ -47,7 +48,8 @@ enum TextBytes {
     }
 
     /// «й» may come as «и» and a sign above it, as Macs write names of files: it is one letter here.
-    private static func composed(_ text: String) -> String {
+    private static func composed(_ text: String) throws(FileRefused) -> String {
+        guard text.canBeKept else { throw TableLimits.cannotBeKept }
         let hasSigns = text.unicodeScalars.contains { (0x300...0x36F).contains($0.value) }
         return hasSigns ? text.precomposedStringWithCanonicalMapping : text
     }

@@ -110,7 +110,7 @@ public struct Catalogue: Sendable {
 
     /// 0 for 1, 21, 31…; 1 for 2–4, 22–24…; 2 for the rest.
     static func russianForm(_ count: Int) -> Int {
-        let (ten, hundred) = (abs(count) % 10, abs(count) % 100)
+        let (ten, hundred) = (count.magnitude % 10, count.magnitude % 100)
         if ten == 1, hundred != 11 { return 0 }
         return (2...4).contains(ten) && !(12...14).contains(hundred) ? 1 : 2
     }

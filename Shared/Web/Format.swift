@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// How money, days and times are written for a reader.
+/// How money, days and times are written for a reader. A sum or a day beyond its range is written as the mistake that it is.
 public struct Format: Sendable {
     public let language: Language
     public let zone: SchoolZone
@@ -26,13 +26,14 @@ public struct Format: Sendable {
     ]
 
     /// `412,50 ₽`, whole roubles without kopecks; a minus sign, not a hyphen; a space between thousands.
-    public func money(_ money: Money) -> String { amount(money) + Self.space + "₽" }
+    public func money(_ money: Money) -> String { money.isPossible ? amount(money) + Self.space + "₽" : wrongSum }
 
     /// Like ``money(_:)``, with a plus before what comes in.
-    public func signed(_ money: Money) -> String { (money > .zero ? "+" : "") + self.money(money) }
+    public func signed(_ money: Money) -> String { (money > .zero && money.isPossible ? "+" : "") + self.money(money) }
 
     /// The figure alone, without the sign of the currency.
     public func amount(_ money: Money) -> String {
+        guard money.isPossible else { return wrongSum }
         let rest = money.absolute.kopecks % 100
         let point = language == .russian ? "," : "."
         return (money < .zero ? "−" : "") + whole(money) + (rest == 0 ? "" : "\(point)\(rest < 10 ? "0" : "")\(rest)")
@@ -40,6 +41,7 @@ public struct Format: Sendable {
 
     /// Roubles and kopecks apart, for large figures: `412` and `,50 ₽`.
     public func parts(_ money: Money) -> (whole: String, rest: String) {
+        guard money.isPossible else { return (wrongSum, "") }
         let rest = money.absolute.kopecks % 100
         let point = language == .russian ? "," : "."
         return ((money < .zero ? "−" : "") + whole(money), "\(point)\(rest < 10 ? "0" : "")\(rest)\(Self.space)₽")
@@ -47,7 +49,7 @@ public struct Format: Sendable {
 
     /// `2,4 МБ`: of 1024 × 1024 bytes, rounded up to a tenth, so that what is over a limit never looks like the limit.
     public func megabytes(_ bytes: Int) -> String {
-        let tenths = (bytes * 10 + (1 << 20) - 1) >> 20
+        let tenths = (min(bytes, 1 << 50) * 10 + (1 << 20) - 1) >> 20
         let (point, unit) = language == .russian ? (",", "МБ") : (".", "MB")
         return "\(tenths / 10)" + (tenths % 10 == 0 ? "" : "\(point)\(tenths % 10)") + Self.space + unit
     }
@@ -56,6 +58,8 @@ public struct Format: Sendable {
     public func size(_ bytes: Int) -> String {
         bytes >= 1 << 20 ? megabytes(bytes) : "\((bytes + 1023) >> 10)\(Self.space)\(language == .russian ? "КБ" : "KB")"
     }
+
+    private var wrongSum: String { language == .russian ? "ошибка в сумме" : "wrong sum" }
 
     private func whole(_ money: Money) -> String {
         let digits = String(money.absolute.kopecks / 100)
@@ -70,6 +74,7 @@ public struct Format: Sendable {
 
     /// `20 ноября`, with the year when it is not this one.
     public func date(_ day: Day, thisYear: Int? = nil) -> String {
+        guard Day.range.contains(day) else { return (language == .russian ? "ошибка в дате" : "wrong day") + " (\(day.iso))" }
         let year = thisYear.map { $0 == day.year } ?? true ? "" : " \(day.year)"
         switch language {
         case .russian: return "\(day.day)\(Self.space)\(Self.monthsOfRussian[day.month - 1])\(year)"

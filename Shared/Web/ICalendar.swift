@@ -74,9 +74,21 @@ public struct ICalendar: Sendable {
         return day(utc.day(of: date)) + "T" + utc.timeOfDay(of: date).iso.replacing(":", with: "") + "00Z"
     }
 
+    /// Sign by sign: with an accent a comma is another letter, and still a comma to whoever reads the file.
     private static func escaped(_ text: String) -> String {
-        text.replacing("\\", with: "\\\\").replacing(";", with: "\\;").replacing(",", with: "\\,")
-            .replacing("\r\n", with: "\\n").replacing("\n", with: "\\n")
+        var (escaped, isAfterReturn) = ("", false)
+        for sign in text.unicodeScalars {
+            switch sign {
+            case "\\", ";", ",": escaped += "\\" + String(sign)
+            case "\n" where isAfterReturn: break
+            case "\r", "\n": escaped += "\\n"
+            // The standard has no way to write them.
+            case _ where sign.properties.generalCategory == .control && sign != "\t": break
+            default: escaped.unicodeScalars.append(sign)
+            }
+            isAfterReturn = sign == "\r"
+        }
+        return escaped
     }
 
     /// No line is longer than 75 bytes; the rest follows after a space, and no letter is torn apart.

@@ -228,11 +228,11 @@ extension Form {
     private init(parts: [Multipart.Part]) {
         var values: [String: [String]] = [:]
         var files: [String: [FormFile]] = [:]
-        for part in parts where !part.name.contains("\0") {
+        for part in parts {
             if let name = part.fileName {
                 if name.isEmpty, part.content.isEmpty { continue }
                 files[part.name, default: []].append(FormFile(name: name, content: part.content))
-            } else if let value = String(validating: part.content, as: UTF8.self), !value.contains("\0") {
+            } else if let value = String(validating: part.content, as: UTF8.self) {
                 values[part.name, default: []].append(value)
             }
         }

@@ -1,5 +1,6 @@
 public import Foundation
 public import HTTPTypes
+import Kernel
 
 /// What a resource shows: one value that a template turns into a page and an encoder into JSON.
 ///
@@ -143,37 +144,63 @@ public struct FormFile: Sendable, Equatable {
 }
 
 /// A form as it was sent: each name with its values, and with its files where it has some.
+///
+/// It holds no text with the character 0, none that weighs more than its letters can (`String.isOverweight`), and none over 1 MB. So whoever
+/// counts the letters of a value has bounded its bytes.
 public struct Form: Sendable {
     public let values: [String: [String]]
     public let files: [String: [FormFile]]
 
+    /// The names of which a value was left out for its weight.
+    let overweight: Set<String>
+
+    private static let mostBytes = 1 << 20
+    private static let mostBytesOfName = 500
+
+    /// Hears every name that is asked for: by it a test finds all fields of a route.
+    @TaskLocal static var asked: (@Sendable (String) -> Void)?
+
     public init(values: [String: [String]], files: [String: [FormFile]] = [:]) {
-        self.values = values
-        self.files = files
+        var (kept, overweight) = ([String: [String]](), Set<String>())
+        for (name, sent) in values where Self.isName(name) {
+            let light = sent.filter { $0.utf8.count <= Self.mostBytes && !$0.isOverweight }
+            if light.count < sent.count { overweight.insert(name) }
+            let texts = light.filter { !$0.hasZero }
+            if !texts.isEmpty || sent.isEmpty { kept[name] = texts }
+        }
+        self.values = kept
+        self.overweight = overweight
+        self.files = files.filter { Self.isName($0.key) }
     }
 
     /// Reads `a=1&b=%D1%8F`; what cannot be read as text is left out.
     public init(encoded text: String) {
         var values: [String: [String]] = [:]
-        for pair in text.split(separator: "&") {
-            let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard let name = Self.decoded(parts[0]), let value = Self.decoded(parts.count == 2 ? parts[1] : "") else { continue }
+        // By bytes: an accent behind «=» makes another letter of it.
+        for pair in Array(text.utf8).split(separator: UInt8(ascii: "&")) {
+            let equals = pair.firstIndex(of: UInt8(ascii: "=")) ?? pair.endIndex
+            guard let name = Self.decoded(pair[..<equals]), let value = Self.decoded(pair[equals...].dropFirst()) else { continue }
             values[name, default: []].append(value)
         }
         self.init(values: values)
     }
 
     /// The first value of a name.
-    public subscript(name: String) -> String? { values[name]?.first }
+    public subscript(name: String) -> String? { all(name).first }
 
     /// The first file of a name; nil when none was chosen.
     public func file(_ name: String) -> FormFile? { files[name]?.first }
 
     /// All values of a name, for boxes that are ticked.
-    public func all(_ name: String) -> [String] { values[name] ?? [] }
+    public func all(_ name: String) -> [String] {
+        Self.asked?(name)
+        return values[name] ?? []
+    }
 
-    private static func decoded(_ text: Substring) -> String? {
-        // The character 0 is no text either: no database keeps it.
-        text.replacing("+", with: " ").removingPercentEncoding.flatMap { $0.contains("\0") ? nil : $0 }
+    private static func isName(_ name: String) -> Bool { name.utf8.count <= mostBytesOfName && name.canBeKept }
+
+    private static func decoded(_ bytes: ArraySlice<UInt8>) -> String? {
+        let spaced: [UInt8] = bytes.map { $0 == UInt8(ascii: "+") ? UInt8(ascii: " ") : $0 }
+        return String(decoding: spaced, as: UTF8.self).removingPercentEncoding
     }
 }

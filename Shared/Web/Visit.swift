@@ -37,6 +37,8 @@ public struct Visit: Sendable {
 
     /// The request was larger than what is read of one: `body` is its beginning.
     var oversize: Oversize? = nil
+    /// The form was refused, and is read only to be shown once more.
+    var isShownAgain = false
     /// Where looks at a child are noted.
     var noted: (@Sendable (UUID) -> Void)? = nil
     let parameters: [String: String]
@@ -59,8 +61,8 @@ public struct Visit: Sendable {
 
     /// A part of the path that stood in braces.
     public func parameter(_ name: String) throws -> String {
-        // No database keeps the character 0, so nothing is called by it.
-        guard let value = parameters[name], !value.contains("\0") else { throw Problem.notFound }
+        // Nothing is called by what cannot be kept.
+        guard let value = parameters[name], value.canBeKept else { throw Problem.notFound }
         return value
     }
 
@@ -84,7 +86,19 @@ public struct Visit: Sendable {
     public func day(_ name: String) -> Day? { query(name).flatMap { Day($0) } }
 
     /// The form that was sent: URL-encoded, with files (`multipart/form-data`), or a flat JSON object from a program.
+    ///
+    /// - Throws: ``FieldErrors`` for values that weigh more than their letters can; the form that is shown again is without them.
     public func form() async throws -> Form {
+        let form = try sentForm()
+        guard form.overweight.isEmpty || isShownAgain else {
+            var errors = FieldErrors()
+            for name in form.overweight { errors[name] = self.tr("This is too long: accents and signs that are not seen count too.") }
+            throw errors
+        }
+        return form
+    }
+
+    private func sentForm() throws -> Form {
         if let type = head[.contentType], type.lowercased().hasPrefix("multipart/") {
             if oversize != nil { return Form(beginning: body, contentType: type) }
             do { return try Form(multipart: body, contentType: type) } catch {
@@ -96,7 +110,7 @@ public struct Visit: Sendable {
                 throw Problem(.badRequest, "The request cannot be understood", detail: "a JSON object of plain values is expected")
             }
             let values = object.mapValues(\.texts)
-            guard values.values.allSatisfy({ $0.allSatisfy { !$0.contains("\0") } }) else { throw Problem.badRequest }
+            guard values.values.allSatisfy({ $0.allSatisfy { !$0.hasZero } }) else { throw Problem.badRequest }
             return Form(values: values)
         }
         return Form(encoded: String(decoding: body, as: UTF8.self))

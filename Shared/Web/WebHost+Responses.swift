@@ -87,7 +87,9 @@ extension WebHost {
     ) async -> Response {
         if !visit.wantsJSON, let again = route.again {
             do {
-                let page = try await again(visit, errors)
+                var shown = visit
+                shown.isShownAgain = true
+                let page = try await again(shown, errors)
                 return try await deliver(Answer(status: status, body: .page(page)), to: visit, route)
             } catch let problem as Problem {
                 return problem.status == .notFound ? notFound(visit) : problemResponse(problem, visit)

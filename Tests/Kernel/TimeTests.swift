@@ -26,7 +26,7 @@ import Testing
         var last: Day?
         for number in stride(from: -700_000, through: 2_900_000, by: 9973) {
             let day = Day(daysSince1970: number)
-            #expect(Day(day.iso) == day)
+            #expect(Day(day.iso) == (Day.range.contains(day) ? day : nil))
             if let last { #expect(last < day && last.iso < day.iso && last.days(until: day) == 9973) }
             #expect(day.monday.weekday == 1 && day.monday <= day && day.monday + 6 >= day)
             last = day

@@ -189,6 +189,18 @@ private final class Kept<Value: Sendable>: Sendable {
         }
     }
 
+    @Test("a form with a heap of accents comes back without it, and says why") func overweight() async throws {
+        let token = try await token()
+        let child = child
+        try await withClient { client in
+            let browser = Browser(client, cookies: [SessionToken.cookie: token])
+            let page = try await browser.post(
+                "/test/children/\(child.text)/limit", ["limit": "1" + String(repeating: "\u{301}", count: 20_000), "once": "1"],
+                origin: "https://school.test")
+            #expect(page.status == .unprocessableContent && page.body.contains("typed  Слишком длинный текст"))
+        }
+    }
+
     @Test("a form comes back with what was typed and what is wrong with it; a program gets the fields") func formAgain() async throws {
         let token = try await token()
         let child = child
