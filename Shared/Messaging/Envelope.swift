@@ -146,7 +146,7 @@ enum Envelope {
     ///
     /// - Throws: ``Unacceptable`` that says what is wrong with it.
     static func decode<E: Event>(_ body: [UInt8], as type: E.Type, with decoder: JSONDecoder) throws -> Received<E> {
-        guard let head = EnvelopeHead(body), head.type == E.name, head.specversion.hasPrefix("1."),
+        guard let head = EnvelopeHead(body), head.type == E.name, head.specversion.hasPrefix("1."), head.document.isModest(head.data),
             let event = try? head.document.value(head.data, as: E.self)
         else { return try decodeThoroughly(body, as: type, with: decoder) }
         return Received(
@@ -171,6 +171,7 @@ enum Envelope {
         }
         guard wire.specversion.hasPrefix("1.") else { throw Unacceptable("CloudEvents \(wire.specversion) is not known here") }
         guard wire.type == E.name else { throw Unacceptable("it is a \(wire.type), not a \(E.name)") }
+        try MessageRanges.check(wire.data, called: "data")
         return Received(
             wire.data, id: wire.id, time: wire.time ?? Date(), source: wire.source, epoch: epoch(in: wire.sequence),
             ownersVersion: version(in: wire.sequence), isRepublished: wire.republished ?? false,

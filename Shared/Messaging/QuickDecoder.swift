@@ -68,6 +68,19 @@ final class QuickDocument {
         }
     }
 
+    /// Whether a value is within every range by the look of it: no number in it beyond those of counts, no text with the character 0.
+    func isModest(_ node: Int) -> Bool {
+        for at in node..<next(node) {
+            switch kind(at) {
+            case zvonok_json_integer: if !Int.counts.contains(Int(values[at].integer)) { return false }
+            case zvonok_json_natural: return false
+            case zvonok_json_text: if values[at].length > 0, memchr(values[at].text, 0, Int(values[at].length)) != nil { return false }
+            default: break
+            }
+        }
+        return true
+    }
+
     /// The names of an object's fields.
     func names(of object: Int) -> [String] {
         var names: [String] = []
