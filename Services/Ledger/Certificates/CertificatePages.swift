@@ -20,6 +20,8 @@ struct CertificatePage: Page {
     let title: String
     let section = "money"
     let purse: Purse
+    /// Where it is false, the purse holds no sums.
+    let seesMoney: Bool
     let year: Int
     let number: String?
     let programmes: Int
@@ -50,6 +52,8 @@ extension CertificatePage {
             return (account, certificate, isReached, try Regulation.of(account.schoolID, in: tx))
         }
         guard let account else { throw Problem.notFound }
+        let seesMoney = try await database.read { try visit.may(.seeMoney, child, in: $0) }
+        let purse = Purse(account, lunch: nil, for: visit)
         let isOpen = certificate != nil && !isReached
         let nominal = isOpen ? certificate?.nominal : nil
         let shown = nominal?.shown(on: account.today)
@@ -57,7 +61,8 @@ extension CertificatePage {
             MonthRow(month: $0.month.iso, title: visit.monthTitle($0.month), amount: $0.shown, amountText: visit.plain($0.shown))
         }
         self.init(
-            title: visit.tr("Certificate of supplementary education"), purse: Purse(account, lunch: nil, for: visit), year: account.today.year,
+            title: visit.tr("Certificate of supplementary education"), purse: seesMoney ? purse : purse.withoutMoney,
+            seesMoney: seesMoney, year: account.today.year,
             number: certificate?.number, programmes: certificate?.programmes ?? 0,
             programmesText: certificate.map { visit.trn($0.programmes, "one programme paid by the budget", "%d programmes paid by the budget") },
             capMessage: certificate != nil && isReached
@@ -108,7 +113,7 @@ struct CertificatesPage: Page {
 extension CertificatesPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let form = try await visit.form()
-        let year = visit.query("year").flatMap { Int($0) } ?? visit.today.year
+        let year = visit.query("year").flatMap { Int(count: $0) } ?? visit.today.year
         let (schools, certificates, reached) = try await database.read { tx in
             let ids = try tx.subsidySchools(of: visit)
             return (
@@ -184,6 +189,7 @@ struct CertificateForm {
     func noteCap(_ visit: Visit) async throws -> Answer {
         let form = try await visit.form()
         let year = form["year"].flatMap { Int($0) } ?? visit.today.year
+        guard (2000...2100).contains(year) else { throw Problem.badRequest }
         let note = NoteCap(school: try visit.uuid("school"), year: year, isReached: form["reached"] == "true", by: visit.viewer.personID)
         try await database.transaction { [outbox] in try note.run(in: $0, outbox, at: visit.now) }
         return .seeOther("/ledger/certificates?year=\(year)")

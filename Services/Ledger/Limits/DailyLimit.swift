@@ -26,6 +26,6 @@ struct DailyLimit: Equatable {
     var percent: Int? {
         guard let limit else { return nil }
         guard limit > .zero else { return 100 }
-        return Int(min(100, spent.kopecks * 100 / limit.kopecks))
+        return Int(min(100, (spent * 100).kopecks / limit.kopecks))
     }
 }

@@ -5,10 +5,13 @@ import Kernel
 struct Month: Equatable, Comparable {
     let year: Int
     let month: Int
+    /// The first of the month.
+    let first: Day
 
     init(of day: Day) {
         year = day.year
         month = day.month
+        first = day - (day.day - 1)
     }
 
     /// Reads `2026-11`; nil for anything else.
@@ -20,17 +23,10 @@ struct Month: Equatable, Comparable {
     /// `2026-11`.
     var iso: String { String(first.iso.prefix(7)) }
 
-    /// The first of the month.
-    var first: Day { Day("\(Self.padded(year, 4))-\(Self.padded(month, 2))-01") ?? Day(daysSince1970: 0) }
-
     var next: Month { Month(of: first.adding(days: 31)) }
     var previous: Month { Month(of: first.adding(days: -1)) }
     /// How many days it has.
     var length: Int { first.days(until: next.first) }
 
     static func < (left: Month, right: Month) -> Bool { left.first < right.first }
-
-    private static func padded(_ number: Int, _ width: Int) -> String {
-        String(repeating: "0", count: max(0, width - String(number).count)) + String(number)
-    }
 }

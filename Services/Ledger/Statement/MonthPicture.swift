@@ -133,7 +133,7 @@ struct MonthPicture: Equatable {
             var power: Int64 = 10_000
             var step: Int64?
             while step == nil {
-                step = [1, 2, 4, 5].map { $0 * power }.first { $0 * 3 >= highest.kopecks }
+                step = [1, 2, 4, 5].map { $0 * power }.first { $0 * 3 >= min(highest, .mostPossible).kopecks }
                 power *= 10
             }
             self.step = step ?? power
