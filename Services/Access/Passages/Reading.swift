@@ -47,9 +47,14 @@ struct ReadingMessage: Sendable, Equatable {
         case notJSON
         case noReading
         case noCard
+        /// A text in it is longer than any name, card or time, or has the character 0.
+        case noText
         /// The body says it comes from another device than the one that signed in.
         case tampered(claims: String)
     }
+
+    /// Of one text in a message.
+    private static let mostBytes = 200
 
     private struct Wire: Decodable {
         let device: String?
@@ -80,6 +85,8 @@ struct ReadingMessage: Sendable, Equatable {
     init(_ body: some DataProtocol, from device: String) throws(Refused) {
         let wire: Wire
         do { wire = try JSONDecoder().decode(Wire.self, from: Data(body)) } catch { throw .notJSON }
+        let texts: [String?] = [wire.device, wire.sentAt, wire.at, wire.card] + (wire.readings ?? []).flatMap { [$0.at, $0.card] }
+        guard texts.compactMap(\.self).allSatisfy({ $0.utf8.count <= Self.mostBytes && !$0.hasZero }) else { throw .noText }
         if let claimed = wire.device, claimed != device { throw .tampered(claims: claimed) }
         let ones = wire.readings
             ?? [Wire.One(seq: wire.seq, at: wire.at, card: wire.card, form: wire.form, direction: wire.direction)]

@@ -37,6 +37,7 @@ enum WhenReadingArrives {
         case .notJSON: "not readable as JSON"
         case .noReading: "no reading in it"
         case .noCard: "a reading without a card"
+        case .noText: "a text in it is too long or has the character 0"
         case .tampered(let claims): "tampered: it claims to be \(claims)"
         }
     }

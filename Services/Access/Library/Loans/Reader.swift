@@ -49,6 +49,14 @@ struct Reader: Sendable, Equatable {
         return try Loan.open(of: [id], at: school, in: tx).isEmpty ? nil : reader
     }
 
+    /// Whether somebody works at a school, or learns or has learned there.
+    static func isOrWas(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> Bool {
+        guard let child = try Directory.child(id, in: tx) else {
+            return try Directory.roles(of: id, in: tx).contains { $0.schoolID == school }
+        }
+        return try child.schoolID == school || Directory.pastClasses(of: id, in: tx).contains { $0.schoolID == school }
+    }
+
     /// What somebody at the counter has typed or held to the reader.
     enum Found: Sendable, Equatable {
         case reader(Reader)
@@ -78,7 +86,8 @@ struct Reader: Sendable, Equatable {
         if let loan = try Loan.open(number: typed, at: school, in: tx), let reader = try reader(loan.personID, at: school, in: tx) {
             return .reader(reader)
         }
-        let words = BookFacts.plain(typed).split(separator: " ")
+        // Held against every name of the school; nobody has a longer one.
+        let words = BookFacts.plain(String(typed.prefix(200))).split(separator: " ")
         guard !words.isEmpty else { return .nobody }
         func isCalledSo(_ name: PersonName?) -> Bool {
             let parts = BookFacts.plain(name?.full ?? "").split(separator: " ")
