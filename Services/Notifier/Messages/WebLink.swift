@@ -26,9 +26,11 @@ struct TextPiece: Encodable, Sendable, Equatable {
     /// The sentence goes on behind an address: its stop, and a bracket that was opened before it, are no part of it.
     private static func withoutEnd(_ found: Substring) -> Substring {
         var address = found
+        var loose = found.filter { $0 == ")" }.count - found.filter { $0 == "(" }.count
         while let last = address.last {
-            let isLoose = last == ")" && address.filter { $0 == ")" }.count > address.filter { $0 == "(" }.count
+            let isLoose = last == ")" && loose > 0
             guard isLoose || ".,;:!?'…]}".contains(last) else { break }
+            if isLoose { loose -= 1 }
             address = address.dropLast()
         }
         return address
