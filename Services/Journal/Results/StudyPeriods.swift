@@ -42,12 +42,14 @@ struct StudyPeriods: Sendable, Equatable {
                 : terms.map { ($0.name, $0.starts, $0.ends) }
             let first = index == 0 ? min(Day(year: year, month: 7, day: 1) ?? parts[0].1, parts[0].1) : parts[0].1
             let next = years.indices.contains(index + 1) ? years[index + 1].value.map(\.starts).min() : nil
+            let end = parts[parts.count - 1].2
+            // Years without terms belong to no period.
             let last =
-                next.map { $0 - 1 } ?? max(Day(year: year + 1, month: 8, day: 31) ?? parts[parts.count - 1].2, parts[parts.count - 1].2)
-            periods += parts.enumerated().map { place, part in
+                next.map { min($0 - 1, end + SchoolCalendar.Term.longest) } ?? max(Day(year: year + 1, month: 8, day: 31) ?? end, end)
+            periods += parts.enumerated().map { place, part -> Period in
                 Period(
                     year: year, number: place + 1, name: part.0, firstDay: part.1, lastDay: part.2, starts: place == 0 ? first : part.1,
-                    ends: place + 1 < parts.count ? parts[place + 1].1 - 1 : last)
+                    ends: max(part.1, place + 1 < parts.count ? parts[place + 1].1 - 1 : last))
             }
             periods.append(
                 Period(

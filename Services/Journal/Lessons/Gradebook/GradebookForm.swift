@@ -103,7 +103,9 @@ struct GradebookForm {
     }
 
     private static func place(_ visit: Visit) throws -> (Day, Int) {
-        guard let day = Day(try visit.parameter("day")), let number = Int(try visit.parameter("number")) else { throw Problem.notFound }
+        guard let day = Day(try visit.parameter("day")), let number = Int(count: try visit.parameter("number")) else {
+            throw Problem.notFound
+        }
         return (day, number)
     }
 

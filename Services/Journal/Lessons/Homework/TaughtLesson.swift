@@ -26,7 +26,9 @@ struct TaughtLesson: Sendable {
 
     private static func place(_ visit: Visit, _ learners: Learners) throws -> (day: Day, number: Int) {
         if let held = learners.only?.held { return (held.day, held.number) }
-        guard let day = Day(try visit.parameter("day")), let number = Int(try visit.parameter("number")) else { throw Problem.notFound }
+        guard let day = Day(try visit.parameter("day")), let number = Int(count: try visit.parameter("number")) else {
+            throw Problem.notFound
+        }
         return (day, number)
     }
 

@@ -60,7 +60,8 @@ struct AchievementForms {
         case .presence: return form["defence"] == "yes" && section.rounds.count > 1 ? [(1, .part), (2, .part)] : [(1, .part)]
         case .rounds:
             let round = form["round"].flatMap { Int($0) } ?? 1
-            return section.rounds.indices.contains(round - 1) ? [(round, form["result"].flatMap(AchievementResult.init) ?? .part)] : []
+            guard round >= 1, round <= section.rounds.count else { return [] }
+            return [(round, form["result"].flatMap(AchievementResult.init) ?? .part)]
         }
     }
 
@@ -93,7 +94,7 @@ struct AchievementForms {
         let (section, done) = try await database.transaction { tx -> (UUID, PortfolioDone) in
             let achievement = try Achievement.locked(id, of: child, in: tx)
             let section = try AchievementSection.of(achievement, in: tx)
-            guard let number = Int(try visit.parameter("number")), section.rounds.indices.contains(number - 1) else {
+            guard let number = Int(count: try visit.parameter("number")), section.rounds.indices.contains(number - 1) else {
                 throw Problem.notFound
             }
             let value = AchievementResult(rawValue: sent)

@@ -45,7 +45,7 @@ struct XHSTTTimetable: Sendable, Equatable {
             guard let event = reader.events[placed.event] else { throw .unknown(placed.event) }
             guard let time = placed.time else { continue }
             guard let first = reader.times.firstIndex(where: { $0.id == time }) else { throw .unknown(time) }
-            for step in 0..<max(1, placed.duration) where first + step < reader.times.count {
+            for step in 0..<min(max(1, placed.duration), reader.times.count - first) {
                 let slot = reader.times[first + step]
                 guard slot.day == reader.times[first].day else { break }
                 let day = (reader.days.firstIndex(of: slot.day) ?? 0) + 1

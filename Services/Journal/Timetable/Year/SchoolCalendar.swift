@@ -10,6 +10,21 @@ struct SchoolCalendar: Sendable, Equatable {
         let ends: Day
         /// Whose it is; empty for everybody's. Half-years of the seniors lie over the quarters of all.
         var grades: [Int] = []
+        /// It is kept as longer than a term can be, and this is the part of it that counts.
+        var isCut = false
+
+        /// In days: pages go through every day of a term.
+        static let longest = 800
+
+        static func isTooLong(_ starts: Day, _ ends: Day) -> Bool { starts.days(until: ends) > longest }
+
+        /// Of one that is too long the end is believed that is nearer to today: the other has a slip in its year.
+        func cut(today: Day) -> Term {
+            guard Self.isTooLong(starts, ends) else { return self }
+            let believesStart = abs(starts.days(until: today)) <= abs(ends.days(until: today))
+            let first = believesStart ? starts : ends - Self.longest
+            return Term(name: name, starts: first, ends: first + Self.longest, grades: grades, isCut: true)
+        }
     }
 
     struct UnusualDay: Sendable, Equatable {
@@ -107,14 +122,14 @@ struct SchoolCalendar: Sendable, Equatable {
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
         let terms = try transaction.rows(
-            "select name, starts_on, ends_on, grades from term where school_id = \(school) order by starts_on, grades",
-            as: String.self, Day.self, Day.self, [Int].self)
+            "select name, starts_on, ends_on, grades, current_date from term where school_id = \(school) order by starts_on, grades",
+            as: String.self, Day.self, Day.self, [Int].self, Day.self)
         let unusual = try transaction.rows(
             "select day, works_as, name from unusual_day where school_id = \(school)",
             as: Day.self, Int?.self, String.self)
         let weekCounts = try transaction.rows("select monday, number from week_count where school_id = \(school)", as: Day.self, Int.self)
         return SchoolCalendar(
-            terms: terms.map { Term(name: $0.0, starts: $0.1, ends: $0.2, grades: $0.3) },
+            terms: terms.map { Term(name: $0.0, starts: $0.1, ends: $0.2, grades: $0.3).cut(today: $0.4) },
             unusual: Dictionary(
                 unusual.map { ($0.0, UnusualDay(worksAs: $0.1, name: $0.2)) }, uniquingKeysWith: { first, _ in first }),
             weekCounts: Dictionary(weekCounts, uniquingKeysWith: { $1 }))

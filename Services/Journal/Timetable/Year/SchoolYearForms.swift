@@ -32,9 +32,11 @@ struct SchoolYearForms {
             let (starts, ends) = (Day(form["starts-\(index)"] ?? ""), Day(form["ends-\(index)"] ?? ""))
             let grades = GradeRange.read(form["grades-\(index)"] ?? "")
             if starts == nil { wrong["starts-\(index)"] = visit.tr("A day, please.") }
-            if ends.map({ $0 < starts ?? $0 }) ?? true { wrong["ends-\(index)"] = visit.tr("Not before the first day.") }
+            if ends == nil { wrong["ends-\(index)"] = visit.tr("A day, please.") }
+            if let starts, let ends, ends < starts { wrong["ends-\(index)"] = visit.tr("Not before the first day.") }
             if grades == nil { wrong["grades-\(index)"] = visit.tr("Grades like 10–11, or nothing for all.") }
             guard let starts, let ends, let grades, starts <= ends else { continue }
+            if SchoolCalendar.Term.isTooLong(starts, ends) { wrong["ends-\(index)"] = visit.tr("No term is so long: check the years.") }
             if let other = terms.first(where: { $0.starts <= ends && starts <= $0.ends && GradeRange.meet($0.grades, grades) }) {
                 wrong["starts-\(index)"] = visit.tr("It overlaps «%@».", other.name)
             }

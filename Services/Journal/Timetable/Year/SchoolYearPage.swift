@@ -90,6 +90,7 @@ extension SchoolYearPage {
         terms = (0..<(known.count + Self.spareTerms)).map { index in
             let term = known.indices.contains(index) ? known[index] : nil
             func value(_ name: String, _ now: String?) -> String { typed?["\(name)-\(index)"] ?? now ?? "" }
+            let tooLong = typed == nil && term?.isCut == true ? visit.tr("No term is so long: check the years.") : nil
             return Line(
                 title: term?.name ?? visit.tr("one more"),
                 fields: [
@@ -97,7 +98,9 @@ extension SchoolYearPage {
                     .day(
                         "starts-\(index)", visit.tr("First day"), value: value("starts", term?.starts.iso), wrong: wrong?["starts-\(index)"]
                     ),
-                    .day("ends-\(index)", visit.tr("Last day"), value: value("ends", term?.ends.iso), wrong: wrong?["ends-\(index)"]),
+                    .day(
+                        "ends-\(index)", visit.tr("Last day"), value: value("ends", term?.ends.iso),
+                        wrong: wrong?["ends-\(index)"] ?? tooLong),
                     .text(
                         "grades-\(index)", visit.tr("Grades"), value: value("grades", term.map { GradeRange.text($0.grades) }),
                         wrong: wrong?["grades-\(index)"], autocomplete: "off", placeholder: visit.tr("all"), most: 20),
