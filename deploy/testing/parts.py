@@ -81,18 +81,19 @@ def stop_servers(run: Run) -> None:
         subprocess.run([ROOT / "deploy" / "servers", "stop", run.folder / "servers", "--wipe"])
 
 
-def installation(run: Run, name: str) -> dict[str, str]:
+def installation(run: Run, name: str, ports: int) -> dict[str, str]:
     """Where an installation of this run lives, and from which programs."""
     programs = os.environ.get("ZVONOK_BIN", str(BUILT))
-    return {"ZVONOK_BIN": programs, "ZVONOK_RUN": str(run.folder / name), "ZVONOK_PORTS": str(run.ports + 100)}
+    return {"ZVONOK_BIN": programs, "ZVONOK_RUN": str(run.folder / name), "ZVONOK_PORTS": str(ports)}
 
 
 def released(run: Run, choice: list[str]) -> None:
-    pytest(run, "released versions", choice, installation(run, "released"))
+    """On the ports of the test servers, which have ended by then."""
+    pytest(run, "released versions", choice, installation(run, "released", run.ports))
 
 
 def browser(run: Run, choice: list[str]) -> None:
-    place = installation(run, "browser")
+    place = installation(run, "browser", run.ports + 100)
     if run.phase("demo for the browser", ["deploy/up", "--detach", "--for-tests"], place):
         pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(run.folder / "browser" / "demo.json")})
 

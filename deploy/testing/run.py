@@ -37,8 +37,8 @@ def everything(run: Run) -> None:
     if not is_green(run):
         return
     parts.swift_tests(run, servers, None)
-    parts.released(run, ["Tests/Released"])
-    parts.browser(run, ["Tests/Browser"])
+    # The Swift tests keep every core busy. These two wait for brokers and services to start.
+    parts.side_by_side(run, lambda: parts.released(run, ["Tests/Released"]), lambda: parts.browser(run, ["Tests/Browser"]))
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
