@@ -97,7 +97,10 @@ extension Directory {
     /// The groups in which somebody teaches on a day.
     public static func groups(taughtBy person: UUID, on day: Day, in tx: borrowing Transaction) throws -> [GroupRecord] {
         try groupRows(
-            "exists (select from directory_group_teacher t where t.group_id = g.id and \(TaughtBy(person, on: day).teaches))", in: tx)
+            """
+            exists (
+                select from directory_group_teacher t where t.group_id = g.id and \(TaughtBy(person, on: day).teaches) and \(hasNotLeft))
+            """, in: tx)
     }
 
     /// Who teaches what on a day to pupils of a class (the whole of it, a part, or it together with another one), or to another group.
@@ -123,15 +126,16 @@ extension Directory {
         return try childrenBySurname(people, in: tx)
     }
 
-    /// Who teaches what to these groups on a day.
+    /// Who teaches what to these groups on a day, of those who work at their schools still.
     public static func teachers(
         of groups: [UUID], on day: Day, in tx: borrowing Transaction
     ) throws -> [UUID: [GroupTeacher]] {
         guard !groups.isEmpty else { return [:] }
         let rows = try tx.rows(
             """
-            select group_id, person_id, subject, from_on, until_on from directory_group_teacher
+            select group_id, person_id, subject, from_on, until_on from directory_group_teacher t
             where group_id = any(\(groups)) and (from_on is null or from_on <= \(day)) and (until_on is null or until_on >= \(day))
+                and \(hasNotLeft)
             order by subject, person_id
             """, as: UUID.self, UUID.self, String.self, Day?.self, Day?.self)
         return Dictionary(grouping: rows, by: \.0).mapValues { rows in
