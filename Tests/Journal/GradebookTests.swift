@@ -124,15 +124,16 @@ import Web
             #expect(try await texts() == ["Шумела"])
             let asked = try await teacher.post(school.remarks, ["id": first, "text": "Шумела и пела", "for": "parents"])
             #expect(asked.status == .conflict && asked.body.contains("«Шумела»") && asked.body.contains("Шумела и пела</textarea>"))
-            #expect(asked.body.contains("name=\"corrects\" value=\"\(first)\"") && !asked.body.contains("name=\"id\" value=\"\(first)\""))
-            let corrected = ["id": second, "text": "Шумела и пела", "for": "parents", "corrects": first]
+            let written = try #require(try await school.database.rows("select id from remark", as: UUID.self).first).text
+            #expect(asked.body.contains("name=\"corrects\" value=\"\(written)\"") && !asked.body.contains("name=\"id\" value=\"\(first)\""))
+            let corrected = ["id": second, "text": "Шумела и пела", "for": "parents", "corrects": written]
             #expect(try await teacher.post(school.remarks, corrected).status == .seeOther)
             #expect(try await texts() == ["Шумела и пела"])
             // For other readers nothing is corrected: it would show the pupil what was for his parents, or hide what he had read.
             let forBoth = try await teacher.post(school.remarks, ["id": first, "text": "Хорошо пела", "for": "both"])
             #expect(forBoth.status == .conflict && !forBoth.body.contains("name=\"corrects\""))
             #expect(
-                try await teacher.post(school.remarks, ["id": second, "text": "Хорошо пела", "for": "both", "corrects": first]).status
+                try await teacher.post(school.remarks, ["id": second, "text": "Хорошо пела", "for": "both", "corrects": written]).status
                     == .seeOther)
             #expect(try await texts() == ["Хорошо пела", "Шумела и пела"])
         }

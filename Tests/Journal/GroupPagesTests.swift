@@ -212,8 +212,8 @@ private struct Gymnasium: Sendable {
             #expect(alone.status == .unprocessableContent && alone.body.contains("хотя бы два класса") && alone.body.contains("7А + 7Б"))
             #expect(try await deputy.post(address, merged + [("class", other)]).status == .seeOther)
             let club = [("id", UUID.v7().text), ("kind", "club"), ("title", "Шахматы"), ("subject", "Шахматы")]
-            for _ in 1...2 { #expect(try await deputy.post(address, club).status == .seeOther) }
-            let page = "/journal/groups/\(club[0].1)"
+            let page = try #require(try await deputy.post(address, club).location)
+            #expect(try await deputy.post(address, club).location == page)
             let chosen = try await deputy.get("\(page)?class=\(one)")
             #expect(chosen.status == .ok && chosen.body.contains("Белова"))
             let late = try await deputy.post("\(page)/pupils", [("from", "завтра"), ("home", one), ("pupil", school.pupils[0].text)])

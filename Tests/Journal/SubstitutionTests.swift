@@ -235,7 +235,9 @@ import Web
             ]
             for _ in 1...2 { #expect(try await deputy.post("\(root)/substitutions", added).status == .seeOther) }
             #expect(try await told("2026-11-26") == ["3 Биология А. П. Ветрова"])
-            #expect(try await deputy.post("\(root)/substitutions/2026-11-26/\(added["id"] ?? "")/return").status == .seeOther)
+            let lessons = try await school.database.rows("select lesson_id from lesson_change", as: UUID.self)
+            #expect(lessons.count == 1)
+            #expect(try await deputy.post("\(root)/substitutions/2026-11-26/\(lessons.first?.text ?? "")/return").status == .seeOther)
             #expect(try await told("2026-11-26") == [])
         }
     }

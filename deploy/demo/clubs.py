@@ -25,9 +25,10 @@ def found(demo: Demo) -> str:
     # The terms' first days lie before any lesson of the club.
     days = [day for day in school_days(demo.today, 15) if day.weekday() == 2][:len(LESSONS)]
     start = min(days) - datetime.timedelta(days=7)
-    club = derived(school, "chess club")
+    token = derived(school, "chess club")
+    club = derived(school, f"group of form {token}")
     deputy = demo.signed_in("deputyHead")
-    demo.send(deputy, f"/journal/schools/{school}/groups", {"id": club, "kind": "club", "title": TITLE, "subject": TITLE})
+    demo.send(deputy, f"/journal/schools/{school}/groups", {"id": token, "kind": "club", "title": TITLE, "subject": TITLE})
     demo.send(deputy, f"/journal/groups/{club}/teachers", {"teacher": teacher, "from": start.isoformat()})
     members = [child, *others]
     demo.send(deputy, f"/journal/groups/{club}/pupils", [("from", start.isoformat()), *(("pupil", one) for one in members)])

@@ -101,7 +101,11 @@ struct GroupForms {
         let placing = PlacePupils(
             schoolClass: schoolClass, subject: form["subject"] ?? "", places: changed("place-", none: "none"),
             teachers: changed("teacher-", none: ""), from: from)
-        try await change(school) { try placing.run(in: $0) }
+        do {
+            try await change(school) { try placing.run(in: $0) }
+        } catch PlacePupils.Refused.noTeacherHere {
+            throw FieldErrors(["form": visit.tr("Choose a teacher of the school.")])
+        }
         return .seeOther("/journal/classes/\(schoolClass.text)/groups?saved=1")
     }
 
@@ -116,8 +120,7 @@ struct GroupForms {
         let known = Set(try await database.read { try Directory.classes(ofSchool: school, in: $0) }.map(\.id))
         let classes = Set(form.all("class").compactMap { UUID(uuidString: $0) }).intersection(known).sorted()
         if kind == .merged, classes.count < 2 { throw FieldErrors(["class": visit.tr("Choose at least two classes.")]) }
-        // The form's own identifier: sent again it is the same group.
-        let id = form["id"].flatMap { UUID(uuidString: $0) } ?? .v7(at: visit.now)
+        let id = form.newID("group", of: school, at: visit.now)
         try await change(school) { tx in
             if try StudyGroups.found(id, kind, title, subject, classes: classes, school: school, in: tx) {
                 try GroupStates.changed([id], in: tx)

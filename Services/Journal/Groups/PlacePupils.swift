@@ -13,7 +13,13 @@ struct PlacePupils {
     let teachers: [UUID: UUID?]
     let from: Day
 
+    enum Refused: Error, Equatable {
+        /// Somebody is to teach who is no teacher of the class's school, or no longer.
+        case noTeacherHere
+    }
+
     func run(in transaction: borrowing Transaction) throws {
+        try checkTeachers(in: transaction)
         let groups = try StudyGroups.dividing([schoolClass], in: transaction).filter { $0.subject == subject }.map(\.id)
         let pupils = Set(try Directory.pupils(of: schoolClass, in: transaction).map(\.id))
         let moves = try Directory.lastMoves(of: Array(places.keys), in: transaction)
@@ -40,5 +46,13 @@ struct PlacePupils {
             }
         }
         try GroupStates.changed(changed, in: transaction)
+    }
+
+    private func checkTeachers(in transaction: borrowing Transaction) throws {
+        let named = Set(teachers.values.compactMap(\.self))
+        guard !named.isEmpty else { return }
+        guard let school = try Directory.schoolClass(schoolClass, in: transaction)?.schoolID,
+            named.isSubset(of: try Directory.staff(ofSchool: school, roles: GroupForms.teachers, in: transaction).map(\.id))
+        else { throw Refused.noTeacherHere }
     }
 }

@@ -131,10 +131,13 @@ struct CourseOffer: Sendable, Equatable {
 
     // MARK: - Who may
 
-    /// Whoever teaches it reads who comes to him; the others need a right over the school.
+    /// Whoever teaches it reads who comes to him, as long as he works there; the others need a right over the school.
     static let readable = RouteSubject.resolved { visit, transaction in
         guard let offer = try find(try visit.uuid("offer"), in: transaction) else { return nil }
-        return offer.teacherID == visit.viewer.personID ? Subject.anySchool : Subject.school(offer.schoolID)
+        let isOwn =
+            try offer.teacherID == visit.viewer.personID
+            && Directory.workplaces(of: visit.viewer, .seeGroups, in: transaction).contains(offer.schoolID)
+        return isOwn ? Subject.anySchool : Subject.school(offer.schoolID)
     }
 
     static let changeable = RouteSubject.resolved { visit, transaction in

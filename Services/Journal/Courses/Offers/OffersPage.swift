@@ -39,8 +39,12 @@ extension OffersPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (schools, offers, teachers, counts) = try await database.read { tx in
             let schools = try Directory.schools(of: visit.viewer, .manageGroups, in: tx)
+            let workplaces = Array(try Directory.workplaces(of: visit.viewer, .seeGroups, in: tx))
             let offers = try CourseOffer.found(
-                "not ended and (school_id = any(\(schools.map(\.id))) or teacher_id = \(visit.viewer.personID))", in: tx)
+                """
+                not ended and (school_id = any(\(schools.map(\.id)))
+                    or teacher_id = \(visit.viewer.personID) and school_id = any(\(workplaces)))
+                """, in: tx)
             let counts = try tx.rows(
                 """
                 select offer_id, count(seat), count(*) filter (where state = 'waiting') from course_sign_up

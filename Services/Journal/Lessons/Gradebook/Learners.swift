@@ -54,9 +54,11 @@ struct Learners: Sendable {
         return "/journal/\(part == nil ? "classes" : "groups")/\(id.text)/lessons/\(day)/\(number)"
     }
 
-    /// Whoever has taken over the lesson that the path names: it is his own, whoever's the class is.
+    /// Whoever has taken over the lesson that the path names: it is his own, whoever's the class is, as long as he works there.
     static let substitute = RouteSubject.resolved { visit, transaction in
-        let change = try LessonChange.find(held: try visit.uuid("lesson"), in: transaction)
-        return change.map { !$0.isCancelled && $0.now.teachers.contains(visit.viewer.personID) } == true ? .oneself : nil
+        guard let change = try LessonChange.find(held: try visit.uuid("lesson"), in: transaction), !change.isCancelled,
+            change.now.teachers.contains(visit.viewer.personID), let group = try Directory.group(change.group, in: transaction)
+        else { return nil }
+        return try Directory.workplaces(of: visit.viewer, .enterLessons, in: transaction).contains(group.schoolID) ? .oneself : nil
     }
 }

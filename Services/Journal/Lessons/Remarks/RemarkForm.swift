@@ -53,7 +53,7 @@ struct RemarkForm {
         if let error = Self.refusal(of: text, visit) {
             return .page(try await RemarkPage(for: visit, database, typed: form, error: error), .unprocessableContent)
         }
-        let id = form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now)
+        let id = form.newID("remark", of: child, at: visit.now)
         let corrected = form["corrects"].flatMap(UUID.init(uuidString:))
         let isForParentsOnly = form["for"] != "both"
         let outcome = try await database.transaction { [outbox] tx -> WriteRemark.Outcome in

@@ -38,7 +38,8 @@ extension TeacherPortfolioPage {
     init(for visit: Visit, _ database: Database) async throws {
         let viewer = visit.viewer
         let (all, sections, people, powers, files, schools) = try await database.read { tx in
-            let all = try Achievement.prepared(by: viewer.personID, in: tx)
+            let workplaces = try Directory.workplaces(of: viewer, .enterLessons, in: tx)
+            let all = try Achievement.prepared(by: viewer.personID, in: tx).filter { workplaces.contains($0.schoolID) }
             let pupils = Set(all.map(\.personID))
             return (
                 all, try AchievementSection.of(Set(all.map(\.schoolID)), in: tx), try Directory.children(Array(pupils), in: tx),

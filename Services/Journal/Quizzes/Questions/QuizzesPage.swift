@@ -33,7 +33,9 @@ extension QuizzesPage {
         let person = visit.viewer.personID
         let (quizzes, given, counts, groups, done) = try await database.read { tx in
             let quizzes = try Quiz.of(person, in: tx)
-            let given = Array(try AssignedQuiz.found("assigned_by = \(person)", in: tx).reversed().prefix(Self.most))
+            let workplaces = Array(try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx))
+            let here = try AssignedQuiz.found("assigned_by = \(person) and school_id = any(\(workplaces))", in: tx)
+            let given = Array(here.reversed().prefix(Self.most))
             let counts = try tx.rows(
                 "select quiz_id, count(*) from quiz_question where quiz_id = any(\(quizzes.map(\.id))) and not ended group by quiz_id",
                 as: UUID.self, Int.self)

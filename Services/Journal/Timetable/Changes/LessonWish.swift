@@ -14,7 +14,8 @@ struct LessonWish: Sendable, Equatable {
     /// The longest remark: it hangs in the hall, in one line.
     static let longestRemark = 100
 
-    init(_ form: Form, _ planner: Planner, _ visit: Visit) throws(FieldErrors) {
+    /// - Parameter present: who teaches the lesson already: he may stay in it, also when he has left the school.
+    init(_ form: Form, _ planner: Planner, keeping present: [UUID] = [], _ visit: Visit) throws(FieldErrors) {
         var wrong = FieldErrors()
         func line(_ name: String) -> String { (form[name] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ") }
         let subject = line("subject")
@@ -23,8 +24,8 @@ struct LessonWish: Sendable, Equatable {
         }
         // A lesson may have several teachers: they are one choice.
         let teachers = line("teacher").split(separator: ",").map { UUID(uuidString: String($0)) }
-        let known = Set(planner.staff.map(\.id)).union(planner.timetable.teacherNames.keys)
-        if teachers.contains(where: { $0.map(known.contains) != true }) { wrong["teacher"] = visit.tr("Choose the teacher.") }
+        func isKnown(_ person: UUID) -> Bool { planner.mayTeach(person) || present.contains(person) }
+        if teachers.contains(where: { $0.map(isKnown) != true }) { wrong["teacher"] = visit.tr("Choose the teacher.") }
         let day = Day(form["day"] ?? "").flatMap { abs($0.days(until: visit.today)) <= 400 ? $0 : nil }
         if day == nil { wrong["day"] = visit.tr("A day of this school year or the next.") }
         let number = Int(form["number"] ?? "").flatMap { (0...14).contains($0) ? $0 : nil }

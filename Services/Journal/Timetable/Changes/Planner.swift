@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -11,11 +12,15 @@ struct Planner: Sendable {
     let classes: [ClassRecord]
     /// Who may teach, by surname.
     let staff: [PersonRecord]
+    /// Whom the timetable names, of those who work at the school still.
+    private let named: Set<UUID>
     private let names: [UUID: String]
 
     init(_ school: UUID, in transaction: borrowing Transaction) throws {
         self.school = school
         timetable = try SchoolTimetable.of(school: school, in: transaction)
+        let roles = try Directory.roles(of: Set(timetable.teacherNames.keys), in: transaction)
+        named = Set(roles.filter { $0.value.contains { $0.schoolID == school } }.keys)
         classes = try Directory.classes(ofSchool: school, in: transaction)
         staff = try Directory.staff(ofSchool: school, roles: GroupForms.teachers, in: transaction)
         names = Dictionary(staff.map { ($0.id, $0.name.initials) }, uniquingKeysWith: { $1 }).merging(timetable.teacherNames) { $1 }
@@ -29,6 +34,14 @@ struct Planner: Sendable {
     static let subjects = "subjects"
 
     func subjects(inYearWith day: Day) -> [String] { Set(timetable.lines(inYearWith: day).map(\.subject)).sorted() }
+
+    /// Whether a group can be given a lesson: it is of the school, and no class that has ended.
+    func mayLearn(_ group: GroupRecord) -> Bool {
+        group.schoolID == school && (group.kind != .wholeClass || classes.contains { $0.id == group.id })
+    }
+
+    /// Whether somebody can be given a lesson.
+    func mayTeach(_ person: UUID) -> Bool { named.contains(person) || staff.contains { $0.id == person } }
 
     func name(_ teacher: UUID) -> String { names[teacher] ?? "…" }
 

@@ -70,7 +70,9 @@ struct SubstitutionForms {
                     guard let text = form[field], text != form["was-\(field)"] ?? "", let decision = Decision(text) else { continue }
                     if case .teacher(let teacher) = decision {
                         let own = Set(meeting.lessons.map(\.key.lessonID))
-                        if let other = day.busy(teacher, at: meeting.hour, except: own) {
+                        if !planner.mayTeach(teacher) {
+                            wrong[field] = visit.tr("Choose a teacher of the school.")
+                        } else if let other = day.busy(teacher, at: meeting.hour, except: own) {
                             wrong[field] = planner.words(.teacher(teacher, other), visit)
                         } else if !taken.insert(Hour(day: day.day, number: meeting.slot.number, teacher: teacher)).inserted {
                             wrong[field] = visit.tr("%@ has been chosen for this hour already.", planner.name(teacher))
@@ -128,7 +130,7 @@ struct SubstitutionForms {
         let form = try await visit.form()
         let held = try await database.transaction { tx -> Day in
             let (planner, day, meeting) = try Self.named(visit, in: tx)
-            let wish = try LessonWish(form, planner, visit)
+            let wish = try LessonWish(form, planner, keeping: meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? []), visit)
             let target = wish.place.day == day.day ? day : try planner.day(wish.place.day, in: tx)
             let own = Set(meeting.lessons.map(\.key.lessonID))
             let here = LessonChange.Place(day: day.day, number: meeting.slot.number)
@@ -191,15 +193,15 @@ struct SubstitutionForms {
             let planner = try Planner(try visit.uuid("school"), in: tx)
             let wish = try LessonWish(form, planner, visit)
             guard let group = form["group"].flatMap({ UUID(uuidString: $0) }), let record = try Directory.group(group, in: tx),
-                record.schoolID == planner.school
+                planner.mayLearn(record)
             else { throw FieldErrors(["group": visit.tr("Choose who learns.")]) }
             let part =
                 record.kind == .wholeClass
                 ? nil
                 : SchoolTimetable.Part(id: group, title: record.title, classIDs: record.classIDs, isWhole: record.kind.takesWholeClasses)
             let asked = SchoolDay.Wish(classes: record.classIDs, part: part, number: wish.place.number, content: wish.content)
-            // The form's own identifier: sent again it is the same lesson.
-            let id = form["id"].flatMap { UUID(uuidString: $0) } ?? .v7(at: visit.now)
+            // Sent again it is the same lesson; for other pupils, chosen after Back, it is another one.
+            let id = form.newID("lesson of \(group.text)", of: planner.school, at: visit.now)
             let clashes = try planner.day(wish.place.day, in: tx).clashes(of: asked, except: [id])
             if !clashes.isEmpty, form["anyway"] == nil {
                 throw FieldErrors(["clash": clashes.map { planner.words($0, visit) }.joined(separator: " ")])

@@ -27,11 +27,12 @@ struct NameBook: Sendable {
     init(_ school: UUID, in transaction: borrowing Transaction) throws {
         let rows = try transaction.rows(
             "select kind, name, meaning from timetable_name where school_id = \(school)", as: String.self, String.self, String.self)
-        said = Dictionary(
-            rows.compactMap { kind, name, meaning in Kind(rawValue: kind).map { (Name(kind: $0, text: name), meaning) } },
-            uniquingKeysWith: { $1 })
-        classes = try Directory.classes(ofSchool: school, in: transaction)
-        staff = try Directory.staff(ofSchool: school, roles: GroupForms.teachers.union([.classTeacher]), in: transaction)
+        let classes = try Directory.classes(ofSchool: school, in: transaction)
+        let staff = try Directory.staff(ofSchool: school, roles: GroupForms.teachers.union([.classTeacher]), in: transaction)
+        (self.classes, self.staff) = (classes, staff)
+        let all = rows.compactMap { kind, name, meaning in Kind(rawValue: kind).map { (Name(kind: $0, text: name), meaning) } }
+        // A class that has ended since, or a teacher who has left, is asked for anew.
+        said = Dictionary(all.filter { Self.can($0.0, mean: $0.1, classes, staff) }, uniquingKeysWith: { $1 })
         subjects = Set(try transaction.rows("select distinct subject from timetable_line where school_id = \(school)", as: String.self))
         var people: [String: Set<UUID>] = [:]
         for person in staff {
@@ -42,6 +43,18 @@ struct NameBook: Sendable {
             }
         }
         self.people = people
+    }
+
+    /// Whether a name can mean this: a class or a teacher is one of the school's.
+    func can(_ name: Name, mean meaning: String) -> Bool { Self.can(name, mean: meaning, classes, staff) }
+
+    private static func can(_ name: Name, mean meaning: String, _ classes: [ClassRecord], _ staff: [PersonRecord]) -> Bool {
+        let id = UUID(uuidString: meaning)
+        return switch name.kind {
+        case .schoolClass: meaning.isEmpty || classes.contains { $0.id == id }
+        case .teacher: meaning.isEmpty || staff.contains { $0.id == id }
+        case .subject, .group: true
+        }
     }
 
     /// `Иванова А. П.` and `иванова ап` are the same.

@@ -58,7 +58,7 @@ struct TimetableFileForms {
             var said: [NameBook.Name: String] = [:]
             for name in matched.explained.union(matched.unknown.keys) {
                 // What nobody has chosen stays open.
-                if let meaning = form[NameFields.name(name)], meaning != "?" { said[name] = meaning }
+                if let meaning = form[NameFields.name(name)], meaning != "?", names.can(name, mean: meaning) { said[name] = meaning }
             }
             try NameBook.say(said, school: school, in: tx)
             guard form["take"] != nil else { return nil }

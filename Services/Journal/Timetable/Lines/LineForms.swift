@@ -47,7 +47,7 @@ struct LineForms {
             let shown = visit.query("class").flatMap { UUID(uuidString: $0) }
             let wish = try LineWish(form, planner, visit)
             guard let group = form["group"].flatMap({ UUID(uuidString: $0) }), let record = try Directory.group(group, in: tx),
-                record.schoolID == planner.school, [.wholeClass, .subgroup, .merged].contains(record.kind)
+                planner.mayLearn(record), [.wholeClass, .subgroup, .merged].contains(record.kind)
             else { throw FieldErrors(["group": visit.tr("Choose who learns.")]) }
             let part =
                 record.kind == .wholeClass
@@ -56,9 +56,7 @@ struct LineForms {
             if let own = record.subject, own.lowercased() != wish.subject.lowercased() {
                 throw FieldErrors(["subject": visit.tr("This group learns %@.", own)])
             }
-            // The form's own identifier: sent again it is the same lesson.
-            let id = form["id"].flatMap { UUID(uuidString: $0) } ?? .v7(at: visit.now)
-            let line = wish.line(id, of: group, until: nil)
+            let line = wish.line(form.newID("line", of: planner.school, at: visit.now), of: group, until: nil)
             try Self.check(line, learning: part, form, planner, visit, in: tx)
             try ReviseLine.save(line, school: planner.school, in: tx)
             return shown ?? record.classIDs.first
@@ -71,7 +69,7 @@ struct LineForms {
         return try await save(visit) { planner, tx in
             let day = Day(form["from"] ?? "")
             guard let line = try ReviseLine.named(id, from: day, school: planner.school, in: tx) else { throw Problem.notFound }
-            let wish = try LineWish(form, planner, visit)
+            let wish = try LineWish(form, planner, keeping: line.teachers, visit)
             let wished: TimetableLine
             do throws(ReviseLine.Refused) { wished = try ReviseLine.wished(wish, for: line) } catch {
                 switch error {

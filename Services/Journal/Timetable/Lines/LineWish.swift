@@ -14,7 +14,8 @@ struct LineWish: Sendable, Equatable {
     /// The first day on which it is so.
     let from: Day
 
-    init(_ form: Form, _ planner: Planner, _ visit: Visit) throws(FieldErrors) {
+    /// - Parameter present: who teaches the lesson already: he may stay in it, also when he has left the school.
+    init(_ form: Form, _ planner: Planner, keeping present: [UUID] = [], _ visit: Visit) throws(FieldErrors) {
         var wrong = FieldErrors()
         func line(_ name: String) -> String { (form[name] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ") }
         func list(_ text: String) -> [String] {
@@ -27,11 +28,10 @@ struct LineWish: Sendable, Equatable {
         let room = line("room")
         if room.count > 80 { wrong["room"] = visit.tr("Write up to %@ characters.", 80) }
         // Those who teach it together are one choice; one more may come.
-        let known = Set(planner.staff.map(\.id)).union(planner.timetable.teacherNames.keys)
         var teachers: [UUID] = []
         for field in ["teacher", "second"] {
             for text in list(line(field)) {
-                guard let teacher = UUID(uuidString: text), known.contains(teacher) else {
+                guard let teacher = UUID(uuidString: text), planner.mayTeach(teacher) || present.contains(teacher) else {
                     wrong[field] = visit.tr("Choose the teacher.")
                     continue
                 }
