@@ -53,8 +53,8 @@ extension InsideList {
                     """, as: Date.self, String.self, String.self),
                 odd: try tx.rows(
                     """
-                    select received_at, device_name, outcome from raw_reading
-                    where outcome <> 'readings' and received_at > \(visit.now.addingTimeInterval(-86_400))
+                    select received_at, device_name, outcome from raw_reading join device on device.name = device_name
+                    where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
                     order by received_at desc limit 10
                     """, as: Date.self, String.self, String.self)
             )

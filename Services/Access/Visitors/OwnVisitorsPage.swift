@@ -50,7 +50,8 @@ extension OwnVisitorsPage {
         let read = try await database.read { tx in
             let schools = try AnnounceForm.schools(of: viewer, in: tx)
             return (
-                schools: schools, visitors: try Visitor.of(viewer.personID, from: today, in: tx),
+                schools: schools,
+                visitors: try Visitor.of(viewer.personID, from: today, in: tx).filter { schools.map(\.id).contains($0.schoolID) },
                 hosts: try schools.map { try Hosts(at: $0.id, in: tx) }
             )
         }
@@ -125,9 +126,11 @@ struct AnnounceForm {
 
     /// Somebody else's visitor is none.
     func cancel(_ visit: Visit) async throws -> Answer {
-        let (id, person, today, now) = (try visit.uuid("visitor"), visit.viewer.personID, visit.today, visit.now)
+        let (id, viewer, today, now) = (try visit.uuid("visitor"), visit.viewer, visit.today, visit.now)
         try await database.transaction { tx in
-            guard let visitor = try Visitor.visitor(id, on: today, in: tx), visitor.concerns(person) else { throw Problem.notFound }
+            guard let visitor = try Visitor.visitor(id, on: today, in: tx), try visitor.concerns(viewer, in: tx) else {
+                throw Problem.notFound
+            }
             try AnnounceVisitor.cancel(id, at: now, in: tx)
         }
         await AccessService.passagesHeard.tellAll(database)

@@ -22,9 +22,9 @@ struct PassPage: Page {
 
 extension PassPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (id, person, today) = (try visit.uuid("visitor"), visit.viewer.personID, visit.today)
+        let (id, viewer, today) = (try visit.uuid("visitor"), visit.viewer, visit.today)
         let read = try await database.read { tx -> (visitor: Visitor, school: String, host: PersonName?) in
-            guard let visitor = try Visitor.visitor(id, on: today, in: tx), visitor.concerns(person), !visitor.isCancelled
+            guard let visitor = try Visitor.visitor(id, on: today, in: tx), try visitor.concerns(viewer, in: tx), !visitor.isCancelled
             else { throw Problem.notFound }
             let host = try visitor.facts.host.flatMap { try Directory.person($0, in: tx)?.name }
             return (visitor, try Directory.school(visitor.schoolID, in: tx)?.name ?? "", host)

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -38,8 +39,11 @@ struct Visitor: Sendable, Equatable {
         return enteredAt == nil || facts.from < facts.until
     }
 
-    /// Whether he is one of this person's: he comes to him, or was announced by him.
-    func concerns(_ person: UUID) -> Bool { facts.host == person || announcedBy == person }
+    /// Whether he is one of this person's: he comes to him, or was announced by him, at a school where he works still.
+    func concerns(_ viewer: Viewer, in tx: borrowing Transaction) throws -> Bool {
+        guard facts.host == viewer.personID || announcedBy == viewer.personID else { return false }
+        return try Directory.workplaces(of: viewer, .announceVisitors, in: tx).contains(schoolID)
+    }
 
     /// Whether he should have gone by now.
     func isOverdue(at now: Date, in zone: SchoolZone) -> Bool {

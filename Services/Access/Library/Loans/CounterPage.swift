@@ -157,8 +157,7 @@ struct CounterForm {
         guard let person = form["reader"].flatMap(UUID.init(uuidString:)) else { throw Problem.badRequest }
         let (typed, counter) = (form["book"] ?? "", counter(school, visit))
         // The same form gives out the same book once, also where its first answer was lost.
-        let id =
-            form["once"].flatMap(UUID.init(uuidString:)).map { UUID.derived(from: $0, "\(person.text) \(typed)") } ?? .v7(at: visit.now)
+        let id = form.newID("loan to \(person.text) of \(typed)", of: school, token: "once", at: visit.now)
         let nothing = FieldErrors(["book": visit.tr("There is no such book in the catalogue.")])
         let several = FieldErrors(["book": visit.tr("Several books are called so.")])
         let noneFree = FieldErrors(["book": visit.tr("All copies of it are lent.")])
