@@ -24,18 +24,28 @@ struct DietPage: Page {
     let hasDiets: Bool
     let address: String
     let mayChange: Bool
+    /// Why the school reads nothing, and nothing can be added; nil while it may.
+    let withheld: String?
     /// The number of the form: sent twice it says one thing.
     let once: String
     let fields: [Field]
 }
 
 extension DietPage {
+    static func noConsent(_ visit: Visit) -> String {
+        visit.tr("The consent to information about health is taken back: the school reads of no diet or allergy, and menus mark no dishes.")
+    }
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let typed: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
+        let isWithheld = try await database.read { try HealthConsent.isTakenBack(for: child, in: $0) }
         let read = try await database.read { tx -> (ChildRecord, [Diet], [UUID: PersonRecord], mayChange: Bool, isNurse: Bool)? in
             guard let record = try Directory.child(child, in: tx) else { return nil }
-            let diets = try Diet.of([child], on: visit.today, in: tx)[child] ?? []
+            let own = try Directory.children(of: visit.viewer, .seeDiet, at: visit.now, in: tx).map(\.id) + [visit.viewer.personID]
+            let diets =
+                try own.contains(child)
+                ? Diet.forFamily(of: child, on: visit.today, in: tx) : Diet.of([child], on: visit.today, in: tx)[child] ?? []
             func may(_ permission: Permission, _ tx: borrowing Transaction) throws -> Bool {
                 try Directory.decide(visit.viewer, permission, about: .child(child), on: visit.today, in: tx) == .allowed
             }
@@ -50,7 +60,8 @@ extension DietPage {
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
         self.address = address
-        self.mayChange = mayChange
+        self.mayChange = mayChange && !isWithheld
+        withheld = isWithheld ? Self.noConsent(visit) : nil
         diets = all.map { diet in
             let said = visit.format.date(visit.zone.day(of: diet.saidAt), thisYear: visit.today.year)
             return Row(
@@ -101,13 +112,15 @@ struct DietForm {
         }
         try errors.throwIfAny()
         guard let kind = form["kind"].flatMap(Diet.Kind.init(rawValue:)) else { throw Problem.badRequest }
-        let id = form["id"].flatMap(UUID.init(uuidString:)) ?? UUID.v7(at: visit.now)
+        let id = form.newID("diet", of: child, at: visit.now)
         let tooMany = FieldErrors(["what": visit.tr("There are too many already: say in one what belongs together.")])
         try await database.transaction { tx in
             do {
                 try keep(child, visit, in: tx).say(id, kind, what, until: until, in: tx, at: visit.now)
             } catch KeepDiet.Refused.tooMany {
                 throw tooMany
+            } catch KeepDiet.Refused.noConsent {
+                throw FieldErrors(["what": DietPage.noConsent(visit)])
             }
         }
         return .seeOther("/canteen/children/\(child.text)/diet")
