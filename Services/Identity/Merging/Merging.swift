@@ -88,7 +88,8 @@ struct MergingPreview: Sendable {
             kept: GuardianshipState.present(of: check.keptID, in: transaction),
             extra: GuardianshipState.present(of: check.extraID, in: transaction)
         )
-        let names = try Names.of(states.kept + states.extra, in: transaction)
+        let schools = try SchoolsOf.keeper(check.by, [.curator], in: transaction)
+        let names = try Names.of(states.kept + states.extra, at: schools, in: transaction)
         func children(_ states: [GuardianshipState]) -> [Child] {
             states.compactMap { state in
                 guard !state.ended, let place = names[state.childID], state.holds(on: place.zone.day(of: check.now)) else { return nil }
@@ -147,14 +148,15 @@ private enum Names {
         let zone: SchoolZone
     }
 
-    static func of(_ states: [GuardianshipState], in transaction: borrowing Transaction) throws -> [UUID: Place] {
+    /// Of those who learn at these schools.
+    static func of(_ states: [GuardianshipState], at schools: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Place] {
         Dictionary(
             try transaction.rows(
                 """
                 select c.id, c.surname, c.given_name, c.patronymic, k.grade, k.letter, s.name, s.time_zone
                 from person c join pupil u on u.person_id = c.id join school s on s.id = u.school_id
                     left join class k on k.id = u.class_id
-                where c.id = any(\(states.map(\.childID)))
+                where c.id = any(\(states.map(\.childID))) and u.school_id = any(\(schools))
                 """,
                 as: UUID.self, String.self, String.self, String?.self, Int?.self, String?.self, String.self, String.self
             ).map { row in

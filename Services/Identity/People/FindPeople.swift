@@ -19,7 +19,7 @@ struct FindPeople: Sendable {
         let rosterNumber: String?
         let className: ClassName?
         let roles: [Role]
-        /// The children of a guardian, «Ветрова Анна, 7 «Б»».
+        /// The children of a guardian at these schools, «Ветрова Анна, 7 «Б»».
         let children: [String]
         let login: String?
     }
@@ -37,7 +37,7 @@ struct FindPeople: Sendable {
                                 || coalesce(', ' || ck.grade || ' «' || ck.letter || '»', '') order by c.surname, c.given_name)
                           from guardianship g join person c on c.id = g.child_id
                               left join pupil cu on cu.person_id = c.id left join class ck on ck.id = cu.class_id
-                          where g.guardian_id = p.id and not g.ended), '{}'),
+                          where g.guardian_id = p.id and not g.ended and cu.school_id = any(\(schools))), '{}'),
                 l.name
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
                 left join login l on l.person_id = p.id
@@ -98,7 +98,8 @@ struct PersonCard: Sendable, Equatable {
     let mustChange: Bool
     let lastSeenAt: Date?
 
-    static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> PersonCard? {
+    /// - Parameter schools: those of whoever reads it: children who learn elsewhere are not among the relatives.
+    static func read(_ id: UUID, at schools: [UUID] = [], in transaction: borrowing Transaction) throws -> PersonCard? {
         let found = try transaction.first(
             """
             select p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, p.birth_on, u.class_id,
@@ -123,6 +124,7 @@ struct PersonCard: Sendable, Equatable {
                 join person r on r.id = case when g.guardian_id = \(id) then g.child_id else g.guardian_id end
                 left join pupil u on u.person_id = r.id left join class k on k.id = u.class_id
             where (g.guardian_id = \(id) or g.child_id = \(id)) and not g.ended and not r.ended
+                and (g.child_id = \(id) or u.school_id = any(\(schools)))
             order by r.search_name, r.id
             """,
             as: UUID.self, String.self, String.self, String?.self, String?.self, Int?.self, String?.self, Bool.self
@@ -153,6 +155,19 @@ enum SchoolsOf {
             where person_id = \(id) and role = any(\(roles.map(\.rawValue))) and not ended order by 1
             """,
             as: UUID.self)
+    }
+
+    /// Those of these people who work at a school that is none of these, or have a child there: whoever decides how they come in, or
+    /// where their letters go, decides it for that school too.
+    static func shared(_ people: [UUID], beyond schools: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
+        Set(
+            try transaction.rows(
+                """
+                select person_id from role_held where person_id = any(\(people)) and not ended and school_id <> all(\(schools))
+                union select g.guardian_id from guardianship g join pupil u on u.person_id = g.child_id
+                    where g.guardian_id = any(\(people)) and not g.ended and not u.ended and u.school_id <> all(\(schools))
+                """,
+                as: UUID.self))
     }
 
     /// The schools a person has to do with: by learning, working, or a child.

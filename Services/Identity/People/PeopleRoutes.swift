@@ -75,10 +75,12 @@ struct PeopleRoutes: Sendable {
         let id = try visit.uuid("person")
         let viewer = visit.viewer.personID
         let found = try await cabinet.database.read { transaction -> (PersonCard, Bool, PersonSafety)? in
-            guard let card = try PersonCard.read(id, in: transaction) else { return nil }
+            let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
+            guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
             let curates = Set(try SchoolsOf.keeper(viewer, [.curator], in: transaction))
             let safety = try PersonSafety.read(id, for: viewer, in: transaction)
-            return (card, !curates.isDisjoint(with: try SchoolsOf.person(id, in: transaction)), safety)
+            let isShared = try !SchoolsOf.shared([id], beyond: Array(curates), in: transaction).isEmpty
+            return (card, try !isShared && !curates.isDisjoint(with: SchoolsOf.person(id, in: transaction)), safety)
         }
         guard let (card, mayPassword, safety) = found else { throw Problem.notFound }
         return PersonPage(

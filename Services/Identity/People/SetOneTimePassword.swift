@@ -16,7 +16,7 @@ struct SetOneTimePassword: Sendable {
     enum Refused: Error, Equatable {
         /// He has not registered yet: an invitation is what he needs.
         case notRegistered
-        /// Only a curator of one of the person's schools may, and nobody may do it to an operator.
+        /// Only a curator of all the person's schools may, and nobody may do it to an operator.
         case notYours
     }
 
@@ -52,12 +52,9 @@ struct SetOneTimePassword: Sendable {
         let his = Set(try SchoolsOf.person(personID, in: transaction))
         guard !mine.isDisjoint(with: his) else { throw Refused.notYours }
         // Whoever may reset a password may become its owner: nobody climbs above himself that way.
-        let roles = try transaction.rows(
-            "select role, school_id from role_held where person_id = \(personID) and not ended", as: String.self, UUID.self)
-        let isAbove = roles.contains { role, school in
-            role == Role.operatorOfSystem.rawValue || !mine.contains(school)
-        }
-        guard !isAbove else { throw Refused.notYours }
+        guard try SchoolsOf.keeper(personID, [.operatorOfSystem], in: transaction).isEmpty,
+            try SchoolsOf.shared([personID], beyond: Array(mine), in: transaction).isEmpty
+        else { throw Refused.notYours }
     }
 
     /// Ten signs of the codes' alphabet: 48 bits, easy to read out.

@@ -10,6 +10,7 @@ import Postgres
 /// The first guardian named of a child becomes the primary one.
 struct ImportGuardians: Sendable {
     let lines: [Roster.Line<GuardianLine>]
+    var scope: ImportScope?
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
@@ -51,7 +52,7 @@ struct ImportGuardians: Sendable {
         touched.people = people.touched
         touched.contacts = try UpsertContacts(
             entries: firsts.filter { !people.merged.contains($0.person.number) }
-                .compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }
+                .compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
         ).run(in: transaction)
 
         let children = Array(Set(good.map(\.child)))

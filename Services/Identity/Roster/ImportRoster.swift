@@ -118,9 +118,13 @@ struct ImportRoster: Sendable {
             let people = batches(of: roster.pupils, by: \.person.number).map { lines -> Part in { try ImportPupils(lines: lines).run(in: $0, $1) } }
             return classes + people
         case .guardians:
-            return batches(of: roster.guardians, by: \.person.number).map { lines -> Part in { try ImportGuardians(lines: lines).run(in: $0, $1) } }
+            return batches(of: roster.guardians, by: \.person.number).map { lines -> Part in
+                { try ImportGuardians(lines: lines, scope: scope).run(in: $0, $1) }
+            }
         case .staff:
-            return batches(of: roster.staff, by: \.person.number).map { lines -> Part in { try ImportStaff(lines: lines).run(in: $0, $1) } }
+            return batches(of: roster.staff, by: \.person.number).map { lines -> Part in
+                { try ImportStaff(lines: lines, scope: scope).run(in: $0, $1) }
+            }
         case .missing: return isComplete ? [{ try EndMissing(roster: roster, scope: scope).run(in: $0, $1) }] : []
         }
     }

@@ -7,6 +7,7 @@ import Postgres
 /// A batch of `staff.csv`: people and the roles they hold, one line per role.
 struct ImportStaff: Sendable {
     let lines: [Roster.Line<StaffLine>]
+    var scope: ImportScope?
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
@@ -58,7 +59,7 @@ struct ImportStaff: Sendable {
         var touched = TouchedPeople()
         touched.people = people.touched
         touched.contacts = try UpsertContacts(
-            entries: firsts.compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }
+            entries: firsts.compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
         ).run(in: transaction)
 
         let grown = try appoint(good, people.ids, in: transaction).subtracting(people.added)

@@ -67,10 +67,13 @@ struct UpsertPeople {
 /// Phones and e-mail addresses as the roster has them; what people changed themselves since stays (ID-24).
 struct UpsertContacts {
     let entries: [(person: UUID, contact: RosterContact)]
+    /// Of a list that is brought on a page: it leaves the contacts of whoever has to do with another school too.
+    var scope: ImportScope?
 
     /// - Returns: whose contact is another now.
     func run(in transaction: borrowing Transaction) throws -> Set<UUID> {
-        let entries = entries.filter { $0.contact.phone != nil || $0.contact.email != nil }
+        let shared = try scope.map { try SchoolsOf.shared(self.entries.map(\.person), beyond: [$0.school], in: transaction) } ?? []
+        let entries = entries.filter { ($0.contact.phone != nil || $0.contact.email != nil) && !shared.contains($0.person) }
         guard !entries.isEmpty else { return [] }
         return Set(
             try transaction.rows(

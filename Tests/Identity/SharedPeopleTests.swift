@@ -1,0 +1,50 @@
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Support
+import Testing
+
+@testable import Identity
+
+/// Ольга has two children at the first school; the curator of the second one gives her a role there, by her number.
+@Suite("People of two schools", .database(School.migrations)) struct SharedPeopleTests {
+    let school = School(database: TestDatabase.current.database)
+
+    @Test("BY-10, ID-18: a role at another school opens to its office neither her children, nor her account, nor her address")
+    func appointed() async throws {
+        try await TwoSchools(school: school).open()
+        for (number, login) in [("G1", "olga"), ("X1", "gornaya"), ("S1", "savina")] { try await school.give(number, login: login) }
+        let (olga, curator) = (try await school.id("G1"), try await school.id("X1"))
+        let other = try #require(try await school.database.rows("select id from school where code = 'other'", as: UUID.self).first)
+        try await school.withPages { [school] client in
+            let (there, here) = (Browser(client), Browser(client))
+            _ = try await there.post("/identity/sign-in", ["login": "gornaya", "password": "gz7mtk4q"])
+            _ = try await here.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
+            #expect(
+                try await there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"]).status == .seeOther)
+            let person = "/identity/people/\(olga.text)"
+            for path in [person, "/identity/people?q=olga"] {
+                let page = try await there.get(path)
+                #expect(page.body.contains("Ольга") && !page.body.contains("Анна"), "\(path)")
+                #expect(try await here.get(path).body.contains("Анна"), "\(path)")
+            }
+            #expect(try await !there.get(person).body.contains(person + "/password"))
+            #expect(try await there.post(person + "/password").status == .forbidden)
+
+            let list = """
+                school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email
+                other,G1,Ветрова,Ольга,Игоревна,f,nurse,,,+79160000099,typed@example.org
+                other,X2,Лугов,Пётр,,m,classTeacher,7А,,+79160000098,lugov@example.org
+
+                """
+            var brought = ImportRoster(roster: try Roster(files: [("staff.csv", list)]), isComplete: false, batch: 2)
+            brought.scope = ImportScope(school: other, by: curator)
+            _ = try await brought.run(school.database, school.outbox)
+            let addresses = try await school.database.rows(
+                "select c.email from contact c join person p on p.id = c.person_id where p.roster_number in ('G1', 'X2') order by 1",
+                as: String.self)
+            #expect(addresses == ["lugov@example.org", "olga@example.org"])
+        }
+    }
+}
