@@ -1,44 +1,65 @@
 import Directory
 import Files
+import Foundation
+import Postgres
 
 /// What Notifier keeps about people (ID-38): when one is forgotten, all of it goes, letters and what they told.
 enum WhatIsKept {
-    static let book = KeptBook([
-        // JR-15, D-10: remarks and money are among them.
-        KeptTable("notice", about: ["child_id"], isForGuardians: true, .deleted),
-        KeptTable("staff_notice", about: ["child_id"], isForGuardians: true, .deleted),
-        KeptTable("staff_errand", about: ["child_id", "person_id"], isForGuardians: true, .deleted),
+    static let book = KeptBook(tables, traces: forgetTraces)
+
+    private static let tables: [KeptTable] = [
+        KeptTable("notice", about: ["child_id"], shown: KeptRows.notices, .deleted),
+        // Written for the staff: in no file of the family.
+        KeptTable("staff_notice", about: ["child_id"], isForGuardians: true, owner: "child_id", .deleted),
+        KeptTable("staff_errand", about: ["child_id", "person_id"], isForGuardians: true, owner: "person_id", .deleted),
         KeptTable("announcement", about: [], merely: ["written_by"], .kept("What a school has announced is the school's.")),
         KeptTable("news_story", about: [], merely: ["written_by"], .kept("What an organisation has told everybody is its own.")),
         KeptTable("school_event", about: [], merely: ["written_by"], .kept("What an organisation holds is its own.")),
-        KeptTable("announcement_reading", about: ["person_id"], .deleted),
+        KeptTable("announcement_reading", about: ["person_id"], owner: "person_id", .deleted),
         // What he wrote goes from everybody's box, what he got from his.
-        KeptTable("message", about: ["written_by"], hides: ["words"], .deleted),
-        KeptTable("message_copy", about: ["person_id"], .deleted),
-        AttachedFile.kept,
-        KeptTable("alert_choice", about: ["person_id", "child_id"], .deleted),
-        KeptTable("alert_reader", about: ["person_id"], .deleted),
-        KeptTable("alert", about: ["person_id", "child_id"], isForGuardians: true, .deleted),
+        KeptTable("message", about: ["written_by"], hides: ["words"], shown: KeptRows.messages, .deleted),
+        KeptTable("message_copy", about: ["person_id"], owner: "person_id", .deleted),
+        AttachedFile.kept(on: KeptRows.thingsWithFiles),
+        KeptTable("alert_choice", about: ["person_id", "child_id"], owner: "person_id", .deleted),
+        KeptTable("alert_reader", about: ["person_id"], owner: "person_id", .deleted),
+        KeptTable("alert", about: ["person_id", "child_id"], isForGuardians: true, shown: KeptRows.alerts, .deleted),
         // Whoever has the address of a browser can speak to it.
-        KeptTable("push_device", about: ["person_id"], hides: ["address", "public_key", "secret", "session_id"], .deleted),
-        KeptTable("ping", about: ["person_id"], .deleted),
+        KeptTable(
+            "push_device", about: ["person_id"], hides: ["address", "public_key", "secret", "session_id"],
+            owner: "person_id", .deleted),
+        KeptTable("ping", about: ["person_id"], owner: "person_id", .deleted),
         // With everything that was said about it.
-        KeptTable("appeal", about: ["written_by"], .deleted),
-        KeptTable("appeal_entry", about: [], merely: ["written_by"], .kept("What a school has answered belongs to whoever asked.")),
+        KeptTable("appeal", about: ["written_by"], owner: "written_by", .deleted),
+        KeptTable(
+            "appeal_entry", about: [], merely: ["written_by"], shown: KeptRows.appealEntries,
+            .kept("What a school has answered belongs to whoever asked.")),
         KeptTable("homework_task_pupil", about: ["person_id"], .deleted),
         KeptTable("absence_note", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_account", about: ["child_id"], isForGuardians: true, .deleted),
-        KeptTable("contact", about: ["person_id"], merely: ["applied_by"], .deleted),
-        KeptTable("letter_choice", about: ["person_id"], hides: ["unsubscribe_token"], .deleted),
-        KeptTable("digest", about: ["person_id"], hides: ["body_html", "claimed_by"], .deleted),
+        KeptTable("contact", about: ["person_id"], merely: ["applied_by"], owner: "person_id", .deleted),
+        KeptTable("information_application", about: ["person_id"], merely: ["recorded_by"], owner: "person_id", .deleted),
+        KeptTable("letter_choice", about: ["person_id"], hides: ["unsubscribe_token"], owner: "person_id", .deleted),
+        KeptTable("digest", about: ["person_id"], shown: KeptRows.digests, .deleted),
         // What waits to be sent may hold a way in.
-        KeptTable("letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by"], .deleted),
-        KeptTable("returned_address", about: ["person_id"], .deleted),
-        KeptTable("access_letter", about: ["person_id"], hides: ["link", "claimed_by"], .deleted),
+        KeptTable(
+            "letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by"],
+            owner: "person_id", .deleted),
+        KeptTable("returned_address", about: ["person_id"], owner: "person_id", .deleted),
+        KeptTable("access_letter", about: ["person_id"], hides: ["link", "claimed_by"], owner: "person_id", .deleted),
         // That he had taken a consent back holds on: nothing may be sent by a message that comes late.
         KeptTable("consent", about: ["person_id"], .kept("Which consents were taken back stays, without a name.")),
-    ])
+    ]
+
+    /// What letters to others have told of him, and the copies of his messages that are still on their way.
+    private static func forgetTraces(of person: UUID, in tx: borrowing Transaction) throws {
+        try LetterContent.forget(person, in: tx)
+        let copies = try tx.rows(
+            "select c.message_id, c.person_id from message m join message_copy c on c.message_id = m.id where m.written_by = \(person)",
+            as: UUID.self, UUID.self)
+        try tx.execute("delete from letter where id = any(\(copies.map { SendCopies.letter(of: $0.0, to: $0.1) }))")
+        try tx.execute("delete from ping where about = any(\(copies.map { $0.0 }))")
+    }
 
     static let hearing = book.hearing(queue: "notifier.erasures")
 }

@@ -90,7 +90,8 @@ extension World {
                 """)
             try await database.transaction { tx in
                 let application = InformationApplication(
-                    personID: world.mother, email: "a@example.org", phone: "+79160001234", day: SchoolZone.moscow.day(of: Date()))
+                    personID: world.mother, schoolID: world.school, email: "a@example.org", phone: "+79160001234",
+                    day: SchoolZone.moscow.day(of: Date()))
                 try application.record(by: UUID.v7(), in: tx)
                 let returned = ReturnedAddresses.Returned(personID: world.mother, address: "a@example.org", status: nil, reason: "Тайнова")
                 try ReturnedAddresses.note([returned], at: Date(), in: tx)

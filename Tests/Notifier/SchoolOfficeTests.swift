@@ -41,7 +41,7 @@ import Web
             #expect(try await !other.get("/notifier/applications").body.contains("mama@example.org"))
 
             func reader() async throws -> String? {
-                try await school.database.transaction { try MailReaders.of([mother.id], in: $0)[mother.id]?.email }
+                try await school.database.read { try ContactAddress.emails(of: [mother.id], in: $0)[mother.id]?.of(school.schools[0]) }
             }
             let choices = try await school.database.read { try AlertChoices(of: [mother.id], in: $0) }
             #expect(choices.isOn(.passages, by: .email, for: mother.id, about: child.id))

@@ -7,7 +7,7 @@ import Web
 
 /// What is known of some people who have alerts waiting by one channel.
 struct DueAlerts: Sendable {
-    /// Whose letters go where; of who is told by mail.
+    /// Of who is told by mail.
     let readers: [UUID: MailReaders.Reader]
     let children: [UUID: ChildRecord]
     private let channel: AlertChannel
@@ -18,7 +18,7 @@ struct DueAlerts: Sendable {
     private let notices: [UUID: Notice]
     private let waiting: [UUID: [(notice: UUID, kind: AlertKind?)]]
     private let grants: [UUID: [UUID: Set<Topic>]]
-    private let reached: Set<UUID>
+    private let reach: AlertChannel.Reach
     private let consents: LetterConsents
     private let balances: [UUID: Money]
 
@@ -43,7 +43,7 @@ struct DueAlerts: Sendable {
                 "select child_id, balance_kopecks - held_kopecks from child_account where child_id = any(\(ids))", as: UUID.self, Money.self
             ),
             uniquingKeysWith: { $1 })
-        reached = try channel.reached(people, in: tx)
+        reach = try channel.reach(people, in: tx)
         languages = try Language.ofReaders(people, in: tx)
         guard channel == .email else {
             (readers, lastTold) = ([:], [:])
@@ -61,6 +61,9 @@ struct DueAlerts: Sendable {
 
     func zone(of person: UUID) -> SchoolZone { zones[person] ?? .moscow }
 
+    /// Where somebody is told of a notice: at an address that gets what the child's school tells.
+    func address(of person: UUID, for notice: Notice) -> String? { reach.addresses[person]?.of(children[notice.childID]?.schoolID) }
+
     func words(for person: UUID, _ catalogue: Catalogue) -> Words {
         Words(catalogue: catalogue, language: languages[person] ?? .russian, zone: zone(of: person))
     }
@@ -74,6 +77,7 @@ struct DueAlerts: Sendable {
     func fate(of person: UUID, at now: Date) -> Fate {
         let all = waiting[person] ?? []
         let told = all.compactMap { alert in notices[alert.notice].flatMap { isWanted($0, alert.kind, by: person, at: now) ? $0 : nil } }
+            .map { Sharing(guardianWith: grants[person]?[$0.childID] ?? []).told($0) }
         // Who needs none of it is not waited for.
         if !told.isEmpty {
             let awake = (hours[person] ?? .usual).next(after: now, in: zone(of: person))
@@ -87,8 +91,9 @@ struct DueAlerts: Sendable {
     /// Whether it is still true, still news, and still his.
     private func isWanted(_ notice: Notice, _ kind: AlertKind?, by person: UUID, at now: Date) -> Bool {
         guard let kind, AlertKind(notice) == kind, !notice.isEnded, now.timeIntervalSince(notice.at) < kind.longest,
-            reached.contains(person), !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
-            let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).shows(notice)
+            reach.gets(person, from: children[notice.childID]?.schoolID),
+            !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
+            let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)
         else { return false }
         // Who has paid in meanwhile needs no reminder.
         if notice.kind == .lowBalance, let below = notice.facts.below, let balance = balances[notice.childID], balance >= below {
@@ -99,25 +104,29 @@ struct DueAlerts: Sendable {
 }
 
 extension AlertChannel {
-    /// Who of these people can be told by it.
-    func reached(_ people: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
+    /// Who can be told by a channel, and what.
+    struct Reach: Sendable {
+        /// Who needs no address for it.
+        var direct: Set<UUID> = []
+        var addresses: [UUID: Addresses] = [:]
+
+        /// Whether somebody gets what a school tells.
+        func gets(_ person: UUID, from school: UUID?) -> Bool { direct.contains(person) || addresses[person]?.of(school) != nil }
+    }
+
+    func reach(_ people: [UUID], in tx: borrowing Transaction) throws -> Reach {
         switch self {
-        case .cabinet: Set(people)
-        case .email:
-            Set(
-                try tx.rows(
-                    """
-                    select c.person_id from contact c
-                    where c.person_id = any(\(people)) and \(ContactAddress.email) is not null
-                        and \(ReturnedAddresses.isOpen)
-                    """, as: UUID.self))
-        case .push: Set(try PushDevice.of(people, in: tx).map(\.personID))
-        case .gateway:
-            Set(
-                try tx.rows(
-                    "select c.person_id from contact c where c.person_id = any(\(people)) and \(ContactAddress.phone) is not null",
-                    as: UUID.self))
+        case .cabinet: Reach(direct: Set(people))
+        case .email: Reach(addresses: try ContactAddress.emails(of: people, in: tx))
+        case .push: Reach(direct: Set(try PushDevice.of(people, in: tx).map(\.personID)))
+        case .gateway: Reach(addresses: try ContactAddress.phones(of: people, in: tx))
         }
+    }
+
+    /// Who of these people can be told by it, of one school at least.
+    func reached(_ people: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
+        let found = try reach(people, in: tx)
+        return found.direct.union(found.addresses.keys)
     }
 }
 

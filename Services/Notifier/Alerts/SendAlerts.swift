@@ -58,7 +58,9 @@ struct SendAlerts: RepeatedWork {
                 case .now(let told, let dropped):
                     try Self.end(told.map(\.id), of: person, "told", at: now, in: tx)
                     try Self.end(dropped, of: person, "dropped", at: now, in: tx)
-                    if !told.isEmpty { letters.append(sender.letter(told, to: person, due, at: now)) }
+                    for (address, notices) in Dictionary(grouping: told, by: { due.address(of: person, for: $0) }) {
+                        if let address { letters.append(sender.letter(notices, to: person, address, due, at: now)) }
+                    }
                 }
             }
             try LetterQueue.add(letters, at: now, in: tx)
@@ -75,13 +77,13 @@ struct SendAlerts: RepeatedWork {
             """)
     }
 
-    private func letter(_ told: [Notice], to person: UUID, _ due: DueAlerts, at now: Date) -> QueuedLetter {
+    private func letter(_ told: [Notice], to person: UUID, _ address: String, _ due: DueAlerts, at now: Date) -> QueuedLetter {
         let reader = due.readers[person]
         let words = due.words(for: person, pages.catalogue)
         let token = reader?.token ?? UUID()
         let content = AlertLetter(told, due, site: publicAddress, token: token, words)
         return QueuedLetter(
-            id: .v7(at: now), personID: person, kind: .alert, email: reader?.email ?? "", subject: content.subject,
+            id: .v7(at: now), personID: person, kind: .alert, email: address, subject: content.subject,
             text: pages.render(content, template: "alert/text", language: words.language) ?? "",
             html: pages.render(content, template: "alert/html", language: words.language) ?? "",
             // One letter for what it tells, however often it is begun.

@@ -18,6 +18,8 @@ struct SendCopies: Sendable {
         let text: String
         /// Who says it.
         let from: String
+        /// At which school it is said; nil for what goes to people of several.
+        let school: UUID?
         /// Where it stands in the cabinet, when not among messages or announcements.
         var place: String?
         /// Below the text, in the words of the reader.
@@ -43,7 +45,8 @@ struct SendCopies: Sendable {
     private func ring(
         _ said: Said, by channel: AlertChannel, _ wanted: [UUID], at now: Date, in tx: borrowing Transaction
     ) throws {
-        let reached = try channel.reached(wanted, in: tx).sorted()
+        let reach = try channel.reach(wanted, in: tx)
+        let reached = Set(wanted).filter { reach.gets($0, from: said.school) }.sorted()
         guard !reached.isEmpty else { return }
         let (zones, hours) = (try Directory.zones(of: reached, in: tx), try QuietHours.of(reached, in: tx))
         let languages = try Language.ofReaders(reached, in: tx)
@@ -58,7 +61,7 @@ struct SendCopies: Sendable {
                 Ping(
                     id: .v7(at: now), personID: person, channel: channel, deviceID: place, kind: said.alert, about: said.id,
                     title: text.title, text: text.text, path: said.path, expiresAt: now.addingTimeInterval(said.alert.longest),
-                    notBefore: (hours[person] ?? .usual).next(after: now, in: zone))
+                    notBefore: (hours[person] ?? .usual).next(after: now, in: zone), schoolID: said.school)
             }
         }
         try PingQueue.add(pings, at: now, in: tx)
@@ -66,10 +69,10 @@ struct SendCopies: Sendable {
 
     private func write(_ said: Said, to wanted: [UUID], at now: Date, in tx: borrowing Transaction) throws {
         guard !wanted.isEmpty else { return }
-        let readers = try MailReaders.of(wanted, in: tx)
+        let (readers, addresses) = (try MailReaders.of(wanted, in: tx), try ContactAddress.emails(of: wanted, in: tx))
         let (zones, hours) = (try Directory.zones(of: wanted, in: tx), try QuietHours.of(wanted, in: tx))
         let letters = wanted.sorted().compactMap { person -> QueuedLetter? in
-            guard let reader = readers[person], let email = reader.email else { return nil }
+            guard let reader = readers[person], let email = addresses[person]?.of(said.school) else { return nil }
             let zone = zones[person] ?? .moscow
             let words = Words(catalogue: pages.catalogue, language: reader.language, zone: zone)
             let sheet = SaidLetter(said, path: said.path, site: publicAddress, reader.token, words)

@@ -44,6 +44,7 @@ struct WriteAnnouncement: Sendable {
             try copies.send(
                 SendCopies.Said(
                     id: id, kind: .announcement, title: title, text: text, from: Directory.school(school, in: tx)?.name ?? "",
+                    school: school,
                     note: { announcement.asksConfirmation ? $0.tr("The school asks you to press «Read» in the cabinet.") : nil }),
                 to: announcement.people(on: visit.today, in: tx), at: visit.now, in: tx)
         }

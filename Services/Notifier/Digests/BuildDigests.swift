@@ -8,7 +8,7 @@ import Web
 /// A guardian whose letter is due.
 struct DueGuardian: Sendable {
     let personID: UUID
-    let email: String
+    var email: String
     let language: Language
     let choice: LetterChoice
     let day: Day
@@ -16,6 +16,20 @@ struct DueGuardian: Sendable {
     /// What changed after this moment is told.
     var since: Date
     let token: UUID?
+    /// Of which schools the letter tells, where its address is from applications; nil for all.
+    var schools: Set<UUID>?
+
+    func hears(of school: UUID) -> Bool { schools?.contains(school) ?? true }
+
+    /// Once for each address of his, with the schools that have it.
+    func at(_ addresses: Addresses) -> [DueGuardian] {
+        guard addresses.own == nil else { return [self] }
+        return Set(addresses.applied.values).sorted().map { address in
+            var one = self
+            (one.email, one.schools) = (address, Set(addresses.applied.filter { $0.value == address }.keys))
+            return one
+        }
+    }
 }
 
 extension Digests {
@@ -44,16 +58,25 @@ extension Digests {
         let until = min(now, Date()).addingTimeInterval(-lag)
         var letters: [Written] = []
         var empty: [DueGuardian] = []
+        let addresses = try ContactAddress.emails(of: due.map(\.personID), in: tx)
         // Nearly always one day; at midnight between two zones, two.
         for (day, guardians) in Dictionary(grouping: due, by: \.day) {
             let material = try LetterMaterial(of: guardians, on: day, until: until, in: tx)
             for guardian in guardians {
                 let token = tokens[guardian.personID] ?? UUID()
-                if let letter = write(guardian, token, material, at: now) { letters.append(letter) } else { empty.append(guardian) }
+                let written = guardian.at(addresses[guardian.personID] ?? Addresses()).compactMap { write($0, token, material, at: now) }
+                guard var first = written.first else {
+                    empty.append(guardian)
+                    continue
+                }
+                first.further = written.dropFirst().map(\.letter)
+                // The cabinet has one letter of a day to read again.
+                if written.count > 1, let whole = write(guardian, token, material, at: now) { first.content = whole.content }
+                letters.append(first)
             }
         }
         let new = try insert(letters, empty, until: until, at: now, in: tx)
-        let queued = letters.map(\.letter).filter { new.contains($0.id) }
+        let queued = letters.filter { new.contains($0.letter.id) }.flatMap { [$0.letter] + $0.further }
         try LetterQueue.add(queued, at: now, by: worker, in: tx)
         return Built(letters: queued, looked: due.count, last: due.map(\.personID).max { $0.uuidString < $1.uuidString })
     }
@@ -61,8 +84,10 @@ extension Digests {
     /// A letter with what it tells.
     private struct Written {
         let guardian: DueGuardian
-        let content: LetterContent
+        var content: LetterContent
         let letter: QueuedLetter
+        /// To the addresses that he has stated at other schools.
+        var further: [QueuedLetter] = []
     }
 
     /// A letter that still waits for a mail server is taken back, and the new one tells its news too.
@@ -131,7 +156,7 @@ extension Digests {
         let unchosen = LetterChoice.unchosen
         return try tx.rows(
             """
-            select c.person_id, \(ContactAddress.email), c.language, l.rhythm, l.send_at::text, l.weekday, l.unsubscribe_token,
+            select c.person_id, \(ContactAddress.listed), c.language, l.rhythm, l.send_at::text, l.weekday, l.unsubscribe_token,
                 (select max(d.until) from digest d where d.person_id = c.person_id and d.state <> 'refused'), z.time_zone
             from contact c left join letter_choice l using (person_id)
             cross join lateral (
@@ -146,8 +171,7 @@ extension Digests {
                     order by held.school_id limit 1)) as time_zone offset 0) home
             join unnest(\(clocks.map(\.zone.identifier)), \(clocks.map(\.day)), \(clocks.map(\.time.iso)),
                 \(clocks.map(\.day.weekday))) as z (time_zone, day, clock, weekday) using (time_zone)
-            where c.person_id = any(\(candidates)) and \(ContactAddress.email) is not null
-                and \(ReturnedAddresses.isOpen)
+            where c.person_id = any(\(candidates)) and \(ContactAddress.getsLetters)
                 and coalesce(l.rhythm, 'daily') <> 'never'
                 and coalesce(l.send_at, \(unchosen.sendAt.iso)::time) <= z.clock::time
                 and (coalesce(l.rhythm, 'daily') = 'daily' or l.weekday = z.weekday)
@@ -203,11 +227,12 @@ extension Digests {
         guard let html = pages.render(sheet, template: "letter/html", language: words.language),
             let text = pages.render(sheet, template: "letter/text", language: words.language)
         else { return nil }
+        let name = [Self.name(guardian.personID, guardian.choice.rhythm.rawValue, guardian.day), guardian.schools?.min()?.text]
         return Written(
             guardian: guardian, content: content,
             letter: QueuedLetter(
                 id: .v7(at: now), personID: guardian.personID, kind: .digest, email: guardian.email, subject: content.subject, text: text,
-                html: html, name: Self.name(guardian.personID, guardian.choice.rhythm.rawValue, guardian.day), unsubscribeToken: token,
+                html: html, name: name.compactMap(\.self).joined(separator: "."), unsubscribeToken: token,
                 expiresAt: now.addingTimeInterval(Self.remembered), attempts: 1))
     }
 

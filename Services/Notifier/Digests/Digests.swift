@@ -49,13 +49,27 @@ struct Digests: Sendable {
         guard !letters.isEmpty else { return [:] }
         let withdrawn = try tx.rows(
             "update digest set state = 'refused' where id = any(\(letters)) returning person_id, since", as: UUID.self, Date.self)
-        return Dictionary(withdrawn, uniquingKeysWith: min)
+        guard withdrawn.count < letters.count else { return Dictionary(withdrawn, uniquingKeysWith: min) }
+        // A letter to a further address has no row of its own, and the one to the first may have gone out.
+        let further = try tx.rows(
+            """
+            select person_id, max(since) from digest
+            where state = 'sent' and person_id in (
+                select l.person_id from letter l where l.id = any(\(letters)) and not exists (select from digest d where d.id = l.id))
+            group by person_id
+            """, as: UUID.self, Date.self)
+        return Dictionary(withdrawn + further) { ofFirst, _ in ofFirst }
     }
 
     /// Forgets what nobody will read again.
     static func sweep(at now: Date, in tx: borrowing Transaction) throws {
         let today = SchoolZone.moscow.day(of: now)
-        try tx.execute("update digest set content = null where content is not null and day < \(today.adding(days: -keptDays))")
+        // A subject names children, who are found by the content alone when they are forgotten.
+        try tx.execute(
+            """
+            update digest set content = null, subject = ''
+            where (content is not null or subject <> '') and day < \(today.adding(days: -keptDays))
+            """)
         // Of the version before, which kept the words here.
         try tx.execute(
             """

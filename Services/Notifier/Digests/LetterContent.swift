@@ -15,6 +15,8 @@ struct LetterContent: Sendable, Codable {
         let note: String?
         /// Of the value.
         let tone: Tone
+        /// Whom a line for staff names.
+        var childID: UUID?
     }
 
     /// Lines that belong together, with what they are: «Marks».
@@ -66,9 +68,9 @@ struct LetterContent: Sendable, Codable {
         let asksConfirmation: Bool
     }
 
-    let subject: String
+    var subject: String
     let heading: String
-    let preview: String
+    var preview: String
     var kids: [Kid]
     /// Who comes and goes where the reader works.
     var staff: [Line]
@@ -83,7 +85,7 @@ struct LetterContent: Sendable, Codable {
     /// Nil when there is nothing to tell.
     init?(for guardian: DueGuardian, from material: LetterMaterial, now: Date, _ words: Words) {
         let (choice, day) = (guardian.choice, guardian.day)
-        let children = material.children(of: guardian.personID)
+        let children = material.children(of: guardian.personID).filter { guardian.hears(of: $0.record.schoolID) }
         var kids: [Kid] = []
         var count = 0
         for child in children {
@@ -95,8 +97,8 @@ struct LetterContent: Sendable, Codable {
             kids.append(Kid(story, changed, isWeekly: choice.rhythm == .weekly, own))
             count += changed.count
         }
-        let comings = material.comings(for: guardian.personID, since: guardian.since)
-        let announced = material.announced(to: guardian.personID, since: guardian.since)
+        let comings = material.comings(for: guardian.personID, since: guardian.since).filter { guardian.hears(of: $0.schoolID) }
+        let announced = material.announced(to: guardian.personID, since: guardian.since).filter { guardian.hears(of: $0.schoolID) }
         guard !kids.isEmpty || !comings.isEmpty || !announced.isEmpty else { return nil }
         self.count = count + comings.count + announced.count
         self.announced = announced.map {
@@ -107,7 +109,8 @@ struct LetterContent: Sendable, Codable {
         self.kids = kids
         staff = comings.map {
             Line(
-                time: words.format.date(words.zone.day(of: $0.at)), line: words.line($0, material.staffNames), value: "", note: nil, tone: .plain)
+                time: words.format.date(words.zone.day(of: $0.at)), line: words.line($0, material.staffNames), value: "", note: nil,
+                tone: .plain, childID: $0.childID)
         }
         let date = words.format.longDate(day)
         let names = kids.map(\.childName)

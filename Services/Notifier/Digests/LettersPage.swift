@@ -48,7 +48,7 @@ extension LettersPage {
                 try LetterForm.choice(of: person, in: tx), try LetterConsents(of: [person], in: tx).stop(lettersTo: person),
                 try MissingConsent.all(for: visit, in: tx), try Self.past(of: visit, in: tx),
                 try tx.first(
-                    "select \(ContactAddress.email), case when not (email_confirmed or email_from_school) then email end, new_email from contact c where person_id = \(person)",
+                    "select \(ContactAddress.listed), case when not (email_confirmed or email_from_school) then email end, new_email from contact c where person_id = \(person)",
                     as: String?.self, String?.self, String?.self),
                 try ReturnedAddresses.stopped([person], in: tx)[person]
             )

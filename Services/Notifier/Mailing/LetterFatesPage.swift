@@ -62,13 +62,15 @@ extension LetterFatesPage {
         let read = try await database.read {
             tx -> (fates: [LetterFate], silent: [(UUID, ReturnedAddresses.Stopped)], people: Correspondents) in
             var people = try Self.people(of: visit, in: tx)
-            let stopped = try ReturnedAddresses.stopped(people, in: tx)
-            if !words.isEmpty { people = try Self.called(words, among: people, in: tx) }
+            let schools = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
+            let stopped = try ReturnedAddresses.stopped(people, at: schools, in: tx)
+            if !words.isEmpty { people = try Self.called(words, among: people, at: schools, in: tx) }
             let since = visit.now.addingTimeInterval(-Double(Self.days) * 86_400)
-            let fates = try Self.fates(of: people, isAll: isAll || !words.isEmpty, since: since, in: tx)
+            let fates = try Self.fates(of: people, at: schools, isAll: isAll || !words.isEmpty, since: since, in: tx)
             let silent = people.compactMap { person in stopped[person].map { (person, $0) } }.sorted { $0.1.since > $1.1.since }
             let shown = Array(silent.prefix(Self.most))
-            return (fates, shown, try Correspondents(of: Set(fates.map(\.personID) + shown.map(\.0)), on: today, in: tx))
+            let named = Set(fates.map(\.personID) + shown.map(\.0))
+            return (fates, shown, try Correspondents(of: named, at: Set(schools), on: today, in: tx))
         }
         let rows = read.fates.map { fate in
             Row(
@@ -108,21 +110,25 @@ extension LetterFatesPage {
         return people.sorted()
     }
 
-    private static func called(_ words: String, among people: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
+    private static func called(_ words: String, among people: [UUID], at schools: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
         let named = try Directory.people(people, in: tx).values.filter { SearchWords.match(words, in: $0.name.full) }.map(\.id)
         let written = try tx.rows(
-            "select c.person_id from contact c where c.person_id = any(\(people)) and strpos(lower(\(ContactAddress.email)), \(words.lowercased())) > 0",
-            as: UUID.self)
+            """
+            select c.person_id from contact c cross join lateral \(ContactAddress.emails) e
+            where c.person_id = any(\(people)) and (e.school_id is null or e.school_id = any(\(schools)))
+                and strpos(lower(e.address), \(words.lowercased())) > 0
+            """, as: UUID.self)
         return Set(named + written).sorted()
     }
 
     private static func fates(
-        of people: [UUID], isAll: Bool, since: Date, in tx: borrowing Transaction
+        of people: [UUID], at schools: [UUID], isAll: Bool, since: Date, in tx: borrowing Transaction
     ) throws -> [LetterFate] {
         try tx.rows(
             """
             select person_id, kind, email, state, attempts, last_error, queued_at, ended_at, try_after from letter
             where person_id = any(\(people)) and queued_at > \(since)
+                and not \(ContactAddress.isOfOthers("letter.email", of: "letter.person_id", than: schools))
                 and (\(isAll) or state in ('returned', 'refused') or state in ('waiting', 'sending') and last_error is not null)
             order by queued_at desc, id limit \(most)
             """, as: UUID.self, String.self, String.self, String.self, Int.self, String?.self, Date.self, Date?.self, Date.self
@@ -175,7 +181,8 @@ struct WriteAgain: Sendable {
         let person = try visit.uuid("person")
         try await database.transaction { tx in
             guard try LetterFatesPage.people(of: visit, in: tx).contains(person) else { throw Problem.notFound }
-            try ReturnedAddresses.forget(person, in: tx)
+            let schools = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
+            try ReturnedAddresses.forget(person, at: schools, in: tx)
         }
         return .seeOther("/notifier/fates?done=1")
     }

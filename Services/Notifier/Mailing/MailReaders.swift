@@ -3,11 +3,9 @@ import Kernel
 import Postgres
 import Web
 
-/// To whom letters may go: the address that its owner has confirmed or the school has from the family, and the token that ends them.
+/// To whom letters may go: in which language, and with the token that ends them. Where to, `ContactAddress` says.
 enum MailReaders {
     struct Reader: Sendable, Equatable {
-        /// None where no letter may go.
-        let email: String?
         let language: Language
         let token: UUID
     }
@@ -24,11 +22,10 @@ enum MailReaders {
             """)
         let rows = try tx.rows(
             """
-            select c.person_id, case when \(ReturnedAddresses.isOpen) then \(ContactAddress.email) end,
-                c.language, l.unsubscribe_token
+            select c.person_id, c.language, l.unsubscribe_token
             from contact c join letter_choice l using (person_id) where c.person_id = any(\(people))
-            """, as: UUID.self, String?.self, String.self, UUID.self)
+            """, as: UUID.self, String.self, UUID.self)
         return Dictionary(
-            rows.map { ($0.0, Reader(email: $0.1, language: Language(rawValue: $0.2) ?? .russian, token: $0.3)) }, uniquingKeysWith: { $1 })
+            rows.map { ($0.0, Reader(language: Language(rawValue: $0.1) ?? .russian, token: $0.2)) }, uniquingKeysWith: { $1 })
     }
 }

@@ -42,7 +42,8 @@ struct AddressBook: Sendable {
         for held in roles { try add(held, in: tx) }
         if let school = roles.first(where: { $0.role == .subjectTeacher })?.schoolID {
             let today = try Directory.zone(of: school, in: tx).day(of: now)
-            for group in try Directory.groups(taughtBy: writer.personID, on: today, in: tx) {
+            let schools = roles.filter { $0.role == .subjectTeacher }.map(\.schoolID)
+            for group in try Directory.groups(taughtBy: writer.personID, on: today, in: tx) where schools.contains(group.schoolID) {
                 add([.guardians, .pupils], group.id, isWhole: true)
             }
         }
@@ -79,17 +80,6 @@ struct AddressBook: Sendable {
                 add([.guardians, .pupils], schoolClass.id, isWhole: true)
             }
         }
-    }
-}
-
-extension AddressBook {
-    /// Whether he may answer somebody who has written to him: whoever belongs to a school still, and a pupil no parents but his own.
-    func mayAnswer(_ author: UUID, as writer: Viewer, on today: Day, in tx: borrowing Transaction) throws -> Bool {
-        guard !entries.isEmpty else { return false }
-        guard writer.isPupil, try Directory.person(author, in: tx)?.isPupil != true, try Directory.roles(of: author, in: tx).isEmpty else {
-            return true
-        }
-        return try Directory.guardians(of: writer.personID, topic: .messages, on: today, in: tx).contains(author)
     }
 }
 

@@ -31,13 +31,17 @@ extension CorrespondencePage {
                 where school_ids && \(schools) and sent_at >= \(visit.zone.start(of: day)) and sent_at < \(visit.zone.start(of: day + 1))
                 order by sent_at desc, id limit 1000
                 """, as: UUID.self, UUID.self, [String].self, Date.self)
+            // One message may go to people of several schools.
+            let here = try Set(sent.flatMap(\.2).compactMap(Audience.init(key:))).filter { audience in
+                try audience.school(in: tx).map(schools.contains) ?? true
+            }
             let messages = sent.map { row in
                 Message(
                     id: row.0, writtenBy: row.1, subject: "", text: "", signature: nil, answers: nil,
-                    audiences: Set(row.2.compactMap(Audience.init(key:))), files: 0, sentAt: row.3, isOwn: false, readAt: nil)
+                    audiences: here.intersection(row.2.compactMap(Audience.init(key:))), files: 0, sentAt: row.3, isOwn: false, readAt: nil)
             }
-            let people = try Correspondents(of: Set(messages.map(\.writtenBy)), on: today, in: tx)
-            let addressed = try Addressed(messages, on: today, in: tx)
+            let people = try Correspondents(of: Set(messages.map(\.writtenBy)), at: Set(schools), on: today, in: tx)
+            let addressed = try Addressed(messages, at: Set(schools), on: today, in: tx)
             return messages.map { message in
                 Row(
                     time: visit.format.time(message.sentAt), from: people.line(message.writtenBy, visit),

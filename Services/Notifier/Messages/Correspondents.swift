@@ -12,13 +12,23 @@ struct Correspondents: Sendable {
     /// Of a guardian, or himself.
     private let children: [UUID: [ChildRecord]]
 
-    init(of ids: Set<UUID>, on today: Day, in tx: borrowing Transaction) throws {
+    /// As they are known at the schools with which the reader has to do.
+    init(of ids: Set<UUID>, for visit: Visit, in tx: borrowing Transaction) throws {
+        let reader = visit.viewer.personID
+        let schools = try Directory.belonging(of: [reader], on: visit.today, in: tx)[reader] ?? []
+        try self.init(of: ids, at: schools, on: visit.today, in: tx)
+    }
+
+    /// As they are known at these schools: their work and their children elsewhere are nobody's business there.
+    init(of ids: Set<UUID>, at schools: Set<UUID>, on today: Day, in tx: borrowing Transaction) throws {
         people = try Directory.people(Array(ids), in: tx)
-        roles = try Directory.roles(of: ids, in: tx)
+        roles = try Directory.roles(of: ids, in: tx).mapValues { $0.filter { schools.contains($0.schoolID) } }
         let grants = try Directory.grants(of: Array(ids), on: today, in: tx)
         let pupils = people.values.filter(\.isPupil).map(\.id)
-        let known = Dictionary(
-            try Directory.children(Array(Set(grants.map(\.childID) + pupils)), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        let all = try Directory.children(Array(Set(grants.map(\.childID) + pupils)), in: tx)
+        let guests = try Directory.belonging(of: Set(all.filter { !schools.contains($0.schoolID) }.map(\.id)), on: today, in: tx)
+        let here = all.filter { schools.contains($0.schoolID) || guests[$0.id]?.isDisjoint(with: schools) == false }
+        let known = Dictionary(here.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         var children = Dictionary(grouping: grants, by: \.guardianID).mapValues { $0.compactMap { known[$0.childID] } }
         for pupil in pupils { children[pupil] = known[pupil].map { [$0] } }
         self.children = children
@@ -61,9 +71,15 @@ struct Addressed: Sendable {
     private let people: Correspondents
     private let audiences: AudienceNames
 
-    init(_ messages: [Message], on today: Day, in tx: borrowing Transaction) throws {
-        named = try Mailbox.named(in: messages.map(\.id), in: tx)
-        people = try Correspondents(of: Set(named.values.joined()), on: today, in: tx)
+    /// - Parameter schools: whose heads ask; they are not told of people who have to do with other schools only.
+    init(_ messages: [Message], at schools: Set<UUID>? = nil, on today: Day, in tx: borrowing Transaction) throws {
+        var named = try Mailbox.named(in: messages.map(\.id), in: tx)
+        if let schools {
+            let belonging = try Directory.belonging(of: Set(named.values.joined()), on: today, in: tx)
+            named = named.mapValues { $0.filter { belonging[$0]?.isDisjoint(with: schools) != true } }
+        }
+        self.named = named
+        people = try Correspondents(of: Set(named.values.joined()), at: [], on: today, in: tx)
         audiences = try AudienceNames(of: messages.reduce(into: []) { $0.formUnion($1.audiences) }, in: tx)
     }
 

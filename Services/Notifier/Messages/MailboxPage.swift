@@ -60,7 +60,7 @@ extension MailboxPage {
                 let addressed = try Addressed(messages, on: today, in: tx)
                 lines = messages.map { addressed.line($0, most: 2, visit) }
             } else {
-                let people = try Correspondents(of: Set(messages.map(\.writtenBy)), on: today, in: tx)
+                let people = try Correspondents(of: Set(messages.map(\.writtenBy)), for: visit, in: tx)
                 lines = messages.map { people.line($0.writtenBy, visit) }
             }
             return (

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Files
 import Foundation
 import Kernel
@@ -51,11 +52,12 @@ extension MessagePage {
             guard let message = try box.message(id, in: tx) else { throw Problem.notFound }
             if !message.isOwn, message.readAt == nil { try box.mark([id], .read, at: visit.now, in: tx) }
             let chain = try box.chain(before: message, in: tx)
-            let people = try Correspondents(of: Set([message.writtenBy] + chain.map(\.writtenBy)), on: today, in: tx)
+            let people = try Correspondents(of: Set([message.writtenBy] + chain.map(\.writtenBy)), for: visit, in: tx)
             let files = try AttachedFile.on([id], in: tx)[id] ?? []
             let mayAnswer =
                 try !message.isOwn
-                && AddressBook(of: visit.viewer, at: visit.now, in: tx).mayAnswer(message.writtenBy, as: visit.viewer, on: today, in: tx)
+                && AddressBook(of: visit.viewer, at: visit.now, in: tx)
+                    .addressees(answering: message, as: visit.viewer, at: visit.now, on: today, in: tx) != nil
             let opened = message.isOwn ? try Mailbox.readers(of: [id], in: tx)[id] : nil
             return MessagePage(
                 title: message.subject, id: id, box: message.isOwn ? "sent" : "received",
@@ -65,7 +67,7 @@ extension MessagePage {
                 said: TextPiece.all(of: message.text), link: message.link.flatMap(WebLink.address), signature: message.signature,
                 files: files.map { $0.link(below: "/notifier/messages/\(id.text)", for: visit) },
                 hasFiles: !files.isEmpty, answer: mayAnswer ? "/notifier/messages/new?answers=\(id.text)" : nil,
-                silence: message.isOwn || mayAnswer ? nil : silence(visit),
+                silence: message.isOwn || mayAnswer ? nil : try silence(about: message, visit, in: tx),
                 readers: opened.map { visit.tr("Read by %@ of %@", $0.read, $0.all) },
                 earlier: chain.map {
                     Earlier(
@@ -75,11 +77,14 @@ extension MessagePage {
         }
     }
 
-    /// A pupil writes to no other family's parents.
-    private static func silence(_ visit: Visit) -> String {
-        visit.viewer.isPupil
-            ? visit.tr("Your parents have this message too, and can answer it.")
-            : visit.tr("Whoever has left the school writes to nobody there.")
+    /// A pupil writes to no other family's parents; his own have the message where it was sent to them too.
+    private static func silence(about message: Message, _ visit: Visit, in tx: borrowing Transaction) throws -> String {
+        guard visit.viewer.isPupil else { return visit.tr("You cannot write to this person any more.") }
+        let parents = try Directory.guardians(of: visit.viewer.personID, topic: .messages, on: visit.today, in: tx)
+        let copy = try tx.first(
+            "select person_id from message_copy where message_id = \(message.id) and person_id = any(\(parents)) limit 1", as: UUID.self)
+        return copy == nil
+            ? visit.tr("You cannot write to this person any more.") : visit.tr("Your parents have this message too, and can answer it.")
     }
 }
 

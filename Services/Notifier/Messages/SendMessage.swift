@@ -16,6 +16,14 @@ struct SendMessage: Sendable {
     private static let mostOfFamily = 40
 
     func send(_ visit: Visit) async throws -> Answer {
+        do {
+            return try await deliver(visit)
+        } catch let reached as WritingRate.Reached {
+            return try await reached.answer(visit) { try await WriteMessagePage(for: visit, database, wrong: $0) }
+        }
+    }
+
+    private func deliver(_ visit: Visit) async throws -> Answer {
         let form = try await visit.form()
         let files = form.files["files"] ?? []
         let text = (form["text"] ?? "").replacing("\r\n", with: "\n").trimmingCharacters(in: .whitespacesAndNewlines)
@@ -38,10 +46,12 @@ struct SendMessage: Sendable {
         try await database.transaction { tx in
             let to = try Self.addressees(chosen, answering: answers, visit, in: tx)
             guard !to.people.isEmpty else { throw FieldErrors(["to": visit.tr("Nobody of them can be reached now.")]) }
+            try WritingRate.messages.admit(visit.viewer.personID, at: visit.now, in: tx)
             let kept = try AttachedFile.keep(files, from: "files", on: id, for: visit, in: tx)
             try Self.write(id, title, text, link, kept, to, answers: answers, visit, in: tx)
             let said = SendCopies.Said(
-                id: id, kind: .message, title: title, text: words, from: try Self.name(of: visit.viewer.personID, in: tx)
+                id: id, kind: .message, title: title, text: words, from: try Self.name(of: visit.viewer.personID, in: tx),
+                school: to.schools.count == 1 ? to.schools.first : nil
             ) {
                 kept.isEmpty ? nil : $0.trn(kept.count, "%d file is in the cabinet.", "%d files are in the cabinet.")
             }
@@ -68,11 +78,10 @@ struct SendMessage: Sendable {
         let (writer, today) = (visit.viewer, visit.today)
         let book = try AddressBook(of: writer, at: visit.now, in: tx)
         if let answered {
-            guard let message = try Mailbox(owner: writer.personID).message(answered, in: tx), !message.isOwn,
-                try book.mayAnswer(message.writtenBy, as: writer, on: today, in: tx)
+            guard let message = try Mailbox(owner: writer.personID).message(answered, in: tx),
+                let to = try book.addressees(answering: message, as: writer, at: visit.now, on: today, in: tx)
             else { throw Problem.notFound }
-            let schools = try tx.first("select school_ids from message where id = \(answered)", as: [UUID].self) ?? []
-            return AddressBook.Addressees(people: [message.writtenBy: true], schools: Set(schools))
+            return to
         }
         guard var to = try book.addressees(chosen, on: today, in: tx) else { throw Problem.notFound }
         to.people[writer.personID] = nil

@@ -33,6 +33,8 @@ struct WriteMessagePage: Page {
     let section = "messages"
     /// Whom one answers; then there is nobody to choose.
     let receiver: String?
+    /// That the child's parents get the answer too.
+    let copied: String?
     let answers: String?
     let school: [Section]
     /// Clubs and courses (MS-03).
@@ -61,6 +63,7 @@ extension WriteMessagePage {
         self.init(
             title: read.receiver == nil ? visit.tr("New message") : visit.tr("Answer"),
             receiver: read.receiver.map { visit.tr("To: %@", $0) },
+            copied: read.isCopied ? visit.tr("What you write to a child of another family, its parents read too.") : nil,
             answers: answers?.text, school: read.sections.filter { !$0.isFurther }.map(\.section),
             further: read.sections.filter(\.isFurther).map(\.section), hasFurther: read.sections.contains(where: \.isFurther),
             wrongPeople: wrong["to"],
@@ -79,6 +82,7 @@ extension WriteMessagePage {
 
     private struct Reading: Sendable {
         var receiver: String?
+        var isCopied = false
         var subject: String?
         var signature: String?
         var sections: [(section: Section, isFurther: Bool)] = []
@@ -88,10 +92,11 @@ extension WriteMessagePage {
             signature = try tx.first("select signature from contact where person_id = \(reader.personID)", as: String?.self) ?? nil
             let book = try AddressBook(of: reader, at: visit.now, in: tx)
             if let answering {
-                guard let message = try Mailbox(owner: reader.personID).message(answering, in: tx), !message.isOwn,
-                    try book.mayAnswer(message.writtenBy, as: reader, on: today, in: tx)
+                guard let message = try Mailbox(owner: reader.personID).message(answering, in: tx),
+                    let to = try book.addressees(answering: message, as: reader, at: visit.now, on: today, in: tx)
                 else { throw Problem.notFound }
-                receiver = try Correspondents(of: [message.writtenBy], on: today, in: tx).line(message.writtenBy, visit)
+                isCopied = to.people.count > 1
+                receiver = try Correspondents(of: [message.writtenBy], for: visit, in: tx).line(message.writtenBy, visit)
                 subject = message.subject
                 return
             }
@@ -126,7 +131,8 @@ extension WriteMessagePage {
             let members = try entry.audience.members(on: visit.today, in: tx).filter { $0.personID != visit.viewer.personID }
             let all = Dictionary(grouping: members, by: \.personID)
             let people = try Correspondents(
-                of: Set(members.flatMap { [$0.personID, $0.childID].compactMap(\.self) }), on: visit.today, in: tx)
+                of: Set(members.flatMap { [$0.personID, $0.childID].compactMap(\.self) }),
+                at: try entry.audience.school(in: tx).map { [$0] } ?? [], on: visit.today, in: tx)
             return all.map { id, own -> Box in
                 let subjects = own.flatMap(\.subjects)
                 let children = own.compactMap(\.childID).map { people.name($0, visit) }

@@ -42,6 +42,7 @@ struct Notice: Sendable, Equatable {
         var previous: String?
         var work: String?
         var text: String?
+        /// Of a discrepancy: when the gate was passed.
         var by: String?
         var amount: Money?
         var purchaseKind: PurchaseKind?
@@ -75,9 +76,9 @@ struct Notice: Sendable, Equatable {
     let at: Date
     let kind: Kind
     let audience: Audience
-    /// Which grant shows it to a second adult.
+    /// Which grant shows it to a second adult; a remark goes by its kind, whatever stands here.
     let topic: Topic
-    let facts: Facts
+    var facts: Facts
     /// The owner's version of the thing, so that a late message never undoes a newer one.
     let version: Int64
     var isEnded = false
@@ -113,7 +114,7 @@ struct Notice: Sendable, Equatable {
                 audience = excluded.audience, topic = excluded.topic, facts = excluded.facts, version = excluded.version,
                 ended = excluded.ended,
                 changed_at = case when excluded.changed_at = \(beforeAllLetters) then known.changed_at else excluded.changed_at end
-            where excluded.version > known.version
+            where excluded.version > known.version and excluded.child_id = known.child_id
             """)
     }
 

@@ -51,9 +51,10 @@ extension ApplicationPage {
         let read = try await database.read {
             tx -> (children: [ChildRecord], known: InformationApplication?, people: Correspondents, choices: AlertChoices) in
             guard let children = try Applicants(for: visit, in: tx).children[person] else { throw Problem.notFound }
+            let schools = Set(children.map(\.schoolID))
             return (
-                children, try InformationApplication.of([person], in: tx).first, try Correspondents(of: [person], on: today, in: tx),
-                try AlertChoices(of: [person], in: tx)
+                children, try InformationApplication.of([person], at: schools, in: tx).first,
+                try Correspondents(of: [person], at: schools, on: today, in: tx), try AlertChoices(of: [person], in: tx)
             )
         }
         let on = typed.map { Set($0.all("on")) }

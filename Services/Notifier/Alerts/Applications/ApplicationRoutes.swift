@@ -36,8 +36,10 @@ struct ApplicationRoutes: Sendable {
         let wishes = ApplicationWish.all(by: offered.all)
         try await database.transaction { tx in
             guard let children = try Applicants(for: visit, in: tx).children[person] else { throw Problem.notFound }
-            let application = InformationApplication(personID: person, email: email, phone: phone, day: day)
-            try application.record(by: visit.viewer.personID, in: tx)
+            for school in Set(children.map(\.schoolID)).sorted() {
+                let application = InformationApplication(personID: person, schoolID: school, email: email, phone: phone, day: day)
+                try application.record(by: visit.viewer.personID, in: tx)
+            }
             try AlertChoices.choose(
                 children.flatMap { child in
                     wishes.map { (child: child.id, kind: $0.kind, channel: $0.channel, isOn: on.contains($0.value)) }
@@ -49,8 +51,9 @@ struct ApplicationRoutes: Sendable {
     private func end(_ visit: Visit) async throws -> Answer {
         let person = try visit.uuid("person")
         try await database.transaction { tx in
-            guard try Applicants(for: visit, in: tx).children[person] != nil else { throw Problem.notFound }
-            try InformationApplication.end(of: person, in: tx)
+            let applicants = try Applicants(for: visit, in: tx)
+            guard applicants.children[person] != nil else { throw Problem.notFound }
+            try InformationApplication.end(of: person, at: applicants.schools, in: tx)
         }
         return .seeOther("/notifier/applications?done=end")
     }

@@ -28,11 +28,14 @@ struct ApplicationsPage: Page {
 
 /// Adults who answer for a pupil of the reader's schools.
 struct Applicants: Sendable {
+    let schools: Set<UUID>
     let children: [UUID: [ChildRecord]]
 
     init(for visit: Visit, in tx: borrowing Transaction) throws {
         var children: [UUID: [ChildRecord]] = [:]
-        for school in try Directory.schools(of: visit.viewer, .managePeople, in: tx) {
+        let own = try Directory.schools(of: visit.viewer, .managePeople, in: tx)
+        schools = Set(own.map(\.id))
+        for school in own {
             let pupils = Dictionary(try Directory.pupils(ofSchool: school.id, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
             let all = try Directory.guardians(ofChildren: Array(pupils.keys), topic: .attendance, on: visit.today, in: tx)
             for one in all { children[one.guardianID, default: []] += [pupils[one.childID]].compactMap(\.self) }
@@ -59,8 +62,11 @@ extension ApplicationsPage {
         let read = try await database.read { tx -> (found: [UUID], all: [InformationApplication], people: Correspondents) in
             let applicants = try Applicants(for: visit, in: tx)
             let found = words.isEmpty ? [] : Array(try applicants.called(words, in: tx).prefix(Self.most))
-            let all = try InformationApplication.of(Array(applicants.children.keys), in: tx)
-            return (found, all, try Correspondents(of: Set(found + all.map(\.personID)), on: today, in: tx))
+            // One paper that holds for several schools of the reader stands there once.
+            var seen: Set<[String]> = []
+            let all = try InformationApplication.of(Array(applicants.children.keys), at: applicants.schools, in: tx)
+                .filter { seen.insert([$0.personID.text, $0.email, $0.phone]).inserted }
+            return (found, all, try Correspondents(of: Set(found + all.map(\.personID)), at: applicants.schools, on: today, in: tx))
         }
         func row(_ person: UUID, _ note: String) -> Row {
             Row(name: read.people.name(person, visit), note: note, address: "/notifier/applications/\(person.text)")

@@ -4,42 +4,55 @@ import Kernel
 import Postgres
 
 /// A family has asked the school to be told of its child's entry and exit (AX-07): by an application that states a telephone and an
-/// e-mail address. What is free stays free.
+/// e-mail address. What is free stays free. It is made to one school, and says nothing about what another one tells.
 struct InformationApplication: Sendable, Equatable {
     let personID: UUID
+    let schoolID: UUID
     let email: String
     /// +7 and ten digits.
     let phone: String
     let day: Day
 
-    static func of(_ people: [UUID], in tx: borrowing Transaction) throws -> [InformationApplication] {
+    /// Those that these people have made to these schools, the latest first.
+    static func of(_ people: [UUID], at schools: Set<UUID>, in tx: borrowing Transaction) throws -> [InformationApplication] {
         try tx.rows(
             """
-            select person_id, applied_email, applied_phone, applied_on from contact
-            where person_id = any(\(people)) and applied_on is not null and applied_email is not null and applied_phone is not null
-            order by applied_on desc, person_id
-            """, as: UUID.self, String.self, String.self, Day.self
-        ).map { InformationApplication(personID: $0.0, email: $0.1, phone: $0.2, day: $0.3) }
+            select person_id, school_id, email, phone, applied_on from information_application
+            where person_id = any(\(people)) and school_id = any(\(Array(schools))) order by applied_on desc, person_id, school_id
+            """, as: UUID.self, UUID.self, String.self, String.self, Day.self
+        ).map { InformationApplication(personID: $0.0, schoolID: $0.1, email: $0.2, phone: $0.3, day: $0.4) }
     }
 
     /// A later one takes the place of the one before.
     func record(by employee: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
-            insert into contact as known
-                (person_id, email_confirmed, language, version, applied_email, applied_phone, applied_on, applied_by)
-            values (\(personID), false, 'ru', 0, \(email), \(phone), \(day), \(employee))
-            on conflict (person_id) do update set applied_email = excluded.applied_email, applied_phone = excluded.applied_phone,
-                applied_on = excluded.applied_on, applied_by = excluded.applied_by
+            insert into contact (person_id, email_confirmed, language, version) values (\(personID), false, 'ru', 0)
+            on conflict (person_id) do nothing
             """)
-        // Whoever comes with an address wants letters there.
-        try ReturnedAddresses.forget(personID, in: tx)
-    }
-
-    static func end(of person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
-            update contact set applied_email = null, applied_phone = null, applied_on = null, applied_by = null where person_id = \(person)
+            insert into information_application (person_id, school_id, email, phone, applied_on, recorded_by)
+            values (\(personID), \(schoolID), \(email), \(phone), \(day), \(employee))
+            on conflict (person_id, school_id) do update set email = excluded.email, phone = excluded.phone,
+                applied_on = excluded.applied_on, recorded_by = excluded.recorded_by
+            """)
+        try Self.forgetOfBefore(personID, in: tx)
+        // Whoever comes with an address wants letters there.
+        try ReturnedAddresses.forget(personID, at: [schoolID], in: tx)
+    }
+
+    static func end(of person: UUID, at schools: Set<UUID>, in tx: borrowing Transaction) throws {
+        try tx.execute("delete from information_application where person_id = \(person) and school_id = any(\(Array(schools)))")
+        try forgetOfBefore(person, in: tx)
+    }
+
+    /// Copies of the version before read one application for all schools from `contact`: it does not outlast what was made of it.
+    private static func forgetOfBefore(_ person: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update contact set applied_email = null, applied_phone = null, applied_on = null, applied_by = null
+            where person_id = \(person) and applied_on is not null
             """)
     }
 

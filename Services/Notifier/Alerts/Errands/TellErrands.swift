@@ -32,7 +32,10 @@ struct TellErrands: RepeatedWork {
         let copies = copies
         return try await database.transaction { tx in
             let errands = try StaffErrand.takeUntold(heardBefore: now.addingTimeInterval(-Self.gathering), at: now, in: tx)
-            for together in Dictionary(grouping: errands, by: \.place).values {
+            // ID-38: of such a child the staff read in the cabinet alone.
+            let unnamed = try LetterConsents.takenBack(among: errands.compactMap(\.childID), in: tx)
+            let told = errands.filter { errand in !unnamed.contains { $0 == errand.childID } }
+            for together in Dictionary(grouping: told, by: \.place).values {
                 guard let first = together.first else { continue }
                 let readers = try Self.readers(of: first, in: tx)
                 let languages = try Language.ofReaders(readers, in: tx)
@@ -58,6 +61,7 @@ struct TellErrands: RepeatedWork {
         let id = UUID.derived(from: errands[0].schoolID, "errands \(all)")
         return SendCopies.Said(
             id: id, kind: .announcement, title: line.title, text: line.text,
-            from: errands[0].kind == .visitor ? words.tr("The entrance") : words.tr("The canteen"), place: line.address)
+            from: errands[0].kind == .visitor ? words.tr("The entrance") : words.tr("The canteen"), school: errands[0].schoolID,
+            place: line.address)
     }
 }

@@ -97,7 +97,7 @@ struct ComposePings: Sendable {
             let expires = notices.map(\.at).min()?.addingTimeInterval(kind.longest) ?? now
             return Ping(
                 id: .v7(at: now), personID: person, channel: channel, kind: kind, title: said.title, text: said.text,
-                path: "/notifier/children/\(group.child.text)/day", expiresAt: expires)
+                path: "/notifier/children/\(group.child.text)/day", expiresAt: expires, schoolID: due.children[group.child]?.schoolID)
         }
     }
 }

@@ -22,6 +22,8 @@ struct Ping: Sendable, Equatable {
     var notBefore: Date?
     /// How often it was begun, this time included.
     var attempts = 0
+    /// Whose news it is: the number from an application gets that school's only.
+    var schoolID: UUID?
 }
 
 /// How an attempt to hand over a ping ended.
@@ -47,12 +49,13 @@ enum PingQueue {
         guard !pings.isEmpty else { return }
         try tx.execute(
             """
-            insert into ping (id, person_id, channel, device_id, kind, about, title, body, path, queued_at, try_after, expires_at)
-            select id, person, channel, device, kind, about, title, body, path, \(now), coalesce(not_before, \(now)), expires
+            insert into ping
+                (id, person_id, channel, device_id, kind, about, title, body, path, queued_at, try_after, expires_at, school_id)
+            select id, person, channel, device, kind, about, title, body, path, \(now), coalesce(not_before, \(now)), expires, school
             from unnest(\(pings.map(\.id)), \(pings.map(\.personID)), \(pings.map(\.channel.rawValue)), \(pings.map(\.deviceID)),
                 \(pings.map(\.kind.rawValue)), \(pings.map(\.about)), \(pings.map(\.title)), \(pings.map(\.text)), \(pings.map(\.path)),
-                \(pings.map(\.notBefore)), \(pings.map(\.expiresAt)))
-                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires)
+                \(pings.map(\.notBefore)), \(pings.map(\.expiresAt)), \(pings.map(\.schoolID)))
+                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires, school)
             on conflict (id) do nothing
             """)
         if pings.contains(where: { ($0.notBefore ?? now) <= now }) { tx.afterCommit(SendPings.asked) }
@@ -67,15 +70,14 @@ enum PingQueue {
                 select id from ping
                 where ended_at is null and try_after <= \(now) and expires_at > \(now) and (claimed_until is null or claimed_until <= \(now))
                 order by kind <> 'passages', try_after limit \(limit) for update skip locked)
-            returning id, person_id, channel, device_id, kind, about, title, body, path, expires_at, attempts
+            returning id, person_id, channel, device_id, kind, about, title, body, path, expires_at, attempts, school_id
             """, as: UUID.self, UUID.self, String.self, UUID?.self, String.self, UUID?.self, String.self, String.self, String.self,
-            Date.self,
-            Int.self
+            Date.self, Int.self, UUID?.self
         ).compactMap { row in
             guard let channel = AlertChannel(rawValue: row.2), let kind = AlertKind(rawValue: row.4) else { return nil }
             return Ping(
                 id: row.0, personID: row.1, channel: channel, deviceID: row.3, kind: kind, about: row.5, title: row.6, text: row.7,
-                path: row.8, expiresAt: row.9, attempts: row.10)
+                path: row.8, expiresAt: row.9, attempts: row.10, schoolID: row.11)
         }
     }
 

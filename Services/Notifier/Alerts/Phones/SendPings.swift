@@ -77,15 +77,13 @@ struct SendPings: RepeatedWork {
         let pings = try PingQueue.claim(at: now, limit: limit, in: tx)
         guard !pings.isEmpty else { return [] }
         let devices = Dictionary(try PushDevice.these(pings.compactMap(\.deviceID), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
-        let phones = Dictionary(
-            try tx.rows(
-                "select c.person_id, \(ContactAddress.phone), c.language from contact c where c.person_id = any(\(pings.map(\.personID))) and \(ContactAddress.phone) is not null",
-                as: UUID.self, String.self, String.self
-            ).map { ($0.0, (phone: $0.1, language: Language(rawValue: $0.2) ?? .russian)) }, uniquingKeysWith: { $1 })
+        let called = pings.filter { $0.channel == .gateway }.map(\.personID)
+        let phones = try ContactAddress.phones(of: called, in: tx)
+        let languages = try called.isEmpty ? [:] : Language.ofReaders(called, in: tx)
         return pings.map { ping in
             Errand(
-                ping: ping, device: ping.deviceID.flatMap { devices[$0] }, phone: phones[ping.personID]?.phone,
-                language: phones[ping.personID]?.language ?? .russian)
+                ping: ping, device: ping.deviceID.flatMap { devices[$0] }, phone: phones[ping.personID]?.of(ping.schoolID),
+                language: languages[ping.personID] ?? .russian)
         }
     }
 

@@ -39,10 +39,10 @@ enum ReturnedAddresses {
         }
     }
 
-    /// By which the address of a `contact c` still gets letters.
+    /// By which an address `e` of a `contact c` still gets letters.
     static let isOpen: SQL = """
         not exists (
-            select from returned_address r where r.person_id = c.person_id and r.address = lower(\(ContactAddress.email)) and r.stopped_at is not null)
+            select from returned_address r where r.person_id = c.person_id and r.address = lower(e.address) and r.stopped_at is not null)
         """
 
     struct Stopped: Sendable, Equatable {
@@ -57,12 +57,16 @@ enum ReturnedAddresses {
     }
 
     /// Of these people whose address gets none any more.
-    static func stopped(_ people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Stopped] {
+    ///
+    /// - Parameter schools: whose office asks; it learns nothing of applications to others.
+    static func stopped(_ people: [UUID], at schools: [UUID]? = nil, in tx: borrowing Transaction) throws -> [UUID: Stopped] {
         let rows = try tx.rows(
             """
-            select c.person_id, \(ContactAddress.email), r.reason, r.stopped_at from contact c
-            join returned_address r on r.person_id = c.person_id and r.address = lower(\(ContactAddress.email))
+            select c.person_id, e.address, r.reason, r.stopped_at from contact c cross join lateral \(ContactAddress.emails) e
+            join returned_address r on r.person_id = c.person_id and r.address = lower(e.address)
             where c.person_id = any(\(people)) and r.stopped_at is not null
+                and (\(schools)::uuid[] is null or e.school_id is null or e.school_id = any(\(schools)))
+            order by r.stopped_at
             """, as: UUID.self, String.self, String.self, Date.self)
         return Dictionary(rows.map { ($0.0, Stopped(address: $0.1, reason: $0.2, since: $0.3)) }, uniquingKeysWith: { $1 })
     }
@@ -70,6 +74,12 @@ enum ReturnedAddresses {
     /// Somebody says that his mailbox takes letters again.
     static func forget(_ person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from returned_address where person_id = \(person)")
+    }
+
+    /// The office of these schools says so.
+    static func forget(_ person: UUID, at schools: [UUID], in tx: borrowing Transaction) throws {
+        let isOfOthers = ContactAddress.isOfOthers("r.address", of: "r.person_id", than: schools)
+        try tx.execute("delete from returned_address r where r.person_id = \(person) and not \(isOfOthers)")
     }
 
     /// Forgets what has long been mended.

@@ -40,7 +40,7 @@ extension AppealPage {
             if found.isOwn { try found.appeal.noteSeen(at: visit.now, in: tx) }
             let entries = try found.appeal.entries(in: tx)
             try SendCopies.withdraw(entries.map(\.id), from: [visit.viewer.personID], in: tx)
-            let people = try Correspondents(of: Set(entries.map(\.writtenBy)), on: visit.today, in: tx)
+            let people = try Correspondents(of: Set(entries.map(\.writtenBy)), at: [found.appeal.schoolID], on: visit.today, in: tx)
             let files = try AttachedFile.on(entries.map(\.id), in: tx)
             let said = entries.map { entry in
                 Said(

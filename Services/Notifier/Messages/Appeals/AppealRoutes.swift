@@ -35,6 +35,14 @@ struct AppealRoutes: Sendable {
     }
 
     private func ask(_ visit: Visit) async throws -> Answer {
+        do {
+            return try await begin(visit)
+        } catch let reached as WritingRate.Reached {
+            return try await reached.answer(visit) { try await AskPage(for: visit, database, wrong: $0) }
+        }
+    }
+
+    private func begin(_ visit: Visit) async throws -> Answer {
         let form = try await visit.form()
         var wrong = FieldErrors()
         let text = Self.text(form, visit, &wrong)
@@ -50,6 +58,7 @@ struct AppealRoutes: Sendable {
             let schools = try AppealPlaces.schools(of: visit, in: tx)
             let chosen = form["school"].flatMap { UUID(uuidString: $0) } ?? schools.first?.id
             guard let school = schools.first(where: { $0.id == chosen }) else { throw Problem.notFound }
+            try WritingRate.appeals.admit(visit.viewer.personID, at: visit.now, in: tx)
             let entry = try Appeal.ask(
                 id, subject, text, to: addressee, at: school.id, by: visit.viewer.personID, on: school.zone.day(of: visit.now),
                 at: visit.now, in: tx)
@@ -68,11 +77,19 @@ struct AppealRoutes: Sendable {
         let writer = visit.viewer.personID
         let said = SendCopies.Said(
             id: entry, kind: .message, title: appeal.subject, text: text, from: try Directory.person(writer, in: tx)?.name.full ?? "",
-            place: "/notifier/appeals/\(appeal.id.text)")
+            school: appeal.schoolID, place: "/notifier/appeals/\(appeal.id.text)")
         try copies.send(said, to: people.filter { $0 != writer }, at: visit.now, in: tx)
     }
 
     private func answer(_ visit: Visit) async throws -> Answer {
+        do {
+            return try await say(visit)
+        } catch let reached as WritingRate.Reached {
+            return try await reached.answer(visit) { try await AppealPage(for: visit, database, wrong: $0) }
+        }
+    }
+
+    private func say(_ visit: Visit) async throws -> Answer {
         let (id, form) = (try visit.uuid("appeal"), try await visit.form())
         var wrong = FieldErrors()
         let text = Self.text(form, visit, &wrong)
@@ -80,6 +97,7 @@ struct AppealRoutes: Sendable {
         try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
             try errors.throwIfAny()
+            try WritingRate.appealWords.admit(visit.viewer.personID, at: visit.now, in: tx)
             let entry = try found.appeal.add(
                 text, by: visit.viewer.personID, isAnswer: !found.isOwn, on: visit.today, at: visit.now, in: tx)
             try AttachedFile.keep(form.files["files"] ?? [], from: "files", on: entry, for: visit, in: tx)

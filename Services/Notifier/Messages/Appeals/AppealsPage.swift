@@ -30,9 +30,10 @@ extension AppealsPage {
         let (reader, today) = (visit.viewer.personID, visit.today)
         let (own, waiting, people, mayAsk, count) = try await database.read { tx -> ([Appeal], [Appeal], Correspondents, Bool, Int) in
             let own = try Appeal.of(reader, in: tx)
-            let waiting = try Appeal.toAnswer(by: Directory.roles(of: reader, in: tx), in: tx)
+            let roles = try Directory.roles(of: reader, in: tx)
+            let waiting = try Appeal.toAnswer(by: roles, in: tx) + Appeal.done(by: roles, in: tx)
             return (
-                own, waiting, try Correspondents(of: Set(waiting.map(\.writtenBy)), on: today, in: tx),
+                own, waiting, try Correspondents(of: Set(waiting.map(\.writtenBy)), at: Set(waiting.map(\.schoolID)), on: today, in: tx),
                 try !AppealPlaces.schools(of: visit, in: tx).isEmpty, try Appeal.waiting(for: reader, in: tx)
             )
         }
