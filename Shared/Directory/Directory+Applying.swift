@@ -180,14 +180,17 @@ extension Directory {
         return newest.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    /// Rewrites who the guardians of children are from the rights of these guardians.
+    /// Rewrites who the guardians of children are from the rights of these guardians; the topics are those of `Guardianship.topics`.
     private static func turnRound(guardians: [UUID], in tx: borrowing Transaction) throws {
         guard !guardians.isEmpty else { return }
         try tx.pipeline([
             "delete from directory_guardianship where guardian_id = any(\(guardians))",
             """
             insert into directory_guardianship (guardian_id, child_id, topics, is_primary, until_on)
-            select r.id, (c ->> 'childID')::uuid, array(select jsonb_array_elements_text(c -> 'topics')),
+            select r.id, (c ->> 'childID')::uuid,
+                array(select jsonb_array_elements_text((c -> 'topics') || coalesce(c -> 'furtherTopics',
+                    case when coalesce(c ->> 'isLegal', c ->> 'isPrimary')::boolean and c -> 'topics' @> '"diary"'
+                        then '["remarks"]'::jsonb else '[]'::jsonb end))),
                 (c ->> 'isPrimary')::boolean, (c ->> 'until')::date
             from directory_rights r cross join jsonb_array_elements(r.children) c
             where r.id = any(\(guardians)) and not r.ended

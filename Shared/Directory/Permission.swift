@@ -76,9 +76,9 @@ extension Permission {
         "seeDiary", topic: .diary, ownClass: [.classTeacher], wholeSchool: heads, guardians: .granted, pupil: true)
     public static let seeMarks = Permission(
         "seeMarks", topic: .diary, ownClass: [.classTeacher], wholeSchool: heads, guardians: .granted, pupil: true)
-    /// JR-15, D-10: never the pupil.
+    /// JR-15, D-10: never the pupil, and an adult whom the family let in only by a tick of their own.
     public static let seeRemarks = Permission(
-        "seeRemarks", topic: .diary, ownClass: [.classTeacher], wholeSchool: heads + [.socialPedagogue, .psychologist],
+        "seeRemarks", topic: .remarks, ownClass: [.classTeacher], wholeSchool: heads + [.socialPedagogue, .psychologist],
         guardians: .granted)
     public static let seeAttendance = Permission(
         "seeAttendance", topic: .attendance, ownClass: [.classTeacher],
@@ -86,18 +86,21 @@ extension Permission {
     /// JR-17: what parents tell the school of days on which the child will not be there; never the pupil, who could write it himself.
     public static let seeAbsenceNotes = Permission(
         "seeAbsenceNotes", topic: .attendance, ownClass: [.classTeacher], wholeSchool: heads + [.socialPedagogue], guardians: .granted)
+    /// A doctor's certificate on such a note: for the parents, and for those whom the form names to them.
+    public static let seeAbsenceFiles = Permission(
+        "seeAbsenceFiles", topic: .attendance, ownClass: [.classTeacher], wholeSchool: heads, guardians: .legalOnly)
     /// JR-17: only a parent tells of an absence.
     public static let sendAbsenceNotes = Permission("sendAbsenceNotes", topic: .attendance, guardians: .legalOnly)
     /// BY-16: the child's lessons in one's own calendar.
     public static let readCalendar = Permission("readCalendar", topic: .diary, guardians: .granted, pupil: true)
     /// PF-01: what a pupil has achieved. Whoever teaches him may read it, for he can confirm it.
     public static let seePortfolio = Permission(
-        "seePortfolio", topic: .diary, ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads, guardians: .granted,
+        "seePortfolio", topic: .portfolio, ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads, guardians: .granted,
         pupil: true)
     /// PF-05, PF-11: whatever a parent or the pupil adds waits until a teacher has confirmed it.
     public static let addAchievements = Permission(
-        "addAchievements", topic: .diary, ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads, guardians: .legalOnly,
-        pupil: true)
+        "addAchievements", topic: .portfolio, ownGroups: [.subjectTeacher], ownClass: [.classTeacher], wholeSchool: heads,
+        guardians: .legalOnly, pupil: true)
     /// SC-05: who teaches and who learns in the child's class, and whose parents are here.
     public static let seePeopleOfClass = Permission(
         "seePeopleOfClass", ownClass: [.classTeacher], wholeSchool: heads, guardians: .granted, pupil: true)
@@ -285,7 +288,7 @@ extension Permission {
         watchBalances, seeBans, setBans, seeAbsenceNotes, sendAbsenceNotes, seePeopleOfClass, seeClassToday, giveReasons, readCalendar,
         seeDiet, setDiet, confirmDiets, orderMeals, readMessages, writeAnnouncements, publishNews, seeCorrespondence,
         seeLoans, searchLibrary, keepLibrary, seeClassBooks,
-        seeCards, blockCards,
+        seeCards, blockCards, seeAbsenceFiles,
         seePortfolio, addAchievements,
         takeTests,
         seeProgrammes,

@@ -31,6 +31,8 @@ public enum Topic: String, DescribedEnum {
     case messages
     case portfolio
     case certificate
+    /// What teachers write for the parents alone (JR-15).
+    case remarks
 }
 
 /// The colour that stays a child’s everywhere.
@@ -237,8 +239,20 @@ public struct RoleHeld: Codable, Sendable, Hashable {
 
 /// What a guardian may see of a child, and how long.
 public struct Guardianship: Codable, Sendable, Hashable {
+    /// The topics that every version knows. A reader refuses the whole message for another word among them, so this list never grows.
+    private enum CommonTopic: String, DescribedEnum {
+        case diary, attendance, meals, money, messages, portfolio, certificate
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case commonTopics = "topics"
+        case childID, furtherTopics, isPrimary, until, isLegal
+    }
+
     public let childID: UUID
-    public let topics: [Topic]
+    private let commonTopics: [CommonTopic]
+    /// All other topics; a reader passes over those that he does not know. Nil in messages from before it was said.
+    private let furtherTopics: [String]?
     /// The first of those who answer for the child, whom lists and contracts name first; he may do no more than the others.
     public let isPrimary: Bool
     /// The last day on which the grant holds; without one it holds until it is changed.
@@ -251,10 +265,17 @@ public struct Guardianship: Codable, Sendable, Hashable {
         childID: UUID, topics: [Topic], isPrimary: Bool, until: Day? = nil, isLegal: Bool? = nil
     ) {
         self.childID = childID
-        self.topics = topics
+        commonTopics = topics.compactMap { CommonTopic(rawValue: $0.rawValue) }
+        furtherTopics = topics.map(\.rawValue).filter { CommonTopic(rawValue: $0) == nil }
         self.isPrimary = isPrimary
         self.until = until
         self.isLegal = isLegal
+    }
+
+    /// What the grant covers. Where nothing is said of remarks, parents have them with the diary, and nobody else has.
+    public var topics: [Topic] {
+        let further = furtherTopics ?? (answersByLaw && commonTopics.contains(.diary) ? [Topic.remarks.rawValue] : [])
+        return (commonTopics.map(\.rawValue) + further).compactMap(Topic.init(rawValue:))
     }
 
     /// Whether he answers for the child by law. Where it was not said, only of the first guardian it is certain: nobody whom a
@@ -293,7 +314,7 @@ public struct RightsChanged: VersionedEvent {
             roles: [RoleHeld(schoolID: Example.school, role: .classTeacher, classID: Example.schoolClass)],
             children: [
             Guardianship(
-            childID: Example.child, topics: [.diary, .meals, .money], isPrimary: true,
+            childID: Example.child, topics: [.diary, .meals, .money, .remarks], isPrimary: true,
             until: Example.lastDay, isLegal: true)
             ],
             ended: false)

@@ -85,6 +85,27 @@ extension School {
         #expect(try await school.register(issued.code.text, login: "second") == .refused(["code": FieldMessage(InvitationRefused.used.text)]))
     }
 
+    @Test("JR-15: an invited adult has remarks by their own tick; a parent has them even where his row does not name them")
+    func remarks() async throws {
+        try await school.open()
+        let (olga, anna) = (try await school.id("G1"), try await school.id("P1"))
+        func told(_ topics: [Topic], by source: String) async throws -> [Topic]? {
+            try await school.database.transaction { transaction in
+                try transaction.execute(
+                    """
+                    update guardianship set topics = \(topics.map(\.rawValue)), source = \(source), is_primary = false,
+                        granted_by = \(olga)
+                    where guardian_id = \(olga) and child_id = \(anna)
+                    """)
+                try RightsOf.changed([olga], in: transaction, school.outbox)
+            }
+            return try await school.rights("G1")?.children.first { $0.childID == anna }?.topics
+        }
+        #expect(try await told(Topic.allCases.filter { $0 != .remarks }, by: "roster") == Topic.allCases)
+        #expect(try await told([.diary], by: "family") == [.diary])
+        #expect(try await told([.remarks], by: "family") == [.remarks])
+    }
+
     @Test("ID-30: each parent invites, for the own children, with topics and a day that is not over; whom one let in invites nobody")
     func whoInvites() async throws {
         try await school.open()

@@ -82,7 +82,7 @@ struct FamilyAccess: Sendable {
                 Adult(
                     id: row.1, name: PersonName(surname: row.2, given: row.3, patronymic: row.4), relation: row.5,
                     origin: Origin(rawValue: row.6) ?? .family,
-                    terms: GrantTerms(topics: Set(row.7.compactMap(Topic.init(rawValue:))), until: row.8),
+                    terms: GrantTerms(kept: row.7.compactMap(Topic.init(rawValue:)), until: row.8, source: row.6),
                     grantedAt: row.9,
                     giver: row.10.flatMap { surname in row.11.map { PersonName(surname: surname, given: $0, patronymic: row.12) } }))
         }

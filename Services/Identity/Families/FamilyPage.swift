@@ -9,6 +9,8 @@ struct TickBox: Encodable, Sendable {
     let value: String
     let title: String
     let isTicked: Bool
+    /// What a tick means.
+    var hint: String?
 }
 
 /// Several boxes under one question, and what is wrong with what was ticked.
@@ -230,7 +232,9 @@ extension Visit {
         TickBoxes(
             name: "topic", legend: tr("What of them"),
             boxes: Topic.allCases.map {
-                TickBox(id: "topic-\($0.rawValue)", value: $0.rawValue, title: tr($0.english), isTicked: ticked.contains($0.rawValue))
+                TickBox(
+                    id: "topic-\($0.rawValue)", value: $0.rawValue, title: tr($0.english), isTicked: ticked.contains($0.rawValue),
+                    hint: tr($0.opens))
             },
             wrong: wrong.map(sentence))
     }

@@ -39,6 +39,13 @@ struct GrantTerms: Sendable, Hashable {
     }
 }
 
+extension GrantTerms {
+    /// As a row of `guardianship` keeps them. Whom the school has named reads remarks, whether his row names them or not.
+    init(kept topics: [Topic], until: Day?, source: String) {
+        self.init(topics: Set(topics).union(source == "family" ? [] : [.remarks]), until: until)
+    }
+}
+
 /// What a parent wrote into the form about a grant.
 struct TypedTerms: Sendable {
     let topics: [String]
@@ -77,6 +84,21 @@ extension Topic {
         case .messages: "Messages"
         case .portfolio: "Portfolio"
         case .certificate: "Certificate"
+        case .remarks: "Remarks"
+        }
+    }
+
+    /// What a tick opens, as the parent reads it before he sets one. English; the catalogue has the Russian.
+    var opens: String {
+        switch self {
+        case .diary: "Marks, homework, teachers' comments, clubs, and books on loan from the library."
+        case .attendance: "Coming and going, missed lessons with their reasons, notes of absence, cards. Never the files on a note."
+        case .meals: "Orders, purchases with their prices and refusals, bans, diet and allergies. The adult can order and cancel meals."
+        case .money: "The account, its statement, subsidies and paid services. The adult can top up and ask for a refund."
+        case .messages: "The school's announcements; writing to the child, the teachers and the class. Never anybody else's messages."
+        case .portfolio: "Achievements with their files and points."
+        case .certificate: "The certificate of supplementary education, its applications and contracts."
+        case .remarks: "What teachers write for the parents alone; the child does not see it."
         }
     }
 }

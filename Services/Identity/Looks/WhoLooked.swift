@@ -67,7 +67,7 @@ enum LookSection {
         "seeBans": "Purchases", "setBans": "Purchases", "setLimit": "Daily limit", "topUpAtDesk": "Account at the cash desk",
         "seeTimetable": "Timetable", "seeHome": "The day",
         "seePortfolio": "Portfolio", "addAchievements": "Portfolio", "seeFeed": "The day", "watchGate": "Passages", "manageCards": "Cards",
-        "seeCards": "Cards", "blockCards": "Cards",
+        "seeAbsenceNotes": "Attendance", "seeAbsenceFiles": "Attendance", "seeCards": "Cards", "blockCards": "Cards",
         "seeLoans": "Library", "keepLibrary": "Library", "managePeople": "Data of the person",
     ]
     private static let byService = [

@@ -17,7 +17,7 @@ struct GuardianshipState: Codable, Sendable, Hashable {
     var ended: Bool
     var endedBy: String?
 
-    var terms: GrantTerms { GrantTerms(topics: Set(topics), until: until) }
+    var terms: GrantTerms { GrantTerms(kept: topics, until: until, source: source) }
 
     /// Whether it opens anything on a day.
     func holds(on day: Day) -> Bool { !ended && terms.holds(on: day) }

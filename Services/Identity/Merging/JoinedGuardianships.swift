@@ -57,7 +57,8 @@ enum JoinedGuardianships {
         guard let before else { return nil }
         guard !before.ended, now != after else { return before }
         var state = before
-        let less = now.flatMap { $0.ended ? nil : before.terms.intersection($0.terms) }
+        func written(_ row: GuardianshipState) -> GrantTerms { GrantTerms(topics: Set(row.topics), until: row.until) }
+        let less = now.flatMap { $0.ended ? nil : written(before).intersection(written($0)) }
         guard let now, let less, !less.topics.isEmpty else {
             state.ended = true
             state.endedBy = now?.endedBy ?? "merged"

@@ -103,7 +103,9 @@ enum PeopleFacts {
                         'schoolID', r.school_id, 'role', r.role, 'classID', r.class_id))
                     from role_held r where r.person_id = p.id and not r.ended), '[]'::jsonb),
                 coalesce((select jsonb_agg(jsonb_build_object(
-                        'childID', g.child_id, 'topics', g.topics, 'isPrimary', g.is_primary, 'until', g.until_on,
+                        'childID', g.child_id, 'topics', array_remove(g.topics, 'remarks'), 'isPrimary', g.is_primary, 'until', g.until_on,
+                        'furtherTopics', case when g.source = 'family'
+                            then array(select t from unnest(g.topics) t where t = 'remarks') else array['remarks'] end,
                         'isLegal', g.source <> 'family')
                         order by g.child_id)
                     from guardianship g where g.guardian_id = p.id and not g.ended), '[]'::jsonb),

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -66,7 +67,8 @@ struct ProfileSafety: Encodable, Sendable {
             ("Diary", "/journal/diary"), ("Attendance", "/access/attendance"), ("Meals", "/canteen/meals"), ("Money", "/ledger/money"),
             ("Letters", "/notifier/letters"),
         ]
-        return all.filter { !visit.viewer.isPupil || !["/ledger/money", "/notifier/letters"].contains($0.1) }
+        let topics: [String: Topic] = ["/journal/diary": .diary, "/access/attendance": .attendance, "/ledger/money": .money]
+        return all.filter { topics[$0.1].map(visit.closed.contains) != true }.filter { !visit.viewer.isPupil || !["/ledger/money", "/notifier/letters"].contains($0.1) }
             .map { Link(title: visit.tr($0.0), address: $0.1) }
     }
 }

@@ -123,14 +123,17 @@ enum EndSessions {
     ) throws {
         // Whoever stands between the two steps has a session as good as open.
         try transaction.execute("delete from factor_ticket where person_id = any(\(people))")
-        try end(
-            try transaction.rows(
-                """
-                update session set ended_at = \(now), end_reason = \(reason)
-                where person_id = any(\(people)) and ended_at is null and id is distinct from \(keeping)
-                returning id, person_id
-                """,
-                as: UUID.self, UUID.self), now, in: transaction, outbox)
+        let ended = try transaction.rows(
+            """
+            update session set ended_at = \(now), end_reason = \(reason)
+            where person_id = any(\(people)) and ended_at is null and id is distinct from \(keeping)
+            returning id, person_id
+            """,
+            as: UUID.self, UUID.self)
+        try end(ended, now, in: transaction, outbox)
+        // Also of who has no session open: what an earlier one was given outlives it.
+        let sessions = Dictionary(grouping: ended) { $0.1 }.mapValues { own in own.map { $0.0 } }
+        try outbox.publish(people.map { SignInsEnded(personID: $0, sessionIDs: sessions[$0] ?? [], at: now) }, in: transaction)
     }
 
     /// Forgets sessions that are over for longer than anybody asks about them.
@@ -184,7 +187,8 @@ struct SignedInPerson: Sendable, Equatable {
         guard let (surname, given, patronymic, rights, language, isPupil) = found else { return nil }
         let children = try transaction.rows(
             """
-            select c.id, c.given_name, c.surname, c.accent, g.topics
+            select c.id, c.given_name, c.surname, c.accent,
+                case when g.source = 'family' then g.topics else array_append(g.topics, 'remarks') end
             from guardianship g join person c on c.id = g.child_id
                 left join pupil u on u.person_id = c.id left join school s on s.id = u.school_id
             where g.guardian_id = \(id) and not g.ended and not c.ended
