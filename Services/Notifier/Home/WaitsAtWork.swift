@@ -81,7 +81,7 @@ enum WaitsAtWork {
 
     /// MS-12, MS-13: families and pupils have asked.
     private static func appeals(_ visit: Visit, _ roles: [RoleHeld], in tx: borrowing Transaction) throws -> [WaitsForReader] {
-        let open = try Appeal.toAnswer(by: roles, in: tx).filter(\.state.isOpen)
+        let open = try Appeal.toAnswer(by: roles, in: tx)
         guard let first = open.first else { return [] }
         let isOne = open.count == 1
         return [

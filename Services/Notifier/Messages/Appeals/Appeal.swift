@@ -74,8 +74,17 @@ struct Appeal: Sendable, Equatable {
         try found("written_by = \(person) order by asked_at desc, id limit 200", in: tx)
     }
 
-    /// What somebody with these roles answers for: open ones first, by the day until which they are due.
+    /// Everything that waits for somebody with these roles, by the day until which it is due.
     static func toAnswer(by roles: [RoleHeld], in tx: borrowing Transaction) throws -> [Appeal] {
+        try addressed(to: roles, "state in ('asked', 'taken') order by due_on, asked_at, id", in: tx)
+    }
+
+    /// The latest of those that wait for him no more.
+    static func done(by roles: [RoleHeld], in tx: borrowing Transaction) throws -> [Appeal] {
+        try addressed(to: roles, "state in ('answered', 'closed') order by asked_at desc, id limit 300", in: tx)
+    }
+
+    private static func addressed(to roles: [RoleHeld], _ rest: SQL, in tx: borrowing Transaction) throws -> [Appeal] {
         let places = Addressee.allCases.flatMap { addressee in
             roles.filter { $0.classID == nil && addressee.roles.contains($0.role) }.map {
                 (school: $0.schoolID, addressee: addressee.rawValue)
@@ -85,7 +94,7 @@ struct Appeal: Sendable, Equatable {
         return try found(
             """
             (school_id, addressee) in (select * from unnest(\(places.map(\.school)), \(places.map(\.addressee))))
-            order by state not in ('asked', 'taken'), due_on, asked_at limit 300
+            and \(rest)
             """, in: tx)
     }
 
@@ -117,7 +126,7 @@ struct Appeal: Sendable, Equatable {
 
     /// How many wait for somebody: questions that he answers, and answers that he has not seen.
     static func waiting(for person: UUID, in tx: borrowing Transaction) throws -> Int {
-        let open = try toAnswer(by: Directory.roles(of: person, in: tx), in: tx).filter(\.state.isOpen)
+        let open = try toAnswer(by: Directory.roles(of: person, in: tx), in: tx)
         return try open.count + unseen(by: person, in: tx).count
     }
 

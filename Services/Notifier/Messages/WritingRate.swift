@@ -1,0 +1,56 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// How much one account may write in an hour and in a day: far more than anybody needs, and too little to drown others.
+enum WritingRate: Sendable, CaseIterable {
+    case messages
+    /// New questions and complaints.
+    case appeals
+    /// Everything that is said in them.
+    case appealWords
+
+    /// He has written as much as he may for now.
+    struct Reached: Error, Sendable {
+        let until: Date
+
+        /// The form once more, with what was typed and with when it can be sent.
+        func answer(_ visit: Visit, _ again: (FieldErrors) async throws -> some Page) async throws -> Answer {
+            let time = visit.format.moment(until.addingTimeInterval(60), now: visit.now)
+            let wrong = FieldErrors(["text": visit.tr("You have written much in a short time. This can be sent later: %@.", time)])
+            return Answer.page(try await again(wrong), .tooManyRequests)
+                .with(.retryAfter, "\(max(1, Int(until.timeIntervalSince(visit.now))))")
+        }
+    }
+
+    /// - Parameter isStaff: whoever works at a school answers many families.
+    func most(isStaff: Bool) -> (inHour: Int, inDay: Int) {
+        switch self {
+        case .appeals: (5, 10)
+        case .messages, .appealWords: isStaff ? (200, 1000) : (30, 100)
+        }
+    }
+
+    /// Lets him write one more in this transaction.
+    ///
+    /// - Throws: ``Reached``.
+    func admit(_ writer: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        // What he sends at once is counted one after the other.
+        try tx.execute("select pg_advisory_xact_lock(hashtextextended(\("notifier writer \(writer.text)"), 0))")
+        let (inHour, inDay) = most(isStaff: try !Directory.roles(of: writer, in: tx).isEmpty)
+        let since = now.addingTimeInterval(-86_400)
+        let written: SQL =
+            switch self {
+            case .messages: "select sent_at from message where written_by = \(writer) and sent_at > \(since)"
+            case .appeals: "select asked_at from appeal where written_by = \(writer) and asked_at > \(since)"
+            case .appealWords: "select said_at from appeal_entry where written_by = \(writer) and said_at > \(since)"
+            }
+        let moments = try tx.rows("\(written) order by 1 desc limit \(inDay)", as: Date.self)
+        let windows: [(most: Int, seconds: TimeInterval)] = [(inHour, 3600), (inDay, 86_400)]
+        let ends = windows.filter { moments.count >= $0.most }.map { moments[$0.most - 1].addingTimeInterval($0.seconds) }
+        if let until = ends.max(), until > now { throw Reached(until: until) }
+    }
+}
