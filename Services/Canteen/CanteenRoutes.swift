@@ -23,7 +23,7 @@ struct CanteenRoutes {
         book.page("/canteen/children/{child}/menu", .seeMenu, about: .child(parameter: "child")) {
             try await MealsPage(for: $0, children: [$0.uuid("child")], database)
         }
-        book.get("/canteen/children/{child}/today", .seeMenu, about: .child(parameter: "child")) {
+        book.get("/canteen/children/{child}/today", .seeMeals, about: .child(parameter: "child")) {
             try await MealsOfToday.answer($0, database, pages)
         }
         book.page("/canteen/children/{child}/purchases", .seePurchases, about: .child(parameter: "child")) {

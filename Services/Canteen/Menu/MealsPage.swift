@@ -97,7 +97,8 @@ extension MealsPage {
                 accent: child.accent.rawValue,
                 meals: places.map { place in
                     MealOnPage(
-                        place.served.meal, saysRation: false, state: place.state(read.day, read.rules[child.schoolID], visit),
+                        place.served.meal, saysRation: false,
+                        state: place.state(read.day, read.rules[child.schoolID], hidesAbsence: read.hidesAbsence.contains(child.id), visit),
                         order: read.mayOrder.contains(child.id)
                             ? OrderButton(place, read.day, read.rules[child.schoolID], read.zones[child.schoolID] ?? visit.zone, visit)
                             : nil,
@@ -118,6 +119,8 @@ extension MealsPage {
         let children: [ChildRecord]
         let mayBan: Set<UUID>
         let mayOrder: Set<UUID>
+        /// Of whom the reader sees the meals, and not the notes of absence.
+        let hidesAbsence: Set<UUID>
         let served: [MenuOfDay.Served]
         let day: Day
         /// Each child's own meals, with what is ordered.
@@ -131,8 +134,9 @@ extension MealsPage {
         init(_ asked: [UUID]?, _ chosen: UUID?, on day: Day, for visit: Visit, in tx: borrowing Transaction) throws {
             let viewer = visit.viewer
             // One look at the rights says what is to see, to ban and to order.
-            let allowed =
-                try viewer.isPupil ? [[], [], []] : Directory.children(of: viewer, [.seeMenu, .seeBans, .orderMeals], at: visit.now, in: tx)
+            let asks: [Permission] = [.seeMenu, .seeBans, .orderMeals, .seeMeals, .seeAbsenceNotes]
+            let allowed: [[ChildRecord]] =
+                try viewer.isPupil ? asks.map { _ in [] } : Directory.children(of: viewer, asks, at: visit.now, in: tx)
             let records: [ChildRecord] =
                 if let asked {
                     try Directory.children(asked, in: tx)
@@ -141,12 +145,19 @@ extension MealsPage {
                 } else {
                     allowed[0]
                 }
-            children = records.filter { !$0.hasLeft }
+            let present = records.filter { !$0.hasLeft }
+            // The menu is everybody's; a child's ration and orders are for whom his meals are open.
+            var open = Set(viewer.isPupil ? [viewer.personID] : allowed[3].map(\.id))
+            for child in asked ?? [] where !open.contains(child) {
+                if try Directory.decide(viewer, .seeMeals, about: .child(child), on: visit.today, in: tx) == .allowed { open.insert(child) }
+            }
+            children = present.filter { open.contains($0.id) }
+            hidesAbsence = Set(allowed[3].map(\.id)).subtracting(allowed[4].map(\.id))
             mayBan = records.isEmpty ? [] : Set(allowed[1].map(\.id))
             mayOrder = viewer.isPupil ? [viewer.personID] : Set(allowed[2].map(\.id))
             // Whoever works at a school and has no child there reads what his school serves.
             var schools: [UUID] = []
-            for school in children.map(\.schoolID) where !schools.contains(school) { schools.append(school) }
+            for school in present.map(\.schoolID) where !schools.contains(school) { schools.append(school) }
             let first = try chosen ?? schools.first ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID
             if schools.isEmpty, let first { schools = [first] }
             var served: [UUID: [MenuOfDay.Served]] = [:]

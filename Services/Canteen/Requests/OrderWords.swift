@@ -4,7 +4,7 @@ import Web
 
 extension Place {
     /// What the family reads about a meal of its child: whether it is ordered, and what a note of absence did to it (BY-06).
-    func state(_ day: Day, _ rules: OrderRules?, _ visit: Visit) -> String? {
+    func state(_ day: Day, _ rules: OrderRules?, hidesAbsence: Bool = false, _ visit: Visit) -> String? {
         // Money is no business of the child's own (AC-06).
         if visit.viewer.isPupil {
             if bill != nil { return visit.tr("Eaten with the class.") }
@@ -16,8 +16,9 @@ extension Place {
         case .refused: return visit.tr("Eaten with the class and not paid: there was not enough money.")
         case .undone, nil: break
         }
-        guard wish.isWanted else { return day < visit.today ? nil : visit.tr("Not ordered.") }
-        switch absence?.isInTime {
+        let isCancelled = hidesAbsence && absence?.isInTime == true
+        guard wish.isWanted, !isCancelled else { return day < visit.today ? nil : visit.tr("Not ordered.") }
+        switch hidesAbsence ? nil : absence?.isInTime {
         case true?:
             return visit.tr("Cancelled, because the child does not come: %@ stay on the account.", visit.format.money(served.meal.price))
         case false?:

@@ -28,6 +28,9 @@ enum ResultRoutes {
         book.page("/journal/children/{child}/results/words", .seeDiary, about: .child(parameter: "child")) {
             try await TeachersWordsPage(for: $0, database)
         }
+        book.page("/journal/children/{child}/results/remarks", .seeRemarks, about: .child(parameter: "child")) {
+            try await TeachersWordsPage(for: $0, database, tab: .remarks)
+        }
         book.page("/journal/children/{child}/marks", .seeMarks, about: .child(parameter: "child")) {
             try await MarkHistoryPage(for: $0, database)
         }

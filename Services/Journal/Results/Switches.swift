@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Postgres
 import Web
 
 /// Whose results a page shows, as it stands above all of them.
@@ -25,16 +26,10 @@ enum ResultTab: String, CaseIterable, Sendable {
     case controlWorks = "/control-works"
     case allYears = "/all-years"
     case words = "/words"
+    /// The remarks alone, for whom the diary is closed.
+    case remarks = "/remarks"
 
-    func title(_ visit: Visit) -> String {
-        switch self {
-        // What a pupil reads there are comments.
-        case .words: visit.tr(visit.viewer.isPupil ? "Comments" : "Remarks and comments")
-        default: visit.tr(name)
-        }
-    }
-
-    private var name: String {
+    var name: String {
         switch self {
         case .card: "Report card"
         case .homework: "Homework"
@@ -42,15 +37,42 @@ enum ResultTab: String, CaseIterable, Sendable {
         case .controlWorks: "Control works"
         case .allYears: "All years"
         case .words: "Comments"
+        case .remarks: "Remarks"
+        }
+    }
+}
+
+/// Those of the pages that are open to a reader about a child.
+struct ResultTabs: Sendable {
+    private let child: UUID
+    private let powers: Powers
+
+    init(of child: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
+        self.child = child
+        powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx)
+    }
+
+    func may(_ permission: Permission) -> Bool { powers.may(permission, child) }
+
+    private func isOpen(_ tab: ResultTab) -> Bool {
+        switch tab {
+        case .card, .homework, .controlWorks, .allYears: may(.seeMarks)
+        case .missed: may(.seeAttendance)
+        case .words: may(.seeDiary)
+        case .remarks: may(.seeRemarks) && !may(.seeDiary)
         }
     }
 
-    static func row(_ current: ResultTab, of child: UUID, _ period: StudyPeriods.Period, _ visit: Visit) -> LinkRow {
+    func title(_ tab: ResultTab, _ visit: Visit) -> String {
+        tab == .words && may(.seeRemarks) ? visit.tr("Remarks and comments") : visit.tr(tab.name)
+    }
+
+    func row(_ current: ResultTab, _ period: StudyPeriods.Period, _ visit: Visit) -> LinkRow {
         LinkRow(
             visit.tr("Progress"),
-            allCases.map {
+            ResultTab.allCases.filter(isOpen).map {
                 .init(
-                    $0.title(visit), "/journal/children/\(child.text)/results\($0.rawValue)?period=\(period.key)",
+                    title($0, visit), "/journal/children/\(child.text)/results\($0.rawValue)?period=\(period.key)",
                     isCurrent: $0 == current)
             })
     }

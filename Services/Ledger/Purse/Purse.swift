@@ -49,6 +49,8 @@ struct Purse: Encodable, Sendable, Equatable {
     let limitPath: String
     let balancePath: String
     let topUpPath: String
+    /// Whether the list of purses leads its reader to the limit.
+    var offersLimit = false
 }
 
 extension Purse {
@@ -74,6 +76,17 @@ extension Purse {
             },
             statementPath: path + "/statement", limitPath: path + "/limit", balancePath: path + "/balance",
             topUpPath: path + "/top-up")
+    }
+}
+
+extension Purse {
+    /// Whose account it is, for a reader to whom the money is closed: every sum is zero and every text about one is empty.
+    var withoutMoney: Purse {
+        Purse(
+            child: child, title: title, accent: accent, accountNumber: "", accountNumberText: "", pupilCode: pupilCode, isOpen: isOpen,
+            balance: .zero, balanceWhole: "", balanceRest: "", balanceText: "", isDebt: false, lead: nil, held: .zero, free: .zero,
+            freeText: "", heldText: nil, spentToday: .zero, spentTodayText: "", limit: nil, statementPath: statementPath,
+            limitPath: limitPath, balancePath: balancePath, topUpPath: topUpPath)
     }
 }
 

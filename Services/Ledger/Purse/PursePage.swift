@@ -24,7 +24,8 @@ struct BalancePage: Page {
 extension PursePage {
     init(for visit: Visit, _ database: Database) async throws {
         let purses = try await database.read { tx in
-            let children = try Directory.children(of: visit.viewer, .seeMoney, at: visit.now, in: tx)
+            let allowed = try Directory.children(of: visit.viewer, [.seeMoney, .setLimit], at: visit.now, in: tx)
+            let (children, limited) = (allowed[0], Set(allowed[1].map(\.id)))
             let accounts = Dictionary(
                 try tx.accounts(.children(children.map(\.id)), at: visit.now).map { ($0.personID, $0) },
                 uniquingKeysWith: { $1 })
@@ -33,7 +34,11 @@ extension PursePage {
             let lunches = try tx.usualLunches(of: accounts.values.map(\.id))
             return children.compactMap { accounts[$0.id] }
                 .sorted { order.place(of: $0.personID) < order.place(of: $1.personID) }
-                .map { Purse($0, lunch: lunches[$0.id], for: visit) }
+                .map { account -> Purse in
+                    var purse = Purse(account, lunch: lunches[account.id], for: visit)
+                    purse.offersLimit = limited.contains(account.personID)
+                    return purse
+                }
         }
         self.init(title: visit.tr("Money"), purses: purses, isEmpty: purses.isEmpty)
     }

@@ -52,6 +52,7 @@ struct ChargeOfAccount: Equatable {
     let amount: Money
     let refunded: Money
     let isPosted: Bool
+    let purchase: Purchase?
 }
 
 /// A request for a refund as its readers need it.
@@ -87,11 +88,13 @@ extension Transaction {
     func chargeOfAccount(_ id: UUID, of child: UUID) throws -> ChargeOfAccount? {
         try first(
             """
-            select id, sale_id, what, coalesce(sold_at, decided_at), amount, refunded, state = 'posted' from charge
+            select id, sale_id, what, coalesce(sold_at, decided_at), amount, refunded, state = 'posted', purchase from charge
             where id = \(id) and account_id = \(Account.id(of: child)) and state in ('posted', 'reversed')
-            """, as: UUID.self, UUID.self, String.self, Date.self, Money.self, Money.self, Bool.self
-        ).map {
-            ChargeOfAccount(id: $0.0, saleID: $0.1, what: $0.2, at: $0.3, amount: $0.4, refunded: $0.5, isPosted: $0.6)
+            """, as: UUID.self, UUID.self, String.self, Date.self, Money.self, Money.self, Bool.self, String?.self
+        ).map { id, sale, what, at, amount, refunded, isPosted, purchase in
+            ChargeOfAccount(
+                id: id, saleID: sale, what: what, at: at, amount: amount, refunded: refunded, isPosted: isPosted,
+                purchase: purchase.flatMap(Purchase.init))
         }
     }
 
@@ -129,17 +132,20 @@ extension RefundFormPage {
         let child = try visit.uuid("child")
         let chargeID = try visit.uuid("charge")
         let form = try await visit.form()
-        let (charge, account, requests, seesMoney) = try await database.read { tx in
+        let (charge, account, requests, powers) = try await database.read { tx in
             (
                 try tx.chargeOfAccount(chargeID, of: child), try tx.account(of: child, at: visit.now),
                 try tx.refundRequests(.charges([chargeID], of: Account.id(of: child))),
-                try Directory.decide(visit.viewer, .seeMoney, about: .child(child), on: visit.today, in: tx) == .allowed
+                try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             )
         }
         guard let charge, let account else { throw Problem.notFound }
         let left = charge.isPosted ? charge.amount - charge.refunded : .zero
+        let seesMoney = powers.may(.seeMoney, child)
+        // Whoever is here without seeing the money is the cashier, who has sold it.
+        let what = visit.words(charge.what, of: charge.purchase, seesPurchases: !seesMoney || powers.may(.seePurchases, child))
         self.init(
-            title: visit.tr("Refund of a mistaken charge"), chargeID: charge.id, account: visit.childName(account), what: charge.what,
+            title: visit.tr("Refund of a mistaken charge"), chargeID: charge.id, account: visit.childName(account), what: what,
             when: visit.format.moment(charge.at, now: visit.now), amount: charge.amount, amountText: visit.money(charge.amount),
             left: left, leftText: visit.money(left),
             id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
@@ -189,7 +195,7 @@ struct RefundForm {
         try wrong.throwIfAny()
         guard let amount else { return .noContent }
         let ask = AskRefund(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), chargeID: charge, child: child, amount: amount,
+            id: try await FormKey.refund.of(form, child: child, visit, database), chargeID: charge, child: child, amount: amount,
             reason: reason, by: visit.viewer.personID)
         do {
             try await database.once { try ask.run(in: $0, at: visit.now) }
@@ -211,7 +217,8 @@ struct RefundForm {
 
     private func decide(_ visit: Visit, refusal: String?) async throws -> Answer {
         let decision = DecideRefund(
-            id: try visit.uuid("refund"), child: try visit.uuid("child"), refusal: refusal, by: visit.viewer.personID)
+            id: try await FormKey.refund.named("refund", visit, database), child: try visit.uuid("child"), refusal: refusal,
+            by: visit.viewer.personID)
         do {
             try await database.once { [outbox] in try decision.run(in: $0, outbox, at: visit.now) }
         } catch let refusal as RefundRefused {

@@ -126,6 +126,7 @@ extension StatementPage {
         let mayTakeOut: Bool
         let hasSubsidies: Bool
         let seesCertificate: Bool
+        let seesPurchases: Bool
     }
 
     init(_ read: Reading, for visit: Visit) {
@@ -225,7 +226,8 @@ extension StatementPage.Reading {
                 requests: Dictionary(grouping: requests, by: \.chargeID), mayChangeLimit: powers.may(.setLimit, child),
                 mayMove: accounts.contains { receivers.contains($0.personID) && $0.isOpen },
                 mayAskRefund: powers.may(.askRefund, child), mayTakeOut: powers.may(.takeMoneyOut, child),
-                hasSubsidies: hasSubsidies, seesCertificate: powers.may(.seeCertificate, child))
+                hasSubsidies: hasSubsidies, seesCertificate: powers.may(.seeCertificate, child),
+                seesPurchases: powers.may(.seePurchases, child))
         }
         guard let read else { return nil }
         self = read

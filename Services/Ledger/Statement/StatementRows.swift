@@ -61,10 +61,11 @@ struct StatementRows {
     }
 
     func what(_ line: StatementLine) -> String {
-        switch line.happening {
-        case .charge, .subsidised: line.what
-        case .reversal: visit.tr("Given back: %@", line.what)
-        case .refund: visit.tr("Refund: %@", line.what)
+        func goods(_ purchase: Purchase) -> String { visit.words(line.what, of: purchase, seesPurchases: read.seesPurchases) }
+        return switch line.happening {
+        case .charge(let purchase), .subsidised(let purchase): goods(purchase)
+        case .reversal(let purchase): visit.tr("Given back: %@", goods(purchase))
+        case .refund(let purchase, _): visit.tr("Refund: %@", goods(purchase))
         case .topUp(.cashDesk): visit.tr("Top-up at the cash desk")
         case .topUp(.bankCard): visit.tr("Top-up by bank card")
         case .topUp(.terminal): visit.tr("Top-up at a terminal")
@@ -79,7 +80,7 @@ struct StatementRows {
         case .payout: visit.tr("Paid out of the account")
         case .returned(.bankCard): visit.tr("Returned to the bank card")
         case .returned: visit.tr("Top-up cancelled by the payment system")
-        case .refusal: visit.tr("Refused: %@, %@", line.what, visit.money(line.amount))
+        case .refusal(let purchase, _): visit.tr("Refused: %@, %@", goods(purchase), visit.money(line.amount))
         }
     }
 
@@ -188,7 +189,8 @@ struct StatementRows {
 
     /// Canteen's page of the purchase: what was in it.
     private func purchase(_ line: StatementLine) -> StatementPage.Link? {
-        line.saleID.map {
+        guard read.seesPurchases else { return nil }
+        return line.saleID.map {
             .init(
                 title: visit.tr("the purchase"),
                 path: "/canteen/children/\(read.account.personID.text)/purchases?month=\(Month(of: line.day).iso)#sale-\($0.text)")

@@ -7,7 +7,9 @@ struct SubsidyMovement: Equatable {
     let subsidy: UUID
     let kind: String
     let at: Date
-    let what: String
+    var what: String
+    /// Nil for what is no purchase.
+    let purchase: Purchase?
     let amount: Money
     let balance: Money
 }
@@ -51,16 +53,20 @@ extension Transaction {
     func subsidyMovements(of subsidies: [UUID], most: Int) throws -> [SubsidyMovement] {
         try rows(
             """
-            select s.id, latest.kind, latest.made_at, latest.what, latest.amount, latest.balance
+            select s.id, latest.kind, latest.made_at, latest.what, latest.amount, latest.balance, latest.purchase
             from unnest(\(subsidies)) as s(id)
             cross join lateral (
-                select t.kind, t.made_at, t.what, e.amount, e.balance, e.position
+                select t.kind, t.made_at, t.what, t.purchase, e.amount, e.balance, e.position
                 from entry e join transfer t on t.id = e.transfer_id
                 where e.account_id = s.id and e.position is not null
                 order by e.position desc limit \(most)
             ) latest
             order by s.id, latest.position desc
-            """, as: UUID.self, String.self, Date.self, String.self, Money.self, Money.self
-        ).map { SubsidyMovement(subsidy: $0.0, kind: $0.1, at: $0.2, what: $0.3, amount: $0.4, balance: $0.5) }
+            """, as: UUID.self, String.self, Date.self, String.self, Money.self, Money.self, String?.self
+        ).map { subsidy, kind, at, what, amount, balance, purchase in
+            SubsidyMovement(
+                subsidy: subsidy, kind: kind, at: at, what: what, purchase: purchase.flatMap(Purchase.init), amount: amount,
+                balance: balance)
+        }
     }
 }

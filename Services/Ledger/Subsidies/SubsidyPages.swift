@@ -110,15 +110,20 @@ struct ChildSubsidiesPage: Page {
 extension ChildSubsidiesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
-        let (account, lunch, subsidies, movements) = try await database.read { tx in
+        let (account, lunch, subsidies, movements, seesPurchases) = try await database.read { tx in
             let subsidies = try tx.subsidies(.child(child))
             return (
                 try tx.account(of: child, at: visit.now), try tx.usualLunch(of: Account.id(of: child)), subsidies,
-                try tx.subsidyMovements(of: subsidies.map(\.id), most: 60)
+                try tx.subsidyMovements(of: subsidies.map(\.id), most: 60), try visit.may(.seePurchases, child, in: tx)
             )
         }
         guard let account else { throw Problem.notFound }
-        let bySubsidy = Dictionary(grouping: movements, by: \.subsidy)
+        let shown = movements.map { movement -> SubsidyMovement in
+            var movement = movement
+            movement.what = visit.words(movement.what, of: movement.purchase, seesPurchases: seesPurchases)
+            return movement
+        }
+        let bySubsidy = Dictionary(grouping: shown, by: \.subsidy)
         self.init(
             title: visit.tr("Subsidies"), purse: Purse(account, lunch: lunch, for: visit),
             subsidies: subsidies.map { SubsidyShown($0, bySubsidy[$0.id] ?? [], for: visit) }, isEmpty: subsidies.isEmpty)
@@ -220,7 +225,7 @@ struct SubsidyForm {
         try wrong.throwIfAny()
         guard let account, let from, let until, let amount else { return .noContent }
         let grant = GrantSubsidy(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), child: account.personID, title: title,
+            id: try await FormKey.subsidy.of(form, school: account.schoolID, visit, database), child: account.personID, title: title,
             certificate: certificate, issuer: issuer, validFrom: from, validUntil: until,
             purpose: form["pays_for"].flatMap(SubsidyPurpose.init) ?? .collective, amount: amount,
             rhythm: form["every"].flatMap(SubsidyRhythm.init) ?? .schoolDay, by: visit.viewer.personID)
@@ -237,7 +242,8 @@ struct SubsidyForm {
     }
 
     func end(_ visit: Visit) async throws -> Answer {
-        let end = EndSubsidy(id: try visit.uuid("subsidy"), school: try visit.uuid("school"), by: visit.viewer.personID)
+        let end = EndSubsidy(
+            id: try await FormKey.subsidy.named("subsidy", visit, database), school: try visit.uuid("school"), by: visit.viewer.personID)
         do {
             try await database.transaction { [outbox] in try end.run(in: $0, outbox, at: visit.now) }
         } catch SubsidyRefused.noSubsidy {

@@ -63,7 +63,7 @@ enum PlanAlerts {
         let withDevice = try AlertChannel.push.reached(Array(Set(grants.map(\.guardianID))), in: tx)
         var alerts: [Alert] = []
         for (notice, kind) in news {
-            for grant in guardians[notice.childID] ?? [] where Sharing(guardianWith: grant.topics).shows(notice) {
+            for grant in guardians[notice.childID] ?? [] where Sharing(guardianWith: grant.topics).alerts(notice) {
                 let person = grant.guardianID
                 for channel in AlertChannel.sending where channel != .push || withDevice.contains(person) {
                     guard choices.isOn(kind, by: channel, for: person, about: notice.childID) else { continue }

@@ -76,11 +76,12 @@ struct OfferedChannels: Sendable {
 extension SubscriptionPage {
     init(for visit: Visit, _ database: Database, _ offered: OfferedChannels) async throws {
         let reader = visit.viewer.personID
-        let (children, choices, hours, letter, modules) = try await database.read { tx in
+        let (children, choices, hours, letter, modules, sharings) = try await database.read { tx in
             let children = try Self.children(of: visit, in: tx)
             return (
                 children, try AlertChoices(of: [reader], in: tx), try QuietHours.of([reader], in: tx)[reader] ?? .usual,
-                try LetterForm.choice(of: reader, in: tx), try ConnectedModules.of(children.map(\.schoolID), in: tx)
+                try LetterForm.choice(of: reader, in: tx), try ConnectedModules.of(children.map(\.schoolID), in: tx),
+                try Self.sharings(of: visit, in: tx)
             )
         }
         let (hasAddress, hasPhone, devices, key, stopped) = try await database.read { tx in
@@ -95,11 +96,12 @@ extension SubscriptionPage {
             Part(
                 id: "part-\(id.text)", title: title, accent: accent, channels: offered.all.map(name),
                 rows: kinds.map { kind in
-                    Row(
-                        title: visit.name(of: kind),
+                    let what = visit.name(of: kind, for: sharings[id])
+                    return Row(
+                        title: what,
                         boxes: offered.all.map { channel in
                             Box(
-                                value: Self.value(id, kind, channel), words: "\(title): \(visit.name(of: kind)), \(name(channel))",
+                                value: Self.value(id, kind, channel), words: "\(title): \(what), \(name(channel))",
                                 isTicked: choices.isOn(kind, by: channel, for: reader, about: id))
                         })
                 })
@@ -115,7 +117,7 @@ extension SubscriptionPage {
             parts: children.map { child in
                 part(
                     child.id, child.name?.given ?? child.accountNumber, child.accent.rawValue,
-                    Self.kinds(of: child, modules))
+                    Self.kinds(of: child, modules, sharings))
             }
                 + [part(reader, visit.tr("The school and people"), nil, AlertKind.ofOneself)],
             fromField: Self.hour("from", visit.tr("From"), hours.from), untilField: Self.hour("until", visit.tr("Until"), hours.until),
@@ -143,9 +145,15 @@ extension SubscriptionPage {
         visit.viewer.isPupil ? [] : try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx).filter { !$0.hasLeft }
     }
 
-    /// What there is to be told of a child: nothing of what his school has not connected (SC-03).
-    static func kinds(of child: ChildRecord, _ modules: [UUID: ConnectedModules]) -> [AlertKind] {
-        AlertKind.ofChildren.filter { modules[child.schoolID]?.offers($0) != false }
+    /// What the reader may be told of each of his children; yesterday's grants too, for at a child's school it may still be yesterday.
+    static func sharings(of visit: Visit, in tx: borrowing Transaction) throws -> [UUID: Sharing] {
+        let grants = try Directory.grants(of: [visit.viewer.personID], on: visit.today - 1, in: tx)
+        return Dictionary(grants.map { ($0.childID, Sharing(guardianWith: $0.topics)) }, uniquingKeysWith: { $1 })
+    }
+
+    /// What there is to be told of a child: nothing of what his school has not connected (SC-03), or what is closed to the reader.
+    static func kinds(of child: ChildRecord, _ modules: [UUID: ConnectedModules], _ sharings: [UUID: Sharing]) -> [AlertKind] {
+        AlertKind.ofChildren.filter { modules[child.schoolID]?.offers($0) != false && sharings[child.id]?.offers($0) == true }
     }
 
     static func value(_ child: UUID, _ kind: AlertKind, _ channel: AlertChannel) -> String {
@@ -167,6 +175,12 @@ extension SubscriptionPage.Devices {
 }
 
 extension Visit {
+    /// Of remarks and comments only that is named which the reader is told of.
+    fileprivate func name(of kind: AlertKind, for sharing: Sharing?) -> String {
+        guard kind == .remarks, let sharing, sharing.remarks != sharing.diary else { return name(of: kind) }
+        return sharing.remarks ? tr("Remarks") : tr("Comments")
+    }
+
     func name(of kind: AlertKind) -> String {
         switch kind {
         case .passages: tr("Came and left")
@@ -208,7 +222,8 @@ struct ChooseAlerts: Sendable {
             let children = try SubscriptionPage.children(of: visit, in: tx)
             let modules = try ConnectedModules.of(children.map(\.schoolID), in: tx)
             // What was not offered is not chosen away either: it holds again when the school connects it.
-            let offered = children.map { ($0.id, SubscriptionPage.kinds(of: $0, modules)) }
+            let sharings = try SubscriptionPage.sharings(of: visit, in: tx)
+            let offered = children.map { ($0.id, SubscriptionPage.kinds(of: $0, modules, sharings)) }
             let all = ([(reader, AlertKind.ofOneself)] + offered).flatMap { about, kinds in
                 kinds.flatMap { kind in channels.map { (child: about, kind: kind, channel: $0) } }
             }

@@ -46,7 +46,9 @@ struct LetterMaterial: Sendable {
         self.day = try DayMaterial(of: children, on: day, in: tx)
         staffRoles = try Directory.roles(of: Set(guardians.map(\.personID)), in: tx).filter { !$0.value.isEmpty }
         let staffSchools = Array(Set(staffRoles.values.joined().map(\.schoolID)))
-        staffChanges = staffSchools.isEmpty ? [] : try StaffNotice.changes(at: staffSchools, after: since, upTo: until, in: tx)
+        let moves = staffSchools.isEmpty ? [] : try StaffNotice.changes(at: staffSchools, after: since, upTo: until, in: tx)
+        let unnamed = try LetterConsents.takenBack(among: moves.map(\.notice.childID), in: tx)
+        staffChanges = moves.filter { !unnamed.contains($0.notice.childID) }
         staffNames = try StaffNames(for: staffChanges.map(\.notice), in: tx)
         announcements = try LetterAnnouncements(
             for: grants.filter { $0.topics.contains(.messages) }.compactMap { grant in known[grant.childID].map { (grant.guardianID, $0) } },
@@ -64,7 +66,7 @@ struct LetterMaterial: Sendable {
         return (changes[child.record.id] ?? []).filter { $0.changedAt > since }.map(\.notice).filter {
             // What came and was taken back between two letters was never told of.
             child.sharing.shows($0) && modules.tells($0) && (!$0.isEnded || $0.at <= since)
-        }
+        }.map(child.sharing.told)
     }
 
     /// Who came and went in the classes and schools of one of the staff since a letter, oldest first.

@@ -16,6 +16,8 @@ struct Sharing: Sendable, Equatable, Codable {
     var money = false
     /// Nil in letters that were frozen before it was told of.
     var certificate: Bool?
+    /// Whether he may tell the school of an absence; nil in letters, which do not offer it.
+    var tellsAbsence: Bool?
 
     private static let ofGuardians: Set<Notice.Kind> = [.remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment]
 
@@ -30,9 +32,35 @@ struct Sharing: Sendable, Equatable, Codable {
         case .meals: return meals
         case .money: return money
         case .certificate: return certificate ?? false
+        case .remarks: return remarks
         case .messages, .portfolio: return false
         }
     }
+
+    /// A notice that he is shown, without what it says of a closed topic.
+    func told(_ notice: Notice) -> Notice {
+        var told = notice
+        // What was taught in a missed lesson is the diary's.
+        if !diary, notice.topic == .attendance, notice.facts.lessonNumber != nil { told.facts.text = nil }
+        // For which goods money came back is the meals'.
+        if !purchases, notice.kind == .topUp, notice.facts.text != nil { told.facts.text = "" }
+        return told
+    }
+
+    /// Whether he can choose to be told of this at once; of nothing else he is.
+    func offers(_ kind: AlertKind) -> Bool {
+        switch kind {
+        case .passages, .absences: attendance
+        case .marks, .books: diary
+        case .remarks: remarks || diary
+        case .meals: meals
+        case .money: money
+        case .contracts: certificate ?? false
+        case .messages, .announcements: true
+        }
+    }
+
+    func alerts(_ notice: Notice) -> Bool { shows(notice) && AlertKind(notice).map(offers) == true }
 
     /// Asked topic by topic of the one decision.
     init(of viewer: Viewer, for child: UUID, on day: Day, in tx: borrowing Transaction) throws {
@@ -47,6 +75,7 @@ struct Sharing: Sendable, Equatable, Codable {
         purchases = try may(.seePurchases, tx)
         money = try may(.seeMoney, tx)
         certificate = try may(.seeContracts, tx)
+        tellsAbsence = try may(.sendAbsenceNotes, tx)
     }
 
     /// Whether it opens everything that another one opened.
@@ -59,7 +88,7 @@ struct Sharing: Sendable, Equatable, Codable {
     /// What a guardian's letter may tell.
     init(guardianWith topics: Set<Topic>) {
         diary = topics.contains(.diary)
-        remarks = diary
+        remarks = topics.contains(.remarks)
         attendance = topics.contains(.attendance)
         meals = topics.contains(.meals)
         purchases = meals
@@ -121,7 +150,7 @@ struct ChildDay: Sendable {
         self.zone = zone
         let modules = material.modules(of: child.schoolID)
         self.modules = modules
-        notices = material.notices(of: child.id).filter { sharing.shows($0) && modules.tells($0) }
+        notices = material.notices(of: child.id).filter { sharing.shows($0) && modules.tells($0) }.map(sharing.told)
         let days = material.days(of: child.classID)
         let today = days.first { $0.day == day }
         lessons = material.own(today?.lessons ?? [], of: child.id).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }

@@ -15,7 +15,9 @@ struct AccountWords: Sendable {
 extension Words {
     /// Where the child is, without a name: it stands beside one.
     func status(of day: ChildDay) -> String {
-        switch day.presence {
+        // Who is not told of passages is not told that there was none.
+        if !day.sharing.attendance, let first = day.lessons.first { return tr("lessons from %@", first.startsAt.text) }
+        return switch day.presence {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
         case .unknown: day.lessons.isEmpty ? tr("no lessons today") : tr("no passage yet")
@@ -38,7 +40,8 @@ extension Words {
             return tr("%@ is in lesson %@, %@.", name, lesson.number, lesson.subject)
         case .unknown:
             guard let first = day.lessons.first else { return tr("%@ has no lessons today.", name) }
-            return hasBegun(first, day) ? tr("%@: no passage today.", name) : tr("%@: lessons from %@.", name, first.startsAt.text)
+            let isAwaited = day.sharing.attendance && hasBegun(first, day)
+            return isAwaited ? tr("%@: no passage today.", name) : tr("%@: lessons from %@.", name, first.startsAt.text)
         }
     }
 

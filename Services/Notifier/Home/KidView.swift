@@ -51,6 +51,8 @@ struct KidView: Encodable, Sendable {
     let diaryPath: String
     /// Where a parent tells the school that the child will not come.
     let absencePath: String?
+    /// Where remarks are read by whom the diary is closed to.
+    let remarksPath: String?
     let livePath: String
     /// Where the journal says how the term goes (JR-19); nil for whom marks are not open, and for a child without a class.
     let statisticsPath: String?
@@ -110,11 +112,14 @@ struct KidView: Encodable, Sendable {
                 isRemark: notice.kind == .remark, link: Self.link(notice, of: day, words))
         }
         isQuiet = log.isEmpty
-        quiet = day.lessons.isEmpty ? words.tr("A free day: nothing is expected.") : words.tr("Nothing has happened yet. The first line appears when the child comes in.")
+        quiet = day.lessons.isEmpty ? words.tr("A free day: nothing is expected.")
+            : day.sharing.attendance ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
+            : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary
         more = day.homework.isEmpty ? words.tr("The whole day and homework") : words.trn(day.homework.count, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
         diaryPath = day.sharing.isPupil ? "/journal/diary" : "/journal/diary?child=\(day.child.id.text)"
-        absencePath = day.sharing.attendance && !day.sharing.isPupil ? "/journal/children/\(day.child.id.text)/absence" : nil
+        absencePath = day.sharing.tellsAbsence == true ? "/journal/children/\(day.child.id.text)/absence" : nil
+        remarksPath = day.sharing.remarks && !day.sharing.diary ? "/journal/children/\(day.child.id.text)/results/remarks" : nil
         livePath = "/notifier/children/\(day.child.id.text)/live"
         statisticsPath =
             day.isToday && day.sharing.diary && day.child.classID != nil ? "/journal/children/\(day.child.id.text)/statistics/short" : nil

@@ -58,7 +58,7 @@ struct Words: Sendable {
             let what = joined(goods(facts), showsMoney ? facts.amount.map { format.money($0) } : nil)
             let refused = facts.purchaseKind == .collective ? tr("Meal with the class not paid: %@", what) : tr("Not sold: %@", what)
             return refused + (facts.reason.map { "; " + reason($0, facts) } ?? "")
-        case .topUp: return facts.method.map(method) ?? facts.text.map { tr("Refund: %@", $0) } ?? tr("Top-up")
+        case .topUp: return facts.method.map(method) ?? facts.text.map { $0.isEmpty ? tr("Refund") : tr("Refund: %@", $0) } ?? tr("Top-up")
         case .transfer: return transfer(facts)
         case .answer: return tr("The canteen answers about «%@»: %@", goods(facts), facts.text ?? "")
         case .service: return service(facts)

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -50,7 +51,7 @@ extension CataloguePage {
                 try Directory.decide(visit.viewer, .keepLibrary, about: .school(school), on: visit.today, in: tx) == .allowed
             )
         }
-        let isFamily = visit.viewer.isPupil || !visit.viewer.children.isEmpty
+        let isFamily = visit.viewer.isPupil || (!visit.viewer.children.isEmpty && !visit.closed.contains(.diary))
         title = visit.tr("Catalogue of the library")
         section = mayKeep ? "library-desk" : isFamily ? "library" : "my-books"
         address = "/access/schools/\(school.text)/books"

@@ -115,7 +115,7 @@ struct AbsenceForms {
         return Self.back(child, .attached)
     }
 
-    /// Whoever reads the child's notes has their files.
+    /// A file on one of this child's notes.
     func file(_ visit: Visit) async throws -> Answer {
         let (child, id, file) = (try visit.uuid("child"), try visit.uuid("note"), try visit.uuid("file"))
         return try await database.read { tx in

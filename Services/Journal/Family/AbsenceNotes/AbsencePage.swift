@@ -63,8 +63,9 @@ extension AbsencePage {
         let read = try await database.read { tx -> Reading in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let notes = try AbsenceNote.of(child, since: visit.today - Self.shown, in: tx)
+            let seesFiles = try Directory.decide(viewer, .seeAbsenceFiles, about: .child(child), on: visit.today, in: tx) == .allowed
             return Reading(
-                child: record, notes: notes, files: try AttachedFile.on(notes.map(\.id), in: tx), attached: attached,
+                child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
                 wrongFile: wrong?["files"],
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
                 timetable: try SchoolTimetable.of(school: record.schoolID, only: record.classID, in: tx),

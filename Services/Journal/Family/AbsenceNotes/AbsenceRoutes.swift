@@ -23,6 +23,6 @@ enum AbsenceRoutes {
         book.form("/journal/children/{child}/absence/{note}/files", .sendAbsenceNotes, about: child, most: most, again: again) {
             try await forms.attach($0)
         }
-        book.get("/journal/children/{child}/absence/{note}/files/{file}", .seeAbsenceNotes, about: child) { try await forms.file($0) }
+        book.get("/journal/children/{child}/absence/{note}/files/{file}", .seeAbsenceFiles, about: child) { try await forms.file($0) }
     }
 }

@@ -100,12 +100,12 @@ extension DiaryPage {
         let read = try await database.read { tx -> Reading in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let saturday = monday + 6
-            // Whether remarks may be seen is the one decision's, asked anew for them.
-            let seesRemarks = try Directory.decide(viewer, .seeRemarks, about: .child(child), on: today, in: tx) == .allowed
+            // Remarks and absences are topics of their own: the one decision is asked anew for them.
+            let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: today, in: tx)
             guard let schoolClass = record.classID else {
                 return Reading(
                     child: record, places: nil, timetables: [:], written: [:], cells: [:], remarks: [], siblings: [], due: [:], groups: nil,
-                    next: nil, hasClubs: false, releases: .none)
+                    next: nil, hasClubs: false, releases: .none, powers: powers)
             }
             // Old weeks of a pupil who has moved are those of his old class.
             let places = try PastPlaces.of(child, present: .init(schoolID: record.schoolID, classID: schoolClass), in: tx)
@@ -130,11 +130,11 @@ extension DiaryPage {
             return Reading(
                 child: record, places: places, timetables: timetables, written: written,
                 cells: cells.compactMapValues { $0[child] },
-                remarks: try Remark.of([child], from: monday, to: saturday, withRemarks: seesRemarks, in: tx),
+                remarks: try Remark.of([child], from: monday, to: saturday, withRemarks: powers.may(.seeRemarks, child), in: tx),
                 siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx), due: due,
                 groups: groups, next: next,
                 hasClubs: try Directory.groups(of: child, on: today, in: tx).contains { ClubLessons.kinds.contains($0.kind) },
-                releases: try Releases(of: [child], from: monday, to: saturday, in: tx))
+                releases: try Releases(of: [child], from: monday, to: saturday, in: tx), powers: powers)
         }
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
@@ -179,7 +179,7 @@ extension DiaryPage {
         right = Array(days.dropFirst(half))
         isEmpty = days.allSatisfy { !$0.hasLessons }
         let isParent = read.siblings.contains { $0.id == child }
-        absence = isParent ? "/journal/children/\(child.text)/absence" : nil
+        absence = read.powers.may(.sendAbsenceNotes, child) ? "/journal/children/\(child.text)/absence" : nil
         statistics = read.child.classID == nil ? nil : "/journal/children/\(child.text)/statistics"
         clubs = read.hasClubs ? "/journal/children/\(child.text)/clubs" : nil
         calendar = isParent || viewer.personID == child ? "/journal/children/\(child.text)/calendar" : nil
@@ -209,6 +209,7 @@ extension DiaryPage {
         let next: (day: Day, tasks: [DueHomework.Task])?
         let hasClubs: Bool
         let releases: Releases
+        let powers: Powers
 
         /// What his class of that day had: as it was written down, where the timetable has changed since.
         func slots(on day: Day) -> [SchoolTimetable.Slot] {
@@ -233,12 +234,15 @@ extension DiaryPage {
             let id = ["l-\(key.day)-\(key.number)", key.groupID?.text, slot.isHeld ? nil : "off"].compactMap(\.self).joined(separator: "-")
             let history = MarkStory.address(of: child.id, lesson: key.lessonID)
             let marks = cell.map { Mark.all($0, lesson, id: id, history: history, visit) } ?? []
-            let isReleased = slot.isHeld && marks.isEmpty && releases.release(of: child.id, from: slot.subject, on: key.day) != nil
-            let sign = cell?.attendance.flatMap { RegisterSign.text($0.state, $0.reason) } ?? (isReleased ? Release.sign : nil)
+            let seesAbsence = powers.may(.seeAttendance, child.id)
+            let attendance = seesAbsence ? cell?.attendance : nil
+            let isReleased =
+                seesAbsence && slot.isHeld && marks.isEmpty && releases.release(of: child.id, from: slot.subject, on: key.day) != nil
+            let sign = attendance.flatMap { RegisterSign.text($0.state, $0.reason) } ?? (isReleased ? Release.sign : nil)
             let absence: String? =
-                switch cell?.attendance?.state {
+                switch attendance?.state {
                 case .absent: visit.tr("absent")
-                case .excused: cell?.attendance?.reason == .illness ? visit.tr("absent through illness") : visit.tr("absent with a reason")
+                case .excused: attendance?.reason == .illness ? visit.tr("absent through illness") : visit.tr("absent with a reason")
                 case .late: visit.tr("late")
                 default: isReleased ? visit.tr("released") : nil
                 }

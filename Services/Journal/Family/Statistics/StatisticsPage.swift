@@ -35,7 +35,7 @@ extension StatisticsPage {
         let region: RegionStanding?
         let readiness: ExamReadiness?
         let missed: AbsenceCount
-        /// Whether the reader may see which lessons were missed.
+        /// Whether the reader may know of missed lessons.
         let seesLessons: Bool
         let updated: Date?
     }
@@ -111,8 +111,9 @@ extension StatisticsPage {
     }
 
     private static func missed(_ read: Reading, _ visit: Visit) -> [Figure] {
+        guard read.seesLessons else { return [] }
         let missed = read.missed
-        let address = missed.lessons > 0 && read.seesLessons ? "/journal/children/\(read.child.id.text)/results/missed" : nil
+        let address = missed.lessons > 0 ? "/journal/children/\(read.child.id.text)/results/missed" : nil
         return [
             Figure(
                 title: visit.tr("Missed lessons"), value: "\(missed.lessons)", change: nil,

@@ -36,7 +36,7 @@ extension ClubsOfChildPage {
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
-        let (record, groups, teachers, people, lessons, cells) = try await database.read { tx in
+        let (record, groups, teachers, people, lessons, cells, seesAbsence) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let groups = try Directory.groups(of: child, on: today, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
             let teachers = try Directory.teachers(of: groups.map(\.id), on: today, in: tx)
@@ -47,7 +47,8 @@ extension ClubsOfChildPage {
             }
             return (
                 record, groups, teachers, try Directory.people(teachers.values.joined().map(\.personID), in: tx), lessons,
-                try LessonCells.of(lessons.values.joined().map(\.id), in: tx)
+                try LessonCells.of(lessons.values.joined().map(\.id), in: tx),
+                try Directory.decide(visit.viewer, .seeAttendance, about: .child(child), on: today, in: tx) == .allowed
             )
         }
         title = visit.tr("Clubs and extra lessons")
@@ -56,7 +57,8 @@ extension ClubsOfChildPage {
         clubs = groups.map { group in
             let rows = (lessons[group.id] ?? []).reversed().map { lesson in
                 let cell = cells[lesson.id]?[child]
-                let sign = cell?.mark?.value ?? cell?.attendance.flatMap { RegisterSign.text($0.state, $0.reason) }
+                let attendance = seesAbsence ? cell?.attendance : nil
+                let sign = cell?.mark?.value ?? attendance.flatMap { RegisterSign.text($0.state, $0.reason) }
                 return Row(
                     day: visit.format.date(lesson.day, thisYear: today.year), topic: lesson.topic ?? "", mark: sign.map { MarkCell($0) })
             }

@@ -62,7 +62,8 @@ extension ControlWorksPage {
             return Reading(
                 child: record, periods: periods, period: period, works: works,
                 marks: Dictionary(grouping: try WorkMark.of([child], from: period.starts, to: period.ends, in: tx), by: \.lessonID),
-                siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx))
+                siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
+                tabs: try ResultTabs(of: child, for: visit, in: tx))
         }
         let head = ResultHead(read.child)
         title = visit.tr("Control works")
@@ -73,7 +74,7 @@ extension ControlWorksPage {
         periods = PeriodSwitch.pager(read.periods, read.period, visit)
         siblings = ChildSwitch.row(
             read.siblings, current: child, page: "results/control-works", query: "?period=\(read.period.key)", visit)
-        parts = ResultTab.row(.controlWorks, of: child, read.period, visit)
+        parts = read.tabs.row(.controlWorks, read.period, visit)
         func shown(_ work: ControlWork) -> Work {
             let marks = read.marks[work.key.lessonID] ?? []
             let own = marks.filter { $0.work == work.title }
@@ -110,5 +111,6 @@ extension ControlWorksPage {
         /// By lesson.
         let marks: [UUID: [WorkMark]]
         let siblings: [ChildRecord]
+        let tabs: ResultTabs
     }
 }

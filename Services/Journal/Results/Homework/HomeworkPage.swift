@@ -29,13 +29,14 @@ struct HomeworkPage: Page {
 extension HomeworkPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (child, viewer, today) = (try visit.uuid("child"), visit.viewer, visit.today)
-        let (record, periods, period, marks, siblings) = try await database.read { tx in
+        let (record, periods, period, marks, siblings, tabs) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
             let period = periods.period(visit.query("period")) ?? periods.period(on: today)
             return (
                 record, periods, period, try WorkMark.of([child], from: period.starts, to: period.ends, today: today, in: tx),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx)
+                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
+                try ResultTabs(of: child, for: visit, in: tx)
             )
         }
         let head = ResultHead(record)
@@ -46,7 +47,7 @@ extension HomeworkPage {
         self.period = period.title(visit)
         self.periods = PeriodSwitch.pager(periods, period, visit)
         self.siblings = ChildSwitch.row(siblings, current: child, page: "results/homework", query: "?period=\(period.key)", visit)
-        parts = ResultTab.row(.homework, of: child, period, visit)
+        parts = tabs.row(.homework, period, visit)
         subjects = Dictionary(grouping: marks.filter(\.isHomework), by: \.subject).sorted { $0.key < $1.key }.map { subject, marks in
             Subject(name: subject, works: marks.reversed().map { ReportCardPage.work($0, visit) })
         }

@@ -43,14 +43,15 @@ struct MissedLessonsPage: Page {
 extension MissedLessonsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (child, viewer) = (try visit.uuid("child"), visit.viewer)
-        let (record, periods, period, missed, siblings) = try await database.read { tx in
+        let (record, periods, period, missed, siblings, tabs) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let periods = StudyPeriods(
                 try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: visit.today)
             let period = periods.period(visit.query("period")) ?? periods.period(on: visit.today)
             return (
                 record, periods, period, try MissedTopics.of(record, from: period.starts, to: period.ends, in: tx),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeAttendance, at: visit.now, in: tx)
+                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeAttendance, at: visit.now, in: tx),
+                try ResultTabs(of: child, for: visit, in: tx)
             )
         }
         let head = ResultHead(record)
@@ -61,7 +62,7 @@ extension MissedLessonsPage {
         self.period = period.title(visit)
         self.periods = PeriodSwitch.pager(periods, period, visit)
         self.siblings = ChildSwitch.row(siblings, current: child, page: "results/missed", query: "?period=\(period.key)", visit)
-        parts = ResultTab.row(.missed, of: child, period, visit)
+        parts = tabs.row(.missed, period, visit)
         let count = missed.count
         total = visit.trn(count.lessons, "%d lesson", "%d lessons")
         details = [
@@ -74,12 +75,13 @@ extension MissedLessonsPage {
         days = Dictionary(grouping: missed.lessons, by: \.entry.day).sorted { $0.key > $1.key }.map { day, lessons in
             DayPart(
                 title: visit.format.longDate(day), isWhole: missed.wholeDays.contains(day),
-                lessons: lessons.map { Self.lesson($0, visit) })
+                lessons: lessons.map { Self.lesson($0, seesDiary: tabs.may(.seeDiary), visit) })
         }
         isEmpty = days.isEmpty
     }
 
-    private static func lesson(_ lesson: MissedTopics.Lesson, _ visit: Visit) -> Lesson {
+    /// - Parameter seesDiary: what was taught and given is the diary's.
+    private static func lesson(_ lesson: MissedTopics.Lesson, seesDiary: Bool, _ visit: Visit) -> Lesson {
         let entry = lesson.entry
         let words =
             switch entry.state {
@@ -88,7 +90,7 @@ extension MissedLessonsPage {
             case .absent, .present: visit.tr("absent")
             }
         return Lesson(
-            number: entry.number, subject: lesson.subject, topic: lesson.topic, homework: lesson.homework,
-            sign: RegisterSign.text(entry.state, entry.reason) ?? "", words: words)
+            number: entry.number, subject: lesson.subject, topic: seesDiary ? lesson.topic : nil,
+            homework: seesDiary ? lesson.homework : nil, sign: RegisterSign.text(entry.state, entry.reason) ?? "", words: words)
     }
 }

@@ -58,10 +58,11 @@ struct ReportCardPage: Page {
 extension ReportCardPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (child, viewer) = (try visit.uuid("child"), visit.viewer)
-        let (card, siblings) = try await database.read { tx in
+        let (card, siblings, tabs) = try await database.read { tx in
             (
                 try ReportCard(of: child, period: visit.query("period"), today: visit.today, in: tx),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx)
+                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
+                try ResultTabs(of: child, for: visit, in: tx)
             )
         }
         title = visit.tr("Progress")
@@ -72,7 +73,7 @@ extension ReportCardPage {
         period = card.period.title(visit)
         periods = PeriodSwitch.pager(card.periods, card.period, visit)
         self.siblings = ChildSwitch.row(siblings, current: child, page: "results", query: "?period=\(card.period.key)", visit)
-        parts = ResultTab.row(.card, of: child, card.period, visit)
+        parts = tabs.row(.card, card.period, visit)
         subjects = card.subjects.enumerated().map { Self.subject($1, "subject-\($0)", of: card, visit) }
         givesOnes = card.givesOnes
         let count = card.subjects.reduce(0) { $0 + $1.marks.count { $0.owed == nil } }

@@ -32,28 +32,30 @@ struct TeachersWordsPage: Page {
 }
 
 extension TeachersWordsPage {
-    init(for visit: Visit, _ database: Database) async throws {
+    /// - Parameter tab: `.remarks` leaves the comments out.
+    init(for visit: Visit, _ database: Database, tab: ResultTab = .words) async throws {
         let (child, viewer, today) = (try visit.uuid("child"), visit.viewer, visit.today)
-        let (record, periods, period, words, siblings) = try await database.read { tx in
+        let (record, periods, period, words, siblings, tabs) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
             let period = periods.period(visit.query("period")) ?? periods.period(on: today)
-            let seesRemarks = try Directory.decide(viewer, .seeRemarks, about: .child(child), on: today, in: tx) == .allowed
+            let tabs = try ResultTabs(of: child, for: visit, in: tx)
+            let all = try Remark.of([child], from: period.starts, to: period.ends, withRemarks: tabs.may(.seeRemarks), in: tx)
+            let permission: Permission = tab == .words ? .seeDiary : .seeRemarks
             return (
-                record, periods, period,
-                try Remark.of([child], from: period.starts, to: period.ends, withRemarks: seesRemarks, in: tx),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
+                record, periods, period, all.filter { $0.isForParentsOnly || tab == .words },
+                viewer.isPupil ? [] : try Directory.children(of: viewer, permission, at: visit.now, in: tx), tabs
             )
         }
         let head = ResultHead(record)
-        title = ResultTab.words.title(visit)
+        title = tabs.title(tab, visit)
         name = head.name
         className = head.className
         accent = head.accent
         self.period = period.title(visit)
         self.periods = PeriodSwitch.pager(periods, period, visit)
-        self.siblings = ChildSwitch.row(siblings, current: child, page: "results/words", query: "?period=\(period.key)", visit)
-        parts = ResultTab.row(.words, of: child, period, visit)
+        self.siblings = ChildSwitch.row(siblings, current: child, page: "results" + tab.rawValue, query: "?period=\(period.key)", visit)
+        parts = tabs.row(tab, period, visit)
         func shown(_ isForParentsOnly: Bool) -> [Word] {
             words.filter { $0.isForParentsOnly == isForParentsOnly }.sorted { ($0.day, $0.at) > ($1.day, $1.at) }.map {
                 Word(
