@@ -177,7 +177,7 @@ import Testing
         }
     }
 
-    private static func read(
+    static func read(
         _ client: TestClient, _ path: String, _ token: String, _ accept: String
     ) async throws -> (status: HTTPResponse.Status, text: String) {
         let response = try await client.execute(
