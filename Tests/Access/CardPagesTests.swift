@@ -142,4 +142,31 @@ import Web
             #expect(try await school.database.rows("select status from card", as: String.self) == ["active"])
         }
     }
+
+    @Test("what the school has blocked only the school opens, whatever the family says and whoever had blocked it before")
+    func blockedBySchool() async throws {
+        try await school.story { [school] client in
+            let card = try #require(try await school.database.rows("select id from card", as: UUID.self).first)
+            let address = "/access/cards/\(card.text)"
+            let keeper = try await school.browser(client, school.gateGuard)
+            let family = [try await school.browser(client, school.masha), try await school.browser(client, school.mother)]
+            func status() async throws -> [String] { try await school.database.rows("select status from card", as: String.self) }
+            for wasLost in [false, true] {
+                if wasLost { #expect(try await family[0].post("\(address)/lost").location == "/access/security?done=blocked") }
+                #expect(try await keeper.post("\(address)/status", ["status": "blocked"]).status == .seeOther)
+                for reader in family {
+                    for word in ["found", "lost", "found"] {
+                        #expect(try await reader.post("\(address)/\(word)").location == "/access/security?done=school")
+                        #expect(try await status() == ["blocked"])
+                    }
+                    let page = try await reader.get("/access/security?done=school")
+                    Self.isWhole(page)
+                    #expect(page.body.contains("заблокирована школой") && page.body.contains("только школа"))
+                    #expect(!page.body.contains(address))
+                }
+                #expect(try await keeper.post("\(address)/status", ["status": "active"]).status == .seeOther)
+                #expect(try await status() == ["active"])
+            }
+        }
+    }
 }

@@ -14,6 +14,11 @@ struct Card: Sendable, Equatable {
     let status: CardStatus
     let validUntil: Day?
     let version: Int64
+    /// Whether it was the family that blocked it last.
+    var isLost = false
+
+    /// Only the school opens it again.
+    var isBlockedBySchool: Bool { status == .blocked && !isLost }
 
     /// Whose card a number is: of the cards that agree with it the one that agrees on the most bits.
     ///
@@ -81,18 +86,19 @@ struct Card: Sendable, Equatable {
     }
 
     private static let columns: SQL = """
-        select id, person_id, written, value, mask, kind, status, valid_until, version from card
+        select id, person_id, written, value, mask, kind, status, valid_until, version, is_lost from card
         """
 
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [Card] {
         try transaction.rows(
-            sql, as: UUID.self, UUID.self, String?.self, Int64.self, Int64.self, String.self, String.self, Day?.self, Int64.self
+            sql, as: UUID.self, UUID.self, String?.self, Int64.self, Int64.self, String.self, String.self, Day?.self, Int64.self,
+            Bool.self
         ).map {
             Card(
                 id: $0.0, personID: $0.1,
                 number: CardNumber(value: UInt64(bitPattern: $0.3), mask: UInt64(bitPattern: $0.4)), written: $0.2,
                 kind: Carrier(rawValue: $0.5) ?? .serviceCard, status: CardStatus(rawValue: $0.6) ?? .ended,
-                validUntil: $0.7, version: $0.8)
+                validUntil: $0.7, version: $0.8, isLost: $0.9)
         }
     }
 }

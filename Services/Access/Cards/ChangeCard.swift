@@ -7,6 +7,8 @@ import Postgres
 struct ChangeCard {
     let card: UUID
     let status: CardStatus
+    /// The family or the pupil says it: what the school has blocked stays as it is.
+    var isByFamily = false
 
     /// Gives the card as it is now; nil when there is no such card.
     @discardableResult
@@ -15,7 +17,10 @@ struct ChangeCard {
         guard let card = try Card.card(card, in: transaction) else { return nil }
         // A temporary card that was lost ends for whoever had it; it is away until somebody brings it.
         let wanted = card.kind == .temporary && status == .blocked ? .ended : status
-        guard card.status != wanted, card.status != .ended else { return card }
+        guard card.status != .ended, !(isByFamily && card.isBlockedBySchool) else { return card }
+        // Also when the school blocks what was lost: from then on it is the school's to open.
+        try transaction.execute("update card set is_lost = \(isByFamily && wanted == .blocked) where id = \(card.id)")
+        guard card.status != wanted else { return try Card.card(card.id, in: transaction) }
         try transaction.execute(
             """
             update card set status = \(wanted.rawValue), version = version + 1, changed_at = now()

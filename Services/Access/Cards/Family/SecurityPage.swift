@@ -12,7 +12,7 @@ struct SecurityPage: Page {
         let number: String
         let kind: String
         let state: Tag
-        /// Where it is blocked, or opened again; nil for whoever may only look, and while a temporary one replaces it.
+        /// Where it is blocked, or opened again; nil for whoever may only look, and when the school has blocked it.
         let address: String?
         let button: String
     }
@@ -37,6 +37,7 @@ extension SecurityPage {
     private static let said = [
         "blocked": "The card is blocked: nobody enters or buys anything with it.", "opened": "The card opens doors again.",
         "later": "The card opens doors again when the temporary one is back at the school.",
+        "school": "The school has blocked this card, and only the school opens it again.",
     ]
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -69,9 +70,9 @@ extension SecurityPage.Row {
     fileprivate init(_ card: Card, mayBlock: Bool, _ visit: Visit) {
         number = card.written ?? card.number.text
         kind = visit.tr(card.kind.english)
-        state = card.tag(visit) ?? .plain(visit.tr("opens doors"))
+        state = card.isBlockedBySchool ? .alarm(visit.tr("blocked by the school")) : card.tag(visit) ?? .plain(visit.tr("opens doors"))
         let isBlocked = card.status == .blocked
-        address = mayBlock ? "/access/cards/\(card.id.text)/\(isBlocked ? "found" : "lost")" : nil
+        address = mayBlock && !card.isBlockedBySchool ? "/access/cards/\(card.id.text)/\(isBlocked ? "found" : "lost")" : nil
         button = isBlocked ? visit.tr("It was found: open again") : visit.tr("Lost: block it")
     }
 }
@@ -83,8 +84,10 @@ struct LostCardForm {
 
     func say(_ status: CardStatus, _ visit: Visit) async throws -> Answer {
         let (card, outbox) = (try visit.uuid("card"), outbox)
-        let changed = try await database.transaction { try ChangeCard(card: card, status: status).run(in: $0, outbox: outbox) }
+        let change = ChangeCard(card: card, status: status, isByFamily: true)
+        let changed = try await database.transaction { try change.run(in: $0, outbox: outbox) }
         guard let changed else { throw Problem.notFound }
+        if changed.isBlockedBySchool { return .seeOther("/access/security?done=school") }
         let done = status == .blocked ? "blocked" : changed.status == .active ? "opened" : "later"
         return .seeOther("/access/security?done=\(done)")
     }
