@@ -20,7 +20,7 @@ public enum EventCatalogue {
             facts: [
                 SchoolChanged.self, ClassChanged.self, PersonChanged.self, PupilChanged.self, RightsChanged.self,
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
-                ConsentChanged.self, PersonErased.self,
+                ConsentChanged.self, PersonErased.self, SignInsEnded.self,
             ]),
         Publisher(
             service: "ledger",
@@ -80,10 +80,11 @@ public enum EventCatalogue {
                 ChargeAccepted.self, ChargeDeclined.self, ChargeWithdrawn.self, AccountChanged.self,
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
+                ConsentChanged.self,
             ]
         ),
         ("access", people + [TransferChanged.self, PersonErased.self]),
-        ("journal", people + [TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self]),
+        ("journal", people + [TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self]),
         (
             "notifier",
             people + [

@@ -270,6 +270,10 @@ import Web
             #expect(out.location == "/identity/sign-in?why=out")
             for each in [browser, phone] { #expect(try await each.get("/identity/profile", accept: "application/json").status == .unauthorized) }
             #expect(try await school.said("identity.session.ended.v1") == 2)
+            #expect(try await school.said("identity.sign-ins.ended.v1") == 1)
+            // A new password says it too, with no session open.
+            try await school.give("G1", login: "olga", password: "hq4nzt8w")
+            #expect(try await school.said("identity.sign-ins.ended.v1") == 2)
             let devices = try await school.database.read { try $0.rows("select person_id from device", as: UUID.self) }
             #expect(devices.isEmpty)
         }

@@ -69,4 +69,35 @@ import Web
             #expect(try await program.get(String(address)).status == .notFound)
         }
     }
+
+    @Test("BY-16: somebody's addresses end with all his sessions; not those of others, nor one that he makes afterwards")
+    func signedOutEverywhere() async throws {
+        let school = School()
+        try await school.story { client in
+            let page = "/journal/children/\(school.masha.text)/calendar"
+            func make(as person: UUID) async throws -> String {
+                let isPupil = person == school.masha
+                let made = try await school.reader(person, client, kids: isPupil ? [] : [school.masha], isPupil: isPupil).post(page)
+                return String(try #require(made.body.firstMatch(of: /https:\/\/localhost(\/journal\/calendars\/\w+)/)?.output.1))
+            }
+            func works(_ address: String) async throws -> Bool { try await Browser(client).get(address).status == .ok }
+            func hear(_ sessions: [UUID], at moment: Date) async throws {
+                let ended = SignInsEnded(personID: school.mother, sessionIDs: sessions, at: moment)
+                try await school.database.transaction { try CalendarLink.end(after: ended, in: $0) }
+            }
+            let (mothers, pupils) = (try await make(as: school.mother), try await make(as: school.masha))
+            try await hear([], at: School.noon - 1)
+            #expect(try await works(mothers))
+            try await hear([], at: School.noon + 1)
+            #expect(try await !works(mothers))
+            // Made in a session that Identity had ended a moment before.
+            let late = try await make(as: school.mother)
+            #expect(try await works(late))
+            let sessions = try await school.database.rows(
+                "select session_id from calendar_link where person_id = \(school.mother) and not ended", as: UUID.self)
+            try await hear(sessions, at: School.noon - 1)
+            #expect(try await !works(late))
+            #expect(try await works(pupils))
+        }
+    }
 }

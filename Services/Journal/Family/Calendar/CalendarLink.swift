@@ -2,9 +2,11 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 
-/// An address by which somebody's calendar program reads a child's lessons, until he takes it back or may see them no more.
+/// An address by which somebody's calendar program reads a child's lessons, until he takes it back, may see them no more, or
+/// all his sessions are ended.
 struct CalendarLink: Sendable, Equatable {
     let id: UUID
     let createdAt: Date
@@ -23,20 +25,36 @@ struct CalendarLink: Sendable, Equatable {
     }
 
     /// - Returns: the secret part of the new address, which is never shown again; nil when there are too many.
-    static func make(_ child: UUID, for person: UUID, at now: Date, in transaction: borrowing Transaction) throws -> String? {
+    static func make(_ child: UUID, for viewer: Viewer, at now: Date, in transaction: borrowing Transaction) throws -> String? {
+        let person = viewer.personID
         guard try of(child, for: person, in: transaction).count < most else { return nil }
         var dice = SystemRandomNumberGenerator()
         let secret = (0..<4).map { _ in String(dice.next() as UInt64, radix: 36) }.joined()
         try transaction.execute(
             """
-            insert into calendar_link (id, person_id, child_id, secret_hash, created_at)
-            values (\(UUID.v7(at: now)), \(person), \(child), sha256(convert_to(\(secret), 'UTF8')), \(now))
+            insert into calendar_link (id, person_id, child_id, secret_hash, created_at, session_id)
+            values (\(UUID.v7(at: now)), \(person), \(child), sha256(convert_to(\(secret), 'UTF8')), \(now), \(viewer.sessionID))
             """)
         return secret
     }
 
     static func end(_ id: UUID, of child: UUID, for person: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("update calendar_link set ended = true where id = \(id) and child_id = \(child) and person_id = \(person)")
+    }
+
+    static let hearing = Hearing(
+        queue: "journal.calendars", [.each(SignInsEnded.self, neverSkip: true) { heard, tx, _ in try end(after: heard.event, in: tx) }])
+
+    /// Whoever had somebody's session may have made an address: none from before stays, and none of a session that was ended.
+    static func end(after ended: SignInsEnded, in transaction: borrowing Transaction) throws {
+        // Applied here too: this queue may be ahead of the directory's, and the session could make another.
+        let sessions = ended.sessionIDs.map { SessionEnded(sessionID: $0, personID: ended.personID, at: ended.at) }
+        try Directory.apply(ended: sessions, in: transaction)
+        try transaction.execute(
+            """
+            update calendar_link set ended = true
+            where person_id = \(ended.personID) and not ended and (created_at <= \(ended.at) or session_id = any(\(ended.sessionIDs)))
+            """)
     }
 
     /// Whose calendar is read by an address: the child, as long as its owner may see him.

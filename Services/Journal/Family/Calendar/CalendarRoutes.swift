@@ -15,7 +15,7 @@ enum CalendarRoutes {
         book.post("/journal/children/{child}/calendar", .readCalendar, about: child) { visit in
             let id = try visit.uuid("child")
             let secret = try await database.transaction { tx in
-                try CalendarLink.make(id, for: visit.viewer.personID, at: visit.now, in: tx)
+                try CalendarLink.make(id, for: visit.viewer, at: visit.now, in: tx)
             }
             let address = secret.map { "\(publicAddress)/journal/calendars/\($0)" }
             return .page(
