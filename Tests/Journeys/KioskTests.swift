@@ -49,6 +49,25 @@ import Web
         try await walk(NotifierService.self, opens: ["/notifier/kiosk"])
     }
 
+    @Test("NT-08: the terminal shows what was announced to pupils, not what is for their parents", .database(NotifierService.migrations))
+    func announcements() async throws {
+        let (database, world) = (TestDatabase.current.database, World())
+        try await world.settle(in: database)
+        let places = [world.school, world.ownClass]
+        for audience in [Audience.People.pupils, .guardians, .staff].flatMap({ people in places.map { Audience(people, $0) } }) {
+            try await database.execute(
+                """
+                insert into announcement (id, school_id, written_by, title, body, audiences, asks_confirmation, published_at, last_on)
+                values (\(UUID.v7()), \(world.school), \(UUID.v7()), \("for-\(audience.people.rawValue)"), 'x', \([audience.key]), false,
+                    now(), current_date + 2)
+                """)
+        }
+        let cookie = "\(KioskToken.cookie)=\(try await world.kioskToken())"
+        let app = Application(router: try NotifierService.router(try await NotifierService.parts(database: database)))
+        let page = try await app.test(.router) { try await knock($0, .get, "/notifier/kiosk", cookie).body }
+        #expect(page.ranges(of: "for-pupils").count == 2 && !page.contains("for-guardians") && !page.contains("for-staff"))
+    }
+
     private func walk<S: SchoolService>(
         _ service: S.Type, opens: Set<String>, prepare: (Database, World) async throws -> Void = { _, _ in }
     ) async throws {

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the school announces and whom one calls about what, at the terminal in the hall (NT-08); nobody's name (ID-33).
+/// What the school announces to pupils and whom one calls about what, at the terminal in the hall (NT-08); nobody's name (ID-33).
 struct KioskNewsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
@@ -30,8 +30,8 @@ struct KioskNewsPage: Page {
         let today = visit.today
         let (announced, school) = try await database.read { tx -> ([Announcement], SchoolRecord?) in
             guard let child = try Directory.child(guest.pupil, in: tx) else { throw Problem.notFound }
-            // Parents and pupils stand before it alike.
-            let audiences = Set(Audience.of(.guardians, child) + Audience.of(.pupils, child))
+            // The pupil may be the one who stands before it: what is for parents, they read in the cabinet.
+            let audiences = Set(Audience.of(.pupils, child))
             return (try Announcement.all(for: audiences, by: guest.pupil, in: tx), try Directory.school(child.schoolID, in: tx))
         }
         title = visit.tr("Announcements")
