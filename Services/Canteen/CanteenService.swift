@@ -31,6 +31,7 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
             DirectoryParts.hearing(queue: "canteen.directory"), WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
+            HealthConsent.hearing,
             Hearing(queue: "canteen.subsidies", [.each(SubsidyChanged.self) { heard, tx, _ in try KnownSubsidy.remember(heard, in: tx) }]),
             Hearing(
                 queue: "canteen.absences", afterBatch: { await ordersChanged.tell($0) },

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Support
@@ -137,6 +138,47 @@ import Web
             #expect(page.body.contains("аллергия: орехи") && !page.body.contains("/confirmation"))
             #expect(try await new.get("/canteen/children/\(canteen.masha.text)/diet").body.contains("подтвердил медработник"))
             #expect(try await old.get("/canteen/children/\(canteen.masha.text)/diet").status == .notFound)
+        }
+    }
+
+    @Test("ID-38: once the consent about health is taken back only the family reads a diet, until it is given again")
+    func consent() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            let canteen = counter.canteen
+            let path = "/canteen/children/\(canteen.masha.text)/diet"
+            let (mother, nurse) = (try await counter.mother(), try await counter.reader(canteen.nurse, sections: ["diets"]))
+            #expect(try await mother.post(path, ["kind": "allergy", "what": "фейхоа"]).status == .seeOther)
+            try await canteen.order(canteen.today + 1, at: canteen.now)
+            let teacher = try await counter.reader(canteen.classTeacher, sections: ["class-meals"])
+            let (cook, cashier) = (
+                try await counter.reader(canteen.cook, sections: ["menu"]), try await counter.reader(canteen.cashier, sections: ["till"])
+            )
+            let home = "/canteen/classes/\(canteen.ownClass.text)"
+            let pages = [
+                (nurse, "/canteen/diets"), (nurse, path), (teacher, path), (teacher, "\(home)/meals?day=\(canteen.today + 1)"),
+                (teacher, "\(home)/eaten?day=\(canteen.today)"), (cook, "/canteen/kitchen/portions?day=\(canteen.today + 1)"),
+                (cashier, "/canteen/till?card=\(CanteenOfTests.mashasCard)"),
+            ]
+            // Another consent changes nothing, and neither does an older decision that comes late.
+            let steps: [(kind: ConsentKind, holds: Bool, version: Int64, isRead: Bool)] = [
+                (.photos, false, 9, true), (.health, false, 2, false), (.health, true, 1, false), (.health, true, 3, true),
+            ]
+            for step in steps {
+                let decided = ConsentChanged(
+                    consentID: .v7(), version: step.version, personID: canteen.masha, kind: step.kind, holds: step.holds, at: canteen.now)
+                try await canteen.database.transaction { try HealthConsent.remember(Received(decided), in: $0) }
+                for (reader, address) in pages {
+                    let page = try await reader.get(address)
+                    #expect(page.status == .ok && page.body.contains("фейхоа") == step.isRead, "\(address) after \(step)")
+                    #expect(!page.body.contains("ест всё"))
+                }
+                let own = try await mother.get(path)
+                PagesTests.isWhole(own)
+                #expect(own.body.contains("фейхоа") && own.body.contains("отозвано") != step.isRead)
+                let added = try await nurse.post(path, ["kind": "diet", "what": "стол 5"])
+                #expect(added.status == (step.isRead ? .seeOther : .unprocessableContent))
+            }
         }
     }
 }

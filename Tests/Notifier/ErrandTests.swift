@@ -99,6 +99,18 @@ import Testing
         #expect(left.contains("Ким Егор") && !left.contains("Ким Маша"))
     }
 
+    @Test("ID-38: a child whose consent was taken back is named to his class teacher in the cabinet, and in no letter")
+    func withoutConsent() async throws {
+        try await open()
+        let decided = ConsentChanged(consentID: .v7(), version: 1, personID: school.masha, kind: .personalData, holds: false, at: Date())
+        try await school.database.transaction { try WhenConsentIsDecided.remember([Received(decided)], in: $0) }
+        for child in [school.masha, school.egor] { try await refuse(.v7(), of: child) }
+        #expect(try await tellErrands() == 2)
+        let texts = try await school.database.rows("select body_text from letter where kind = 'announcement'", as: String.self)
+        #expect(texts.count == 1 && texts.allSatisfy { $0.contains("Ким Егор") && !$0.contains("Маша") })
+        #expect(try await announcements(teacher).contains("Ким Егор; Ким Маша"))
+    }
+
     @Test("BY-19: the kitchen is told of a missing menu once, and reads of it until it is there")
     func missingMenu() async throws {
         try await open()

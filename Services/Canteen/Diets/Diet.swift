@@ -32,12 +32,19 @@ struct Diet: Sendable, Equatable {
         }
     }
 
-    /// What holds for these children on a day.
+    /// What holds for these children on a day, as far as the school may know it.
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [Diet]] {
         guard !children.isEmpty else { return [:] }
-        return Dictionary(
-            grouping: try found("person_id = any(\(children)) and (until_on is null or until_on >= \(day))", in: transaction),
-            by: \.personID)
+        let condition: SQL = """
+            person_id = any(\(children)) and (until_on is null or until_on >= \(day))
+                and not exists (select from health_consent c where c.person_id = diet.person_id and not c.holds)
+            """
+        return Dictionary(grouping: try found(condition, in: transaction), by: \.personID)
+    }
+
+    /// The same for the child's family, which needs no consent.
+    static func forFamily(of child: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [Diet] {
+        try found("person_id = \(child) and (until_on is null or until_on >= \(day))", in: transaction)
     }
 
     /// «аллергия: орехи»; what the nurse has not confirmed is said to be the parents' word.
@@ -55,6 +62,7 @@ struct KeepDiet {
 
     enum Refused: Error, Equatable {
         case tooMany
+        case noConsent
     }
 
     let child: UUID
@@ -66,6 +74,7 @@ struct KeepDiet {
     func say(
         _ id: UUID, _ kind: Diet.Kind, _ what: String, until: Day?, in transaction: borrowing Transaction, at now: Date
     ) throws {
+        guard try !HealthConsent.isTakenBack(for: child, in: transaction) else { throw Refused.noConsent }
         let count = try transaction.first("select count(*) from diet where person_id = \(child) and ended_at is null", as: Int.self) ?? 0
         guard count < Self.most else { throw Refused.tooMany }
         try transaction.execute(

@@ -6,7 +6,8 @@ import Postgres
 
 /// What Identity says of consents: whether the school may act by one.
 ///
-/// Every decision is said. Notifier sends no letter that stands on a consent which nobody has given.
+/// Every decision is said. Notifier sends no letter that stands on a consent which nobody has given; Canteen shows no diet
+/// once the consent to it is taken back.
 ///
 /// Nothing is said of somebody who has never decided, until a guardian comes into the cabinet. There he is asked for himself and for the
 /// children he represents. From then on what he has not given stops what goes to him; what he takes back, what goes to anybody.
@@ -88,7 +89,8 @@ extension ConsentPurpose {
                 : "Once it is taken back, the evening letter does not come any more; letters about your own access still do."
         case .photos: "Without it the child is not photographed, and pictures that are shown are taken down within seven days."
         case .results: "Without it the child's name is taken from the lists that the school keeps itself."
-        case .health: "Without it the kitchen and the nurse are told nothing of allergies and diet."
+        case .health:
+            "Once it is taken back, nobody at the school reads of allergies and diet. Until then nurse, teacher, tutor, cook and cashier do."
         }
     }
 }

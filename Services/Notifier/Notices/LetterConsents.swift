@@ -34,6 +34,13 @@ struct LetterConsents: Sendable {
         pupils = open.isEmpty ? [] : Set(try Directory.people(open, in: tx).values.filter(\.isPupil).map(\.id))
     }
 
+    /// Of which of these children no letter tells anybody, the staff included.
+    static func takenBack(among children: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
+        guard !children.isEmpty else { return [] }
+        let consents = try LetterConsents(of: children, in: tx)
+        return Set(children.filter { consents.state(of: $0) == .takenBack })
+    }
+
     /// Nil for whoever was never asked.
     func state(of person: UUID) -> State? { states[person] }
 

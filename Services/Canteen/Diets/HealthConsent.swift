@@ -1,0 +1,27 @@
+import Events
+import Foundation
+import Messaging
+import Postgres
+
+/// A family's consent to information about its child's health (ID-38). Once it is taken back, only the family reads the child's diets.
+///
+/// While nobody has decided they are read: an allergy that parents have told the school of must not vanish by their silence.
+enum HealthConsent {
+    static let hearing = Hearing(queue: "canteen.consents", [.each(ConsentChanged.self) { heard, tx, _ in try remember(heard, in: tx) }])
+
+    static func remember(_ heard: Received<ConsentChanged>, in tx: borrowing Transaction) throws {
+        let consent = heard.event
+        guard consent.kind == .health else { return }
+        try tx.execute(
+            """
+            insert into health_consent as known (person_id, holds, version)
+            values (\(consent.personID), \(consent.holds && !consent.ended), \(heard.version))
+            on conflict (person_id) do update set holds = excluded.holds, version = excluded.version where excluded.version > known.version
+            """)
+    }
+
+    static func isTakenBack(for child: UUID, in tx: borrowing Transaction) throws -> Bool {
+        let holds: Bool? = try tx.first("select holds from health_consent where person_id = \(child)", as: Bool.self)
+        return !(holds ?? true)
+    }
+}
