@@ -3,7 +3,9 @@ import Lists
 
 /// What Access keeps about people (ID-38): when one is forgotten, all of it goes. Whoever else knows his cards hears it too.
 enum WhatIsKept {
-    static let book = KeptBook([
+    static let book = KeptBook(tables, traces: ForgetReadings.of)
+
+    private static let tables: [KeptTable] = [
         KeptTable("passage", about: ["person_id"], .deleted),
         KeptTable("presence", about: ["person_id"], .deleted),
         KeptTable("reading", about: ["person_id"], .blanked("person_id = null, card = null")),
@@ -20,7 +22,7 @@ enum WhatIsKept {
             .kept("Who came to the school goes after the school's own term.")),
         KeptTable("visit", about: [], merely: ["let_in_by", "let_out_by"], .kept("It goes with its visitor.")),
         ListTables.kept,
-    ])
+    ]
 
     static let hearing = book.hearing(queue: "access.erasures")
 }

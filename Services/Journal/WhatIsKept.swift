@@ -1,6 +1,8 @@
 import Directory
 import Files
+import Foundation
 import Lists
+import Postgres
 
 /// What Journal keeps about people (ID-38), and what stays when one is forgotten.
 enum WhatIsKept {
@@ -8,62 +10,79 @@ enum WhatIsKept {
 
     private static let ofTests = "A test belongs to the lessons, without a name."
 
-    static let book = KeptBook([
+    static let book = KeptBook(tables, traces: ForgetTeacher.run)
+
+    private static let tables: [KeptTable] = [
         // What was written about a mark may name somebody.
-        KeptTable("mark", about: ["person_id"], merely: ["given_by"], .blanked("comment = null")),
-        KeptTable("owed_mark", about: ["person_id"], merely: ["noted_by"], .kept(classJournal)),
-        KeptTable("earlier_mark", about: ["person_id"], merely: ["noted_by"], .kept(classJournal)),
-        KeptTable("homework_task", about: [], merely: ["set_by"], .kept(classJournal)),
+        KeptTable("mark", about: ["person_id"], signed: ["given_by"], .blanked("comment = null")),
+        KeptTable("owed_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
+        KeptTable("earlier_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
+        KeptTable("homework_task", about: [], signed: ["set_by"], .kept(classJournal)),
         KeptTable("homework_task_pupil", about: ["person_id"], .deleted),
         KeptTable("attendance", about: ["person_id"], .kept(classJournal)),
         // JR-15, D-10: remarks are for parents.
-        KeptTable("remark", about: ["person_id"], merely: ["written_by"], isForGuardians: true, .deleted),
-        KeptTable("comment", about: ["person_id"], merely: ["written_by"], .deleted),
+        KeptTable("remark", about: ["person_id"], signed: ["written_by"], isForGuardians: true, where: standing, .deleted),
+        KeptTable("comment", about: ["person_id"], signed: ["written_by"], where: standing, .deleted),
         // Written by parents for the class teacher.
         KeptTable("absence_note", about: ["person_id"], merely: ["written_by", "confirmed_by"], isForGuardians: true, .deleted),
         KeptTable("lesson_release", about: ["person_id"], merely: ["given_by"], .kept(classJournal)),
         // Certificates on notes: they go with the note, too.
-        AttachedFile.kept,
+        AttachedFile.kept(on: thingsWithFiles),
         // Diplomas go with it, and so do the rounds.
-        KeptTable("achievement", about: ["person_id"], merely: ["prepared_by", "added_by", "confirmed_by"], .deleted),
+        KeptTable("achievement", about: ["person_id"], merely: ["prepared_by"], signed: ["added_by", "confirmed_by"], .deleted),
+        KeptTable(
+            "achievement_result", about: [], where: { "t.achievement_id in (select id from achievement where person_id = \($0))" },
+            .deleted),
         KeptTable("term_standing", about: ["person_id"], .deleted),
         KeptTable("homework_done", about: ["person_id"], .deleted),
         KeptTable("gate_passage", about: ["person_id"], .deleted),
         KeptTable("discrepancy", about: ["person_id"], .deleted),
-        KeptTable("calendar_link", about: ["person_id", "child_id"], hides: ["secret_hash"], .deleted),
+        KeptTable("calendar_link", about: ["person_id", "child_id"], hides: ["secret_hash", "session_id"], owner: "person_id", .deleted),
         KeptTable("past_place", about: ["person_id"], .kept(classJournal)),
         KeptTable("study_group_member", about: ["person_id"], .kept(classJournal)),
         KeptTable("study_group_teacher", about: ["person_id"], .kept(classJournal)),
         // Why a mark is not the proposed one is between teacher and deputy head.
-        KeptTable("result", about: ["person_id"], merely: ["set_by"], hides: ["reason"], .blanked("reason = null")),
-        KeptTable("result_change", about: ["person_id"], merely: ["changed_by"], hides: ["reason"], .blanked("reason = null")),
+        KeptTable("result", about: ["person_id"], signed: ["set_by"], hides: ["reason"], .blanked("reason = null")),
+        KeptTable("result_change", about: ["person_id"], signed: ["changed_by"], hides: ["reason"], .blanked("reason = null")),
         KeptTable("debt_attempt", about: ["person_id"], merely: ["set_by"], .kept(classJournal)),
-        KeptTable("mark_change", about: ["person_id"], .blanked("reason = null")),
-        KeptTable("closed_period", about: [], merely: ["closed_by"], .kept(classJournal)),
-        KeptTable("period_opening", about: [], merely: ["opened_by"], .kept(classJournal)),
-        KeptTable("control_work", about: [], merely: ["planned_by"], .kept(classJournal)),
+        KeptTable("mark_change", about: ["person_id"], signed: ["changed_by"], .blanked("reason = null")),
+        KeptTable("closed_period", about: [], signed: ["closed_by"], .kept(classJournal)),
+        KeptTable("period_opening", about: [], signed: ["opened_by"], .kept(classJournal)),
+        KeptTable("control_work", about: [], signed: ["planned_by"], .kept(classJournal)),
         KeptTable("lesson", about: [], merely: ["recorded_by"], .kept(classJournal)),
         KeptTable("lesson_change", about: [], merely: ["changed_by"], .kept(classJournal)),
         KeptTable("absent_teacher", about: ["person_id"], merely: ["noted_by"], .deleted),
         KeptTable("timetable_file", about: [], merely: ["brought_by"], .deleted),
         KeptTable("quiz", about: [], merely: ["made_by"], .kept(ofTests)),
         KeptTable("assigned_quiz", about: [], merely: ["assigned_by"], .kept(ofTests)),
-        KeptTable("assigned_quiz_pupil", about: ["person_id"], .deleted),
-        KeptTable("quiz_attempt", about: ["person_id"], .deleted),
+        // TS-01, TS-06: tests and courses are the pupil's alone.
+        KeptTable("assigned_quiz_pupil", about: ["person_id"], owner: "person_id", .deleted),
+        KeptTable("quiz_attempt", about: ["person_id"], owner: "person_id", .deleted),
         // Points would say before the end what is right.
-        KeptTable("quiz_answer", about: ["person_id"], merely: ["checked_by"], hides: ["points", "device", "step"], .deleted),
-        KeptTable("quiz_extra_attempt", about: ["person_id"], merely: ["given_by"], .deleted),
-        KeptTable("quiz_mark", about: ["person_id"], merely: ["given_by"], .deleted),
+        KeptTable(
+            "quiz_answer", about: ["person_id"], merely: ["checked_by"], hides: ["points", "device", "step"], owner: "person_id", .deleted),
+        KeptTable("quiz_extra_attempt", about: ["person_id"], merely: ["given_by"], owner: "person_id", .deleted),
+        KeptTable("quiz_mark", about: ["person_id"], merely: ["given_by"], owner: "person_id", .deleted),
         KeptTable("navigator_child", about: ["child_id"], merely: ["told_by"], .deleted),
         KeptTable("convenient_address", about: ["guardian_id"], .deleted),
         KeptTable("course_offer", about: [], merely: ["made_by"], .kept("What a school has offered stays, without a name.")),
-        KeptTable("course_sign_up", about: ["person_id"], .deleted),
+        KeptTable("course_sign_up", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("programme_rating", about: ["person_id"], merely: ["rated_by"], isForGuardians: true, .deleted),
         KeptTable("study_contract", about: ["person_id"], merely: ["made_by", "closed_by"], isForGuardians: true, .deleted),
         KeptTable("study_application", about: ["person_id"], merely: ["filed_by", "decided_by"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["person_id"], merely: ["set_by"], hides: ["code_word_hash"], isForGuardians: true, .deleted),
         ListTables.kept,
-    ])
+    ]
+
+    /// What a teacher has taken back is read by nobody.
+    private static let standing: @Sendable (UUID) -> SQL = { "t.person_id = \($0) and not t.ended" }
+
+    private static let thingsWithFiles: @Sendable (KeptReading) -> SQL = { reading in
+        """
+        select id from achievement where person_id = \(reading.person)
+        union all select id from absence_note where person_id = \(reading.person) and not \(reading.isByPupil)
+        """
+    }
 
     static let hearing = book.hearing(queue: "journal.erasures")
 }

@@ -24,20 +24,61 @@ public struct KeptTable: Sendable {
     public let hides: [String]
     /// Never shown to the pupil himself (D-10, AC-06).
     public let isForGuardians: Bool
+    /// The column that says whose own a row is: nobody else finds it in a file, not even his parents.
+    public let owner: String?
+    /// Columns with the id of somebody whose name stands beside it, in a column that ends in `_name`.
+    public let signed: [String]
     /// Where the rows about somebody are found by more than a column: a condition over the table `t`.
     let condition: (@Sendable (UUID) -> SQL)?
+    /// Where it depends on the reader what is shown: the whole query.
+    let shown: Shown?
+
+    public typealias Shown = @Sendable (KeptReading, borrowing Transaction) throws -> SQL
 
     public init(
-        _ name: String, about: [String], merely: [String] = [], hides: [String] = [], isForGuardians: Bool = false,
-        where condition: (@Sendable (UUID) -> SQL)? = nil, _ end: End
+        _ name: String, about: [String], merely: [String] = [], signed: [String] = [], hides: [String] = [],
+        isForGuardians: Bool = false, owner: String? = nil, where condition: (@Sendable (UUID) -> SQL)? = nil, shown: Shown? = nil,
+        _ end: End
     ) {
         self.name = name
         self.about = about
-        self.merely = merely
+        self.merely = merely + signed
+        self.signed = signed
         self.hides = hides
         self.isForGuardians = isForGuardians
+        self.owner = owner
         self.condition = condition
+        self.shown = shown
         self.end = end
+    }
+
+    /// The query of what a reader finds in the file; nil when there is nothing for him.
+    func rows(for reading: KeptReading, in tx: borrowing Transaction) throws -> SQL? {
+        if reading.isByPupil, isForGuardians { return nil }
+        if let shown { return try shown(reading, tx) }
+        guard condition != nil || !about.isEmpty else { return nil }
+        let columns = about.map { "t.\($0)" }.joined(separator: ", ")
+        let byColumns: SQL = "\(reading.person) in (\(unescaped: columns))"
+        let found = condition?(reading.person) ?? byColumns
+        let all: SQL = "select t.* from \(unescaped: name) t where (\(found))"
+        guard let owner else { return all }
+        let own: SQL = "\(all) and t.\(unescaped: owner) = \(reading.viewer.personID)"
+        return own
+    }
+
+    func forget(_ person: UUID, in tx: borrowing Transaction) throws {
+        for column in signed {
+            try tx.execute(
+                "update \(unescaped: name) set \(unescaped: column)_name = \(KeptBook.nobody) where \(unescaped: column) = \(person)")
+        }
+        guard !about.isEmpty else { return }
+        let columns = about.joined(separator: ", ")
+        switch end {
+        case .deleted: try tx.execute("delete from \(unescaped: name) where \(person) in (\(unescaped: columns))")
+        case .blanked(let assignments):
+            try tx.execute("update \(unescaped: name) set \(unescaped: assignments) where \(person) in (\(unescaped: columns))")
+        case .kept: return
+        }
     }
 }
 
@@ -55,49 +96,43 @@ public struct KeptFile: Sendable, Codable, Equatable {
 
 /// Everything that a service keeps about people. The list is complete: a test compares it with the schema.
 ///
-/// Names are no part of it: they are in Directory, which hears that a person has none any more. Ledger needs no book: it never
-/// knew a name, and its books stay by law.
+/// Names are in Directory, which hears that a person has none any more; beside it only where somebody has `signed`. Ledger forgets
+/// nothing: its books stay by law.
 public struct KeptBook: Sendable {
+    public typealias Forgetting = @Sendable (UUID, borrowing Transaction) throws -> Void
+
+    /// What stands where somebody's name stood.
+    public static let nobody = "—"
+
     public let tables: [KeptTable]
+    private let traces: Forgetting
 
-    public init(_ tables: [KeptTable]) { self.tables = tables }
+    /// - Parameter traces: takes a person out of rows that are not his, while his own are still there.
+    public init(_ tables: [KeptTable], traces: @escaping Forgetting = { _, _ in }) {
+        self.tables = tables
+        self.traces = traces
+    }
 
-    /// What is kept about a person.
-    ///
-    /// - Parameter isForPupil: the pupil himself asks; what is for his parents alone stays away (D-10).
-    public func file(of person: UUID, service: String, isForPupil: Bool, in tx: borrowing Transaction) throws -> KeptFile {
+    /// What is kept about a person, as far as the reader may know it.
+    public func file(_ reading: KeptReading, service: String, in tx: borrowing Transaction) throws -> KeptFile {
         var parts: [KeptFile.Part] = []
-        for table in tables where !(isForPupil && table.isForGuardians) {
-            let condition: SQL
-            if let own = table.condition {
-                condition = own(person)
-            } else if table.about.isEmpty {
-                continue
-            } else {
-                let columns = table.about.map { "t.\($0)" }.joined(separator: ", ")
-                condition = "\(person) in (\(unescaped: columns))"
-            }
+        for table in tables {
+            guard let shown = try table.rows(for: reading, in: tx) else { continue }
             let rows = try tx.rows(
-                "select jsonb_strip_nulls(to_jsonb(t) - \(table.hides)::text[]) from \(unescaped: table.name) t where \(condition) order by 1",
+                "select jsonb_strip_nulls(to_jsonb(t) - \(table.hides)::text[]) from (\(shown)) t order by 1",
                 as: JSON<[String: KeptValue]>.self
             ).map { $0.value.mapValues(\.text) }
             if !rows.isEmpty { parts.append(KeptFile.Part(table: table.name, rows: rows)) }
         }
-        return KeptFile(service: service, personID: person, parts: parts)
+        return KeptFile(service: service, personID: reading.person, parts: parts)
     }
 
     /// Forgets a person; once more changes nothing.
     public func forget(_ person: UUID, in tx: borrowing Transaction) throws {
-        for table in tables where !table.about.isEmpty {
-            let columns = table.about.joined(separator: ", ")
-            switch table.end {
-            case .deleted: try tx.execute("delete from \(unescaped: table.name) where \(person) in (\(unescaped: columns))")
-            case .blanked(let assignments):
-                try tx.execute(
-                    "update \(unescaped: table.name) set \(unescaped: assignments) where \(person) in (\(unescaped: columns))")
-            case .kept: continue
-            }
-        }
+        // It is rare, and reads tables through that have no index by person.
+        try tx.execute("select set_config('statement_timeout', '10min', true)")
+        try traces(person, tx)
+        for table in tables { try table.forget(person, in: tx) }
     }
 
     /// What a service listens to about people who are forgotten.

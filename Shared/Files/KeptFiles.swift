@@ -1,3 +1,4 @@
+import Foundation
 import Kernel
 public import Directory
 public import Postgres
@@ -8,7 +9,18 @@ extension AttachedFile {
     public static let migrations = Migrations("files", in: .module)
 
     /// What becomes of somebody's files when he is forgotten: they go, whatever they hang on.
-    public static let kept = KeptTable("attached_file", about: ["added_by"], .deleted)
+    ///
+    /// - Parameter things: the query of the ids whose files a reader finds named in a person's file, beside those that he has added himself.
+    public static func kept(on things: @escaping @Sendable (KeptReading) -> SQL) -> KeptTable {
+        KeptTable(
+            "attached_file", about: ["added_by"],
+            shown: { reading, _ in
+                """
+                select * from attached_file where added_by = \(reading.person) and \(reading.isOwn)
+                union select * from attached_file where thing_id in (\(things(reading)))
+                """
+            }, .deleted)
+    }
 
     /// For the partial `attached` of a page.
     ///

@@ -1,5 +1,6 @@
 public import Directory
 import Foundation
+import Kernel
 public import Postgres
 
 extension RouteBook {
@@ -10,13 +11,13 @@ extension RouteBook {
     public mutating func kept(_ kept: KeptBook, of service: String, in database: Database, isAboutChildrenOnly: Bool = false) {
         if !isAboutChildrenOnly {
             get("/\(service)/kept", .seeOneself, about: .oneself) { visit in
-                let (person, isPupil) = (visit.viewer.personID, visit.viewer.isPupil)
-                return .json(try await database.read { try kept.file(of: person, service: service, isForPupil: isPupil, in: $0) })
+                let reading = KeptReading(of: visit.viewer.personID, by: visit.viewer, on: visit.today)
+                return .json(try await database.read { try kept.file(reading, service: service, in: $0) })
             }
         }
         get("/\(service)/children/{child}/kept", .representChild, about: .child(parameter: "child")) { visit in
-            let child = try visit.uuid("child")
-            return .json(try await database.read { try kept.file(of: child, service: service, isForPupil: false, in: $0) })
+            let reading = KeptReading(of: try visit.uuid("child"), by: visit.viewer, on: visit.today)
+            return .json(try await database.read { try kept.file(reading, service: service, in: $0) })
         }
     }
 }

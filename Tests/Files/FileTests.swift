@@ -164,7 +164,8 @@ private struct Shelf: Page {
         try await story { visitor in
             #expect(try await visitor.send([("a.txt", Data("a".utf8))]).status == .seeOther)
             let (database, person) = (database, person)
-            try await database.transaction { try KeptBook([AttachedFile.kept]).forget(person, in: $0) }
+            let book = KeptBook([AttachedFile.kept { _ in "select null::uuid" }])
+            try await database.transaction { try book.forget(person, in: $0) }
             #expect(try await database.rows("select count(*) from attached_content", as: Int.self) == [0])
         }
     }

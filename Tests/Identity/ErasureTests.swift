@@ -76,6 +76,13 @@ import Testing
         let child = try await school.database.read { try PersonalExport.read(anna, in: $0) }
         let childShown = String(decoding: try JSONEncoder().encode(child), as: UTF8.self)
         #expect(childShown.contains("Ветров Михаил") && !childShown.contains("misha@example.org") && !childShown.contains("7916"))
+        // How somebody is reached and comes in is not for whoever answers for him.
+        let byParent = try await school.database.read { try PersonalExport.read(olga, isOwn: false, in: $0) }
+        let parentShown = String(decoding: try JSONEncoder().encode(byParent), as: UTF8.self)
+        for text in ["o.vetrova", "+79160000009", "olga.v@example.org", "Firefox Linux", "10.0.0.1"] {
+            #expect(!parentShown.contains(text), "\(text)")
+        }
+        #expect(parentShown.contains("Ветрова") && PersonalRecord.ownTables.isSubset(of: PersonalRecord.all.map(\.table)))
     }
 
     /// Texts that are nobody else's, so that whatever is left of somebody is found.

@@ -42,6 +42,13 @@ import Testing
             }
             #expect((kept.about + kept.merely).contains(column), "\(table).\(column) is neither `about` nor `merely` in WhatIsKept")
         }
+        let signatures = try await TestDatabase.current.database.rows(
+            """
+            select table_name || '.' || column_name from information_schema.columns
+            where table_schema = current_schema() and column_name like '%\\_by\\_name'
+            """, as: String.self)
+        let signed = book.tables.flatMap { table in table.signed.map { "\(table.name).\($0)_name" } }
+        #expect(Set(signatures) == Set(signed), "a name beside an id is `signed` in WhatIsKept")
         for table in book.tables {
             for column in table.about + table.merely { #expect(columns.contains { $0 == (table.name, column) }, "\(table.name).\(column) is no column") }
         }
@@ -126,8 +133,8 @@ import Testing
         }
         let (own, parents) = try await database.read { tx in
             (
-                try Journal.WhatIsKept.book.file(of: child, service: "journal", isForPupil: true, in: tx),
-                try Journal.WhatIsKept.book.file(of: child, service: "journal", isForPupil: false, in: tx)
+                try Journal.WhatIsKept.book.file(.by(child, of: child, isPupil: true), service: "journal", in: tx),
+                try Journal.WhatIsKept.book.file(.by(.v7(), of: child), service: "journal", in: tx)
             )
         }
         let (mine, theirs) = (String(decoding: try JSONEncoder().encode(own), as: UTF8.self), String(decoding: try JSONEncoder().encode(parents), as: UTF8.self))
@@ -151,7 +158,7 @@ import Testing
                 values (\(UUID.v7()), \(person), 'access', 0, 'a@example.org', 'Адрес', 'https://school.test/secret', '<a href="secret">', 'a', \(token), now(), now())
                 """)
         }
-        let file = try await database.read { try Notifier.WhatIsKept.book.file(of: person, service: "notifier", isForPupil: false, in: $0) }
+        let file = try await database.read { try Notifier.WhatIsKept.book.file(.by(person, of: person), service: "notifier", in: $0) }
         let text = String(decoding: try JSONEncoder().encode(file), as: UTF8.self)
         #expect(text.contains("a@example.org") && text.contains("19:00") && !text.contains("secret") && !text.lowercased().contains(token.uuidString.lowercased()))
     }

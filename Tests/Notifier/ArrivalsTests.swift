@@ -162,6 +162,31 @@ import Testing
         try await hear(event(.confirmed, version: 4), isRepublished: true)
         let next = try await school.database.transaction { try digests.build(at: evening.addingTimeInterval(86_400), in: $0) }.letters
         #expect(next.isEmpty)
+        // Whoever is forgotten stays in nobody's letter.
+        let (masha, database) = (school.masha, school.database)
+        let naming: SQL = """
+            select (select count(*) from digest d where d::text like '%Маша%') + (select count(*) from letter l where l::text like '%Маша%')
+            """
+        #expect(try await database.rows(naming, as: Int.self) == [2])
+        try await database.transaction { try WhatIsKept.book.forget(masha, in: $0) }
+        #expect(try await database.rows(naming, as: Int.self) == [0])
+    }
+
+    @Test("ID-38: no letter tells the staff of a child whose consent was taken back", arguments: [true, false])
+    func consent(holds: Bool) async throws {
+        try await open()
+        let contact = ContactChanged(
+            personID: newTeacher, version: 1, email: "lugov@example.org", emailConfirmed: true, phone: nil, language: "ru", ended: false)
+        let decided = ConsentChanged(consentID: .v7(), version: 1, personID: school.masha, kind: .personalData, holds: holds, at: Date())
+        try await school.database.transaction { tx in
+            try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
+            try WhenConsentIsDecided.remember([Received(decided)], in: tx)
+        }
+        try await hear(event(.confirmed, version: 2))
+        let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
+        let evening = SchoolZone.moscow.date(SchoolZone.moscow.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight)
+        let built = try await school.database.transaction { try digests.build(at: evening, in: $0) }.letters
+        #expect(built.map(\.personID).contains(newTeacher) == holds)
     }
 
     @Test("what fills an empty service is on the page and in no letter") func republished() async throws {

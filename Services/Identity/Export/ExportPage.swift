@@ -27,6 +27,7 @@ struct ExportPage: Page {
     let section = "profile"
     let person: UUID
     let name: String
+    let isOfChild: Bool
     let parts: [Part]
     let file: String
     let deletion: String
@@ -40,6 +41,7 @@ struct ExportPage: Page {
         title = visit.tr("What is kept")
         person = export.personID
         self.name = name.full
+        isOfChild = child != nil
         let base = child.map { "/identity/children/\($0.text)" } ?? "/identity/profile"
         file = base + "/export.json"
         deletion = base + "/deletion"
@@ -96,8 +98,10 @@ struct DeletionPage: Page {
             ? visit.tr("Nobody else sees the diary of %@.", state.lonely.map(\.short).joined(separator: ", ")) : nil
         kept = [
             visit.tr("Movements of money stay in the school's books for five years, by account number and without a name."),
+            visit.tr("An order to pay money out to a bank stays in the books by law, with the recipient who is named in it."),
             visit.tr("Marks and attendance stay in the journal of the class by law, without a name."),
             visit.tr("Passages, cards, remarks, comments, notices and letters go in every part of the system."),
+            visit.tr("What others have written in their own words is theirs, and is not searched for your name."),
         ]
             + PersonalRecord.all.compactMap { record in
                 guard case .kept(let why) = record.end, !record.about.isEmpty else { return nil }

@@ -20,9 +20,10 @@ struct PersonalExport: Sendable, Equatable, Encodable {
     let personID: UUID
     let parts: [Part]
 
-    static func read(_ personID: UUID, in transaction: borrowing Transaction) throws -> PersonalExport {
+    /// - Parameter isOwn: he asks himself, and not a parent.
+    static func read(_ personID: UUID, isOwn: Bool = true, in transaction: borrowing Transaction) throws -> PersonalExport {
         var parts: [Part] = []
-        for record in PersonalRecord.all where !record.about.isEmpty {
+        for record in PersonalRecord.all where !record.about.isEmpty && (isOwn || !PersonalRecord.ownTables.contains(record.table)) {
             parts.append(
                 Part(
                     table: record.table, title: record.title, labels: record.columns.map(\.label),

@@ -37,6 +37,11 @@ struct PersonalRecord: Sendable {
     var order = "1"
     let end: End
 
+    /// How somebody is reached and how he comes in: not in the file that his parents get (ID-11).
+    static let ownTables: Set<String> = [
+        "contact", "login", "session", "device", "second_factor", "recovery_code", "letter_token", "password_ticket", "factor_ticket",
+    ]
+
     private static let childName = "(select x.surname || ' ' || x.given_name from person x where x.id = t.child_id)"
     private static let guardianName = "(select x.surname || ' ' || x.given_name from person x where x.id = t.guardian_id)"
     private static let schoolName = "(select x.name from school x where x.id = t.school_id)"

@@ -99,12 +99,7 @@ extension LetterPage {
                 where id = \(id) and person_id = \(reader) and state = 'sent' and content is not null
                 """, as: JSON<LetterContent>.self, Date?.self)
             guard let (kept, sentAt) = sent else { return nil }
-            var content = kept.value
-            content.kids = try content.kids.filter { kid in
-                try Sharing(of: visit.viewer, for: kid.childID, on: visit.today, in: tx).covers(kid.sharing)
-            }
-            if try Directory.roles(of: reader, in: tx).isEmpty { content.staff = [] }
-            return (content, sentAt)
+            return (try kept.value.open(to: visit.viewer, on: visit.today, in: tx), sentAt)
         }
         guard let (content, sentAt) = found else { throw Problem.notFound }
         let isClosed = content.kids.isEmpty && content.staff.isEmpty && content.announced?.isEmpty != false

@@ -36,7 +36,7 @@ enum LetterQueue {
     ) throws -> [QueuedLetter] {
         try tx.execute(
             """
-            update letter set state = 'late', body_text = '', body_html = '', claimed_until = null, ended_at = \(now)
+            update letter set state = 'late', subject = '', body_text = '', body_html = '', claimed_until = null, ended_at = \(now)
             where state in ('waiting', 'sending') and expires_at <= \(now) and (claimed_until is null or claimed_until <= \(now))
             """)
         return try tx.rows(
@@ -105,8 +105,8 @@ enum LetterQueue {
             over = Set(
                 try tx.rows(
                     """
-                    update letter l set state = t.state, last_error = t.reason, body_text = '', body_html = '', claimed_until = null,
-                        ended_at = \(now)
+                    update letter l set state = t.state, last_error = t.reason, subject = '', body_text = '', body_html = '',
+                        claimed_until = null, ended_at = \(now)
                     from unnest(\(ended.map(\.id)), \(ended.map(\.state)), \(ended.map(\.reason))) as t (id, state, reason)
                     where l.id = t.id and l.state = 'sending' returning l.id
                     """, as: UUID.self))
@@ -130,7 +130,7 @@ enum LetterQueue {
     static func withdraw(_ kind: LetterKind, from people: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
         try tx.rows(
             """
-            update letter set state = 'withdrawn', body_text = '', body_html = '', ended_at = clock_timestamp()
+            update letter set state = 'withdrawn', subject = '', body_text = '', body_html = '', ended_at = clock_timestamp()
             where person_id = any(\(people)) and kind = \(kind.rawValue) and state = 'waiting' and not may_have_arrived returning id
             """, as: UUID.self)
     }
@@ -140,7 +140,7 @@ enum LetterQueue {
         guard !letters.isEmpty else { return }
         try tx.execute(
             """
-            update letter set state = 'withdrawn', body_text = '', body_html = '', ended_at = clock_timestamp()
+            update letter set state = 'withdrawn', subject = '', body_text = '', body_html = '', ended_at = clock_timestamp()
             where id = any(\(letters)) and state = 'waiting' and not may_have_arrived
             """)
     }

@@ -136,7 +136,8 @@ enum NotifierHearings {
             """
             insert into class_day as known (class_id, day, lessons, term_name, term_starts, version)
             select * from unnest(\(events.map(\.classID)), \(events.map(\.day)),
-                \(events.map { JSON($0.ended ? [] : $0.lessons) }), \(events.map(\.termName)), \(events.map(\.termStarts)), \(newest.map(\.version)))
+                \(events.map { JSON($0.ended ? [] : $0.lessons.map(\.nameless)) }),
+                \(events.map(\.termName)), \(events.map(\.termStarts)), \(newest.map(\.version)))
             on conflict (class_id, day) do update set lessons = excluded.lessons, term_name = excluded.term_name,
                 term_starts = case when excluded.term_name = known.term_name
                     then coalesce(excluded.term_starts, known.term_starts) else excluded.term_starts end,
@@ -220,5 +221,14 @@ enum NotifierHearings {
         var newest: [Key: (key: Key, version: Int64, value: Value)] = [:]
         for one in all where (newest[one.key]?.version ?? .min) < one.version { newest[one.key] = one }
         return newest.values.sorted { "\($0.key)" < "\($1.key)" }
+    }
+}
+
+extension LessonSlot {
+    /// Without its teacher, who is shown nowhere here and could not be found again to be forgotten.
+    fileprivate var nameless: LessonSlot {
+        LessonSlot(
+            lessonID: lessonID, number: number, startsAt: startsAt, endsAt: endsAt, subject: subject, room: room, isCancelled: isCancelled,
+            isClub: isClub, groupID: groupID, work: work)
     }
 }

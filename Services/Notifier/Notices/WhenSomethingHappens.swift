@@ -23,7 +23,7 @@ enum WhenSomethingHappens {
             kind: .mark, audience: .family, topic: .diary,
             facts: .init(
                 subject: mark.subject, lessonNumber: mark.lessonNumber, value: mark.value, previous: mark.previous,
-                work: mark.work, text: mark.comment, by: mark.by),
+                work: mark.work, text: mark.comment),
             version: version, isEnded: mark.ended)
     }
 
@@ -32,7 +32,7 @@ enum WhenSomethingHappens {
         Notice(
             id: .derived(from: result.resultID, "notice"), childID: result.personID, schoolID: result.schoolID, day: result.day, at: result.at,
             kind: .mark, audience: .family, topic: .diary,
-            facts: .init(subject: result.subject, value: result.value, previous: result.previous, work: result.title, by: result.by),
+            facts: .init(subject: result.subject, value: result.value, previous: result.previous, work: result.title),
             version: version, isEnded: result.ended)
     }
 
@@ -64,7 +64,7 @@ enum WhenSomethingHappens {
         Notice(
             id: .derived(from: remark.remarkID, "notice"), childID: remark.personID, schoolID: nil, day: remark.day,
             at: remark.at, kind: .remark, audience: .guardians, topic: .diary,
-            facts: .init(subject: remark.subject, text: remark.text, by: remark.by), version: version,
+            facts: .init(subject: remark.subject, text: remark.text), version: version,
             isEnded: remark.ended)
     }
 
@@ -72,7 +72,7 @@ enum WhenSomethingHappens {
         Notice(
             id: .derived(from: comment.commentID, "notice"), childID: comment.personID, schoolID: nil, day: comment.day,
             at: comment.at, kind: .comment, audience: .family, topic: .diary,
-            facts: .init(subject: comment.subject, text: comment.text, by: comment.by), version: version,
+            facts: .init(subject: comment.subject, text: comment.text), version: version,
             isEnded: comment.ended)
     }
 

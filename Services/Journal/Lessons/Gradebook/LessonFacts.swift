@@ -27,18 +27,18 @@ struct GivenMark: Sendable {
         try transaction.rows(
             """
             with written as (
-                \(change) returning id, version, person_id, place, attempt, value, comment, previous, given_by_name, given_at, ended
+                \(change) returning id, version, person_id, place, attempt, value, comment, previous, given_by, given_by_name, given_at, ended
             ), noted as (
-                insert into mark_change (mark_id, person_id, value, previous, reason, ended, changed_by_name, changed_at)
-                select id, person_id, value, previous, \(reason), ended, given_by_name, given_at from written
+                insert into mark_change (mark_id, person_id, value, previous, reason, ended, changed_by, changed_by_name, changed_at)
+                select id, person_id, value, previous, \(reason), ended, given_by, given_by_name, given_at from written
                 where previous is not null or ended
                 -- A list gives what it corrects the moment that it had.
                 on conflict (mark_id, changed_at) do update set value = excluded.value, previous = excluded.previous,
                     reason = excluded.reason, ended = excluded.ended
                 where (mark_change.value, mark_change.ended) is distinct from (excluded.value, excluded.ended)
             ), replaced as (
-                insert into mark_change (mark_id, person_id, value, previous, reason, ended, changed_by_name, changed_at)
-                select mark.id, mark.person_id, mark.value, mark.previous, null, mark.ended, mark.given_by_name, mark.given_at
+                insert into mark_change (mark_id, person_id, value, previous, reason, ended, changed_by, changed_by_name, changed_at)
+                select mark.id, mark.person_id, mark.value, mark.previous, null, mark.ended, mark.given_by, mark.given_by_name, mark.given_at
                 from written join mark on mark.id = written.id
                 where written.version > 1 and mark.given_at <> written.given_at on conflict do nothing
             )

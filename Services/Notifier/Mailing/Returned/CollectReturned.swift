@@ -45,8 +45,8 @@ struct CollectReturned: RepeatedWork {
         // A server that took a letter and did not say so may send it back too.
         let letter = try tx.first(
             """
-            update letter set state = 'returned', last_error = \(report.reason), body_text = '', body_html = '', claimed_until = null,
-                ended_at = coalesce(ended_at, \(now))
+            update letter set state = 'returned', last_error = \(report.reason), subject = '', body_text = '', body_html = '',
+                claimed_until = null, ended_at = coalesce(ended_at, \(now))
             where return_token = \(report.token) and (state = 'sent' or state = 'waiting' and may_have_arrived) returning person_id, email
             """, as: UUID.self, String.self)
         guard let (person, email) = letter else { return false }

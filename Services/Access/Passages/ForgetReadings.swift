@@ -1,0 +1,36 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// Takes the numbers of somebody's cards out of what devices have said.
+enum ForgetReadings {
+    /// While his cards and his readings are still known to be his.
+    static func of(_ person: UUID, in tx: borrowing Transaction) throws {
+        let cards = try Card.all(of: person, in: tx)
+        // A card that was blocked or had ended was read as nobody's.
+        let unknown = try tx.rows("select distinct card from reading where outcome = 'unknownCard' and card is not null", as: String.self)
+            .filter { text in (try? CardNumber(text)).map { number in cards.contains { $0.number.matches(number) } } ?? false }
+        // Where a device counts nothing, the card is part of the key.
+        let sent = try tx.rows(
+            """
+            with his as (
+                select device_id, key, card from reading
+                where person_id = \(person) or (outcome = 'unknownCard' and card = any(\(unknown)))
+            ), forgotten as (
+                update reading r set person_id = null, card = null,
+                    key = case when strpos(r.key, r.card || '@') = 1 then gen_random_uuid()::text else r.key end
+                from his where r.device_id = his.device_id and r.key = his.key
+            )
+            select distinct card from his where card <> ''
+            """, as: String.self)
+        let spellings = Set(sent + cards.map(\.number.text) + cards.compactMap(\.written))
+        guard !spellings.isEmpty else { return }
+        // What was understood has the card as a text of its own; in anything else it may stand anywhere.
+        try tx.execute(
+            """
+            update raw_reading r set body = '' where exists (
+                select from unnest(\(spellings.sorted())) as s (card)
+                where position(convert_to(case when r.outcome = 'readings' then '"' || s.card || '"' else s.card end, 'UTF8') in r.body) > 0)
+            """)
+    }
+}

@@ -1,0 +1,19 @@
+import Foundation
+import Postgres
+
+/// Takes a teacher's name out of what is kept beside the timetable.
+enum ForgetTeacher {
+    static func run(_ person: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("delete from timetable_name where kind = 'teacher' and lower(meaning) = \(person.uuidString.lowercased())")
+        // Days as they were told have names without identifiers. Those that still matter are told anew within the hour.
+        try tx.execute(
+            """
+            update class_day d set lessons = (
+                select jsonb_agg(lesson - 'teacher' order by place) from jsonb_array_elements(d.lessons) with ordinality as l (lesson, place))
+            where jsonb_path_exists(d.lessons, '$[*].teacher') and d.school_id in (
+                select school_id from timetable_line where \(person) = any(teacher_ids)
+                union select school_id from lesson_change where \(person) = any(teacher_ids || was_teacher_ids)
+                union select g.school_id from study_group_teacher t join study_group g on g.id = t.group_id where t.person_id = \(person))
+            """)
+    }
+}

@@ -1,0 +1,67 @@
+import Directory
+import Foundation
+import Postgres
+
+/// The parts of a person's file that depend on who reads it: he finds there what the cabinet lets him read.
+enum KeptRows {
+    static func notices(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
+        let ids = try tx.rows("select id from notice where child_id = \(reading.person)", as: UUID.self)
+        return "select * from notice where id = any(\(try readable(ids, reading, in: tx)))"
+    }
+
+    /// The reader's own; that there was an alert says that something had happened.
+    static func alerts(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
+        let reader = reading.viewer.personID
+        let ids = try tx.rows(
+            "select notice_id from alert where person_id = \(reader) and \(reading.person) in (person_id, child_id)", as: UUID.self)
+        return "select * from alert where person_id = \(reader) and notice_id = any(\(try readable(ids, reading, in: tx)))"
+    }
+
+    /// Only the content of a letter says which topics it told of, so its text as it was mailed is left empty.
+    static func digests(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
+        let kept = try tx.rows(
+            "select id, content from digest where person_id = \(reading.person) and \(reading.isOwn) and content is not null",
+            as: UUID.self, JSON<LetterContent>.self)
+        let contents = try kept.map { JSON(try $0.1.value.open(to: reading.viewer, on: reading.day, in: tx)) }
+        return """
+            select d.id, d.person_id, d.rhythm, d.day, d.state, d.since, d.until, d.email, d.subject, ''::text as body_text, d.notices,
+                d.attempts, d.try_after, d.claimed_until, d.last_error, d.sent_at, told.content
+            from digest d left join unnest(\(kept.map { $0.0 }), \(contents)) as told (id, content) on told.id = d.id
+            where d.person_id = \(reading.person) and \(reading.isOwn)
+            """
+    }
+
+    static func messages(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
+        "select * from message where id in (\(messageIDs(reading)))"
+    }
+
+    static func appealEntries(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
+        "select * from appeal_entry where id in (\(entryIDs(reading)))"
+    }
+
+    static func thingsWithFiles(_ reading: KeptReading) -> SQL { "\(messageIDs(reading)) union all \(entryIDs(reading))" }
+
+    /// What he has written, and what lies in his box.
+    private static func messageIDs(_ reading: KeptReading) -> SQL {
+        """
+        select id from message where written_by = \(reading.person) and \(reading.isOwn)
+        union all select message_id from message_copy where person_id = \(reading.person) and deleted_at is null and \(reading.isOwn)
+        """
+    }
+
+    /// What was said in his appeals, by him and to him.
+    private static func entryIDs(_ reading: KeptReading) -> SQL {
+        "select e.id from appeal_entry e join appeal a on a.id = e.appeal_id where a.written_by = \(reading.person) and \(reading.isOwn)"
+    }
+
+    private static func readable(_ notices: [UUID], _ reading: KeptReading, in tx: borrowing Transaction) throws -> [UUID] {
+        var ids: [UUID] = []
+        for (child, own) in Dictionary(grouping: try Notice.these(notices, in: tx).filter { !$0.isEnded }, by: \.childID) {
+            // Staff borrow books too, and nobody has a grant about himself.
+            let isAdultsOwn = child == reading.viewer.personID && !reading.viewer.isPupil
+            let sharing = try Sharing(of: reading.viewer, for: child, on: reading.day, in: tx)
+            ids += own.filter { isAdultsOwn || sharing.shows($0) }.map(\.id)
+        }
+        return ids
+    }
+}
