@@ -19,6 +19,16 @@ import Testing
                 contentsOf: root.appendingPathComponent("deploy/demo/data/menu-kaspiysk-2026-04/menu.csv"), encoding: .utf8))
     }
 
+    @Test("a name that is too long makes a bad line") func longNames() async throws {
+        let (long, school) = (String(repeating: "я", count: 201), canteen.school)
+        let menu = CSVTable("date,ration,shift,meal,dish,price_rub\n2026-11-20,\(long),,Обед,Суп,40\n2026-11-23,,\(long),Обед,Суп,40\n")
+        let lines: [Int] = try await bring(menu).bad.map(\.line)
+        #expect(lines == [2, 3])
+        let products = ImportProducts(CSVTable("name,price,group\n\(long),35,Выпечка\n"), school: school)
+        let (changed, bad) = try await canteen.database.transaction { try products.run(in: $0) }
+        #expect(changed == 0 && bad.count == 1)
+    }
+
     private func bring(_ table: CSVTable, movedBy days: Int = 0) async throws -> ImportMenu.Report {
         let menu = ImportMenu(table, school: canteen.school, movedBy: days)
         return try await canteen.database.transaction { [canteen] in try menu.run(in: $0, outbox: canteen.outbox) }

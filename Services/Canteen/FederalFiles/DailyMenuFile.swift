@@ -10,7 +10,7 @@ struct DailyMenuFile: Sendable {
 
     /// «90/30» is a portion with its sauce: the forms want one number.
     static func grams(_ written: String) -> Double? {
-        let sum = written.split(separator: "/").compactMap { Double($0.replacing(",", with: ".")) }.reduce(0, +)
+        let sum = written.split(separator: "/").compactMap { DraftDish.amount(String($0)) }.reduce(0, +)
         return sum > 0 ? sum : nil
     }
 

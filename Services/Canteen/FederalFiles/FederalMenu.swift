@@ -71,7 +71,7 @@ struct FederalMenu: Sendable, Equatable {
             func cell(_ column: Column) -> String {
                 places[column].flatMap { row.cells.indices.contains($0) ? words(row.cells[$0]) : nil } ?? ""
             }
-            func number(_ column: Column) -> Double? { Double(cell(column).replacing(",", with: ".")) }
+            func number(_ column: Column) -> Double? { DraftDish.amount(cell(column)) }
             week = number(.week).map { Int($0) } ?? week
             weekday = number(.weekday).map { Int($0) } ?? weekday
             // Named beside its first dish only; sums of a day stand in the same column.

@@ -64,7 +64,7 @@ struct CycleList: Sendable {
                 bad.append(.init(line: row.line, reason: "the dish has no name"))
                 continue
             }
-            func amount(_ column: String) -> Double? { Double(row[column].replacing(",", with: ".")) }
+            func amount(_ column: String) -> Double? { DraftDish.amount(row[column]) }
             let dish = DraftDish(
                 name: name, yieldGrams: row["yield_g"], price: Money(row["price_rub"]), kilocalories: amount("kcal"),
                 protein: amount("protein_g"),

@@ -119,6 +119,7 @@ struct DraftForm {
         let ration = (form["ration"] ?? "").trimmingCharacters(in: .whitespaces)
         var errors = FieldErrors()
         if ration.isEmpty { errors["ration"] = visit.tr("For whom is it? For example: 1-4 классы.") }
+        if ration.count > 80 { errors["ration"] = visit.tr("A name of up to 80 letters.") }
         let upload = form.file("list")
         let bytes = upload?.content ?? Data()
         if errors.messages.isEmpty, let file = try? await TableFile.read(bytes, name: upload?.name ?? ""), file.form != .text {

@@ -135,7 +135,7 @@ extension DraftPage {
             return DishRow(
                 number: row, name: value("dish", dish?.name ?? ""), grams: value("grams", dish?.yieldGrams ?? ""),
                 price: value("price", dish?.price.map { visit.format.amount($0) } ?? ""),
-                kilocalories: value("kcal", dish?.kilocalories.map { "\(Int($0.rounded()))" } ?? ""),
+                kilocalories: value("kcal", DraftDish.possible(dish?.kilocalories).map { "\(Int($0.rounded()))" } ?? ""),
                 nutrients: value("nutrients", dish?.nutrients ?? ""), recipe: value("recipe", dish?.recipe ?? ""),
                 allergens: value("allergens", dish?.allergens ?? ""), wrong: wrong?["price-\(row)"],
                 wrongNutrients: wrong?["nutrients-\(row)"])

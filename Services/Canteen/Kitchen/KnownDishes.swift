@@ -22,8 +22,8 @@ struct KnownDishes: Sendable {
             """, as: String.self, String.self, Double?.self, Double?.self, Double?.self, Double?.self, String.self, String.self
         ).map { row in
             DraftDish(
-                name: row.0, yieldGrams: row.1, kilocalories: row.2, protein: row.3, fat: row.4, carbohydrates: row.5, recipe: row.6,
-                allergens: row.7)
+                name: row.0, yieldGrams: row.1, kilocalories: DraftDish.possible(row.2), protein: DraftDish.possible(row.3),
+                fat: DraftDish.possible(row.4), carbohydrates: DraftDish.possible(row.5), recipe: row.6, allergens: row.7)
         }
         let planned = cycle.days.sorted { $0.key < $1.key }.flatMap { $0.value.flatMap(\.dishes) }
         // What was served last is what is known best.
@@ -74,7 +74,8 @@ extension DraftDish {
     }
 
     /// What a dish can have of something; nil for what is no number.
-    static func amount(_ text: String) -> Double? {
-        Double(text.replacing(",", with: ".")).flatMap { $0 >= 0 && $0 < 100_000 ? $0 : nil }
-    }
+    static func amount(_ text: String) -> Double? { possible(Double(text.replacing(",", with: "."))) }
+
+    /// A figure that no dish has counts as one that is not known.
+    static func possible(_ figure: Double?) -> Double? { figure.flatMap { $0 >= 0 && $0 < 100_000 ? $0 : nil } }
 }

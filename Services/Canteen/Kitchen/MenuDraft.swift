@@ -14,6 +14,9 @@ struct DraftDish: Codable, Sendable, Equatable {
     var recipe = ""
     /// Nil in what was written before anybody asked for it.
     var allergens: String?
+
+    /// A sum that nobody can be asked to pay is no price.
+    var hasPrice: Bool { price.map { $0 >= .zero && $0 <= .mostWritten } ?? false }
 }
 
 /// A meal of a ration and shift that is being written.
@@ -33,7 +36,7 @@ struct DraftMeal: Codable, Sendable, Equatable {
         case noPrice(String)
     }
 
-    var flaws: [Flaw] { dishes.isEmpty ? [.noDishes] : dishes.filter { $0.price == nil }.map { .noPrice($0.name) } }
+    var flaws: [Flaw] { dishes.isEmpty ? [.noDishes] : dishes.filter { !$0.hasPrice }.map { .noPrice($0.name) } }
 }
 
 extension DraftMeal {

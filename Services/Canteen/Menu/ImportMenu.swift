@@ -158,7 +158,10 @@ struct ImportMenu {
         }
         let name = row["dish"].split(whereSeparator: \.isWhitespace).joined(separator: " ")
         guard !name.isEmpty else { throw BadLine(line: row.line, why: Sentence("The dish has no name.")) }
-        func number(_ column: String) -> Double? { Double(row[column].replacing(",", with: ".")) }
+        guard row["ration"].count <= 80, row["shift"].count <= 80 else {
+            throw BadLine(line: row.line, why: Sentence("A ration and a shift are named in up to 80 letters."))
+        }
+        func number(_ column: String) -> Double? { DraftDish.amount(row[column]) }
         let dish = Dish(
             name: name, yieldGrams: row["yield_g"], kilocalories: number("kcal"), protein: number("protein_g"),
             fat: number("fat_g"), carbohydrates: number("carbs_g"), recipe: row["recipe_no"], price: price, allergens: row["allergens"])

@@ -22,6 +22,10 @@ struct ImportProducts: Sendable {
                 bad.append(.init(line: row.line, why: Sentence("A product has a name and a price above zero, not «%@».", row["price"])))
                 continue
             }
+            guard row["name"].count <= 200 else {
+                bad.append(.init(line: row.line, why: Sentence("A product is named in up to 200 letters.")))
+                continue
+            }
             if try Product.put(row["name"], group: row["group"], price: price, school: school, in: transaction) { changed += 1 }
         }
         return (changed, bad)

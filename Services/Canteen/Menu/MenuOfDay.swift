@@ -34,7 +34,8 @@ enum MenuOfDay {
         for row in rows {
             dishes[row.1, default: []].append(
                 ImportMenu.Dish(
-                    name: row.5, yieldGrams: row.6, kilocalories: row.7, protein: row.8, fat: row.9, carbohydrates: row.10,
+                    name: row.5, yieldGrams: row.6, kilocalories: DraftDish.possible(row.7), protein: DraftDish.possible(row.8),
+                    fat: DraftDish.possible(row.9), carbohydrates: DraftDish.possible(row.10),
                     recipe: row.11, price: row.12, allergens: row.13))
         }
         var served: [Day: [Served]] = [:]
@@ -61,7 +62,8 @@ enum MenuOfDay {
         var served: [Day: [Served]] = [:]
         for row in rows {
             let all = ImportMenu.Dish(
-                name: "", yieldGrams: "", kilocalories: row.5, protein: row.6, fat: row.7, carbohydrates: row.8, recipe: "", price: .zero)
+                name: "", yieldGrams: "", kilocalories: DraftDish.possible(row.5), protein: DraftDish.possible(row.6),
+                fat: DraftDish.possible(row.7), carbohydrates: DraftDish.possible(row.8), recipe: "", price: .zero)
             let meal = ImportMenu.Meal(kind: MealKind(rawValue: row.2) ?? .lunch, ration: row.3, shift: row.4, dishes: [all])
             served[row.0, default: []].append(Served(id: row.1, meal: meal))
         }

@@ -143,7 +143,10 @@ struct DayReport: Sendable, Equatable {
     /// Where a count jumps far, somebody has begun another one: that is nothing lost.
     static func missing(among numbers: [Int64]) -> [Int64] {
         let sorted = Set(numbers).sorted()
-        return zip(sorted, sorted.dropFirst()).flatMap { before, after in after - before <= 10 ? Array(before + 1..<after) : [] }
+        return zip(sorted, sorted.dropFirst()).flatMap { before, after -> [Int64] in
+            let (step, isTooFar) = after.subtractingReportingOverflow(before)
+            return !isTooFar && step <= 10 ? Array(before + 1..<after) : []
+        }
     }
 }
 

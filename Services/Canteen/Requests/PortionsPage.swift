@@ -135,7 +135,7 @@ extension Portions {
 
     /// «212 × 250 г = 53 кг»; kitchens also write «90/30».
     private static func amount(_ grams: String, _ count: Int, _ visit: Visit) -> String {
-        let parts = grams.split(separator: "/").map { Double($0.replacing(",", with: ".").trimmingCharacters(in: .whitespaces)) }
+        let parts = grams.split(separator: "/").map { DraftDish.amount($0.trimmingCharacters(in: .whitespaces)) }
         guard !parts.isEmpty, !parts.contains(nil) else { return "× \(count)" }
         // In tenths of a kilogram.
         let all = Int((parts.compactMap(\.self).reduce(0, +) * Double(count) / 100).rounded())
