@@ -21,6 +21,8 @@ import Testing
         #expect(InventoryNumbers.read("1001-1003, 7; 7\nА-12") == ["1001", "1002", "1003", "7", "А-12"])
         #expect(InventoryNumbers.read("0098-0101") == ["0098", "0099", "0100", "0101"])
         #expect(InventoryNumbers.read("2024-15") == ["2024-15"])
+        #expect(InventoryNumbers.read(String(repeating: "я", count: 201)) == nil)
+        #expect(InventoryNumbers.read(String(repeating: "1000-2999,", count: 11)) == nil)
         #expect(BookFacts.isbn("978-5-09-102534-7") == "9785091025347" && BookFacts.isbn("5-02-013850-х") == "502013850X")
         #expect(BookFacts.isbn("1001") == nil)
         #expect(BookFacts.plain("  «Ёлка», Чук и Гек! ") == "елка чук и гек")

@@ -63,11 +63,18 @@ enum InventoryNumbers {
     /// The most that are taken from one field.
     static let most = 2000
 
-    static func read(_ written: String) -> [String] {
+    /// Nil where a number has more than 200 letters, or where more than 20,000 are named: a short text can name millions.
+    static func read(_ written: String) -> [String]? {
+        var named = 0
         var numbers: [String] = []
         var seen: Set<String> = []
         for part in written.split(whereSeparator: { ",;".contains($0) || $0.isNewline }) {
-            for number in all(part.trimmingCharacters(in: .whitespaces)) where !number.isEmpty && seen.insert(number).inserted {
+            let trimmed = part.trimmingCharacters(in: .whitespaces)
+            guard trimmed.count <= 200 else { return nil }
+            let row = all(trimmed)
+            named += row.count
+            guard named <= 20_000 else { return nil }
+            for number in row where !number.isEmpty && seen.insert(number).inserted {
                 numbers.append(number)
             }
         }

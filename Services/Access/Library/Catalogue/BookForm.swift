@@ -93,7 +93,9 @@ struct BookForm {
     /// The copies that a form names.
     static func copies(_ visit: Visit, _ form: Form) throws(FieldErrors) -> (numbers: [String], count: Int) {
         let typed = (form["copies"] ?? "").trimmingCharacters(in: .whitespaces)
-        let numbers = InventoryNumbers.read(form["numbers"] ?? "")
+        guard let numbers = InventoryNumbers.read(form["numbers"] ?? "") else {
+            throw FieldErrors(["numbers": visit.tr("These inventory numbers are too long or too many.")])
+        }
         var errors = FieldErrors()
         if numbers.count > InventoryNumbers.most { errors["numbers"] = visit.tr("Not more than 2000 at once.") }
         if !typed.isEmpty, !(0...InventoryNumbers.most).contains(Int(typed) ?? -1) {

@@ -111,13 +111,16 @@ struct ImportBooks {
         guard row["year"].isEmpty || (1500...2100).contains(year ?? 0) else {
             throw Refused(why: Sentence("«%@» is no year.", row["year"]))
         }
+        guard let numbers = InventoryNumbers.read(row["numbers"]) else {
+            throw Refused(why: Sentence("These inventory numbers are too long or too many."))
+        }
         // Only a textbook is made for a class.
         let kind = BookFacts.Kind(rawValue: row["kind"]) ?? (grades == nil ? .fiction : .textbook)
         return Line(
             facts: BookFacts(
                 kind: kind, title: title, author: row["author"], year: year, isbn: BookFacts.isbn(row["isbn"]),
                 subject: row["subject"].isEmpty ? nil : row["subject"], grades: grades),
-            copies: copies ?? 0, numbers: InventoryNumbers.read(row["numbers"]))
+            copies: copies ?? 0, numbers: numbers)
     }
 }
 
