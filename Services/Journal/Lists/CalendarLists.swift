@@ -79,6 +79,10 @@ struct ImportTerms {
                 report.refuse(row.line, Sentence("A term has a name and two days like 14.05.2026, the first not after the last."))
                 continue
             }
+            guard row["name"].count <= 200 else {
+                report.refuse(row.line, Sentence("A name may have up to 200 letters."))
+                continue
+            }
             guard !SchoolCalendar.Term.isTooLong(starts, ends) else {
                 report.refuse(row.line, Sentence("No term is so long: check the years."))
                 continue

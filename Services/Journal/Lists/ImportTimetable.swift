@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Tables
 
 /// One lesson of a class in the week, as a list or an archive names it.
 struct ListedLesson: Sendable, Equatable {
@@ -43,6 +44,10 @@ struct ImportTimetable {
             }
             guard !row["subject"].isEmpty else {
                 report.refuse(row.line, "the subject is missing")
+                return nil
+            }
+            guard row["subject"].count <= 200 else {
+                report.refuse(row.line, Sentence("A name may have up to 200 letters."))
                 return nil
             }
             guard let weeks = row["weeks"].isEmpty ? .everyWeek : WeekMask(row["weeks"]) else {

@@ -58,7 +58,7 @@ struct SubjectResults: Sendable {
         let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
         let subjects = (group.map { plan.subjects(of: $0) } ?? plan.subjects).filter(may.allows(subject:))
         // What is not taught any more still has its results; what is another's is never taken for one's own.
-        guard let chosen = subject ?? subjects.first, may.allows(subject: chosen) else { throw Problem.notFound }
+        guard let chosen = subject ?? subjects.first, !chosen.isEmpty, may.allows(subject: chosen) else { throw Problem.notFound }
         self.subject = chosen
         let grade = record.name.grade
         let periods = plan.periods
