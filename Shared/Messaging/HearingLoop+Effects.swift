@@ -97,7 +97,12 @@ extension HearingLoop {
                 groups.append((subscription, [read]))
             }
         }
-        for group in groups { try hearing.subscriptions[group.subscription].handle(group.read, queue, transaction, outbox) }
+        for group in groups {
+            let subscription = hearing.subscriptions[group.subscription]
+            try Underway.$work.withValue("\(queue) \(subscription.name)") {
+                try subscription.handle(group.read, queue, transaction, outbox)
+            }
+        }
     }
 
     /// Opens and closes a republication; true when the message was a marker.

@@ -112,11 +112,15 @@ public struct WebHost: Sendable {
             let files = route.again == nil ? [] : pages.forms.fields(
                 method: "post", path: route.path, template: route.shape?.template
             ).filter { $0.type == "file" }.map(\.name)
+            let work = "\(route.method.rawValue) \(route.path)"
             let serve: @Sendable (Request, Context) async throws -> Response = { request, context in
                 if let refused, Self.asksForRefused(request) {
                     return await answer(request, parameters: context.parameters, refused, files: [])
                 }
-                return await answer(request, parameters: context.parameters, route, files: files)
+                let parameters = context.parameters
+                return await Underway.$work.withValue(Underway.within(work)) {
+                    await answer(request, parameters: parameters, route, files: files)
+                }
             }
             router.on(RouterPath(route.path), method: .init(rawValue: route.method.rawValue) ?? .get, use: serve)
             if route.method == .get {

@@ -20,6 +20,7 @@ struct ServeCommand<S: SchoolService>: AsyncParsableCommand {
 
     func run() async throws {
         let opened = try await Opened(S.self, options)
+        TrapReport.install(opened.logger)
         for line in opened.configuration.printed { opened.logger.info("setting", metadata: ["value": "\(line)"]) }
         let parts = try await opened.parts()
         let group = try serviceGroup(S.self, parts, signals: [.sigterm, .sigint])
