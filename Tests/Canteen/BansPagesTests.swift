@@ -121,14 +121,6 @@ extension PagesTests {
             Self.isWhole(purchases)
             #expect(purchases.body.contains("Запретили родители: Мармелад (вся группа «Сладости»), Чай.") && !purchases.body.contains("Остальное можно"))
             #expect(try await canteen.said(sale) == ["canteen.sale.refused.v1"])
-
-            // A till takes no id that is kept for a meal with the class, and knows its sale by what it has sent.
-            let meal = ConfirmMeal.saleID(of: canteen.timur, .lunch, on: canteen.today)
-            let named = #"{"saleID":"\#(meal.text)","person":"\#(canteen.masha.text)","items":[{"item":"\#(canteen.tea.text)","quantity":1}]}"#
-            let answer = try await till.postJSON("/canteen/tills/self/sales", named)
-            #expect(answer.status == .ok && answer.body.lowercased().contains(meal.text))
-            #expect(try await till.get("/canteen/tills/self/sales/\(meal.text)").body == answer.body)
-            #expect(try await canteen.sale(meal) == nil)
         }
     }
 }

@@ -77,8 +77,7 @@ struct OfflineSales {
         // In the order in which they were sold, each by itself: one that cannot be taken holds up no other.
         for sold in sent {
             let sale = SellGoods(
-                saleID: Sale.id(named: sold.saleID, at: school.id), school: school.id,
-                till: visit.device == nil ? tills.first { $0.id == sold.till } ?? till : till,
+                saleID: sold.saleID, school: school.id, till: visit.device == nil ? tills.first { $0.id == sold.till } ?? till : till,
                 buyer: .person(sold.person), basket: Basket(lines: sold.items), kind: .personal, soldAt: sold.soldAt,
                 localSequence: sold.sequence, soldBy: by)
             do {

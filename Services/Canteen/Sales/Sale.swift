@@ -34,12 +34,6 @@ struct Sale: Sendable, Equatable {
     /// Why the cashier took it back.
     var undoneBecause: String?
 
-    /// The id of a sale that a till names: the till's own, unless it looks like one that follows from a rule (version 8). Such a one may be
-    /// kept for what is still to come at another school, a child's meal with his class for one.
-    static func id(named token: UUID, at school: UUID) -> UUID {
-        token.uuid.6 >> 4 == 8 ? .derived(from: school, "sale of till \(token.text)") : token
-    }
-
     /// In the order in which a row is read.
     static let list: SQL = """
         id, school_id, till_id, till_name, person_id, kind, meal, amount_kopecks, items, sold_at, day, state, reason,

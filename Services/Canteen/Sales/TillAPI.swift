@@ -161,12 +161,10 @@ struct TillAPI {
             throw Problem(.unprocessableContent, "Nobody is named: send card or person")
         }
         let sell = SellGoods(
-            saleID: Sale.id(named: request.saleID, at: till.schoolID), school: till.schoolID, till: till, buyer: buyer,
-            basket: Basket(lines: request.items),
+            saleID: request.saleID, school: till.schoolID, till: till, buyer: buyer, basket: Basket(lines: request.items),
             kind: request.kind ?? .personal, soldAt: request.soldAt, localSequence: request.sequence, soldBy: nil)
         do {
-            let ended = try await SellAndWait(database: database, outbox: outbox).run(sell, now: visit.now)
-            return .json(Self.result(ended, named: request.saleID, visit))
+            return .json(Self.result(try await SellAndWait(database: database, outbox: outbox).run(sell, now: visit.now), visit))
         } catch let refused as SellGoods.Refused {
             throw Self.problem(refused)
         }
@@ -174,17 +172,16 @@ struct TillAPI {
 
     func sale(_ visit: Visit) async throws -> Answer {
         let till = try await self.till(visit)
-        let token = try visit.uuid("sale")
-        let id = Sale.id(named: token, at: till.schoolID)
+        let id = try visit.uuid("sale")
         guard let sale = try await database.read({ try Sale.sale(id, in: $0) }), sale.schoolID == till.schoolID else {
             throw Problem.notFound
         }
-        return .json(Self.result(sale, named: token, visit))
+        return .json(Self.result(sale, visit))
     }
 
-    static func result(_ sale: Sale, named token: UUID, _ visit: Visit) -> Result {
+    static func result(_ sale: Sale, _ visit: Visit) -> Result {
         Result(
-            saleID: token, state: sale.state == .pending ? "notPaid" : sale.state.rawValue, reason: sale.reason,
+            saleID: sale.id, state: sale.state == .pending ? "notPaid" : sale.state.rawValue, reason: sale.reason,
             words: tillWords(for: sale, visit), amount: sale.amount, available: sale.available, limitLeft: sale.limitLeft,
             banned: sale.banned)
     }

@@ -286,8 +286,8 @@ struct TillForm {
         }
         guard let (school, till) = place else { throw Problem.notFound }
         let sell = SellGoods(
-            saleID: Sale.id(named: sale, at: school), school: school, till: till, buyer: buyer, basket: Basket(lines: lines),
-            kind: .personal, soldAt: nil, localSequence: nil, soldBy: visit.viewer.personID)
+            saleID: sale, school: school, till: till, buyer: buyer, basket: Basket(lines: lines), kind: .personal, soldAt: nil,
+            localSequence: nil, soldBy: visit.viewer.personID)
         do {
             let ended = try await SellAndWait(database: database, outbox: outbox).run(sell, now: visit.now)
             let words = TillAPI.tillWords(for: ended, visit)
