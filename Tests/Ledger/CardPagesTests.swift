@@ -40,8 +40,8 @@ import Testing
     }
 
     private static func kept(_ cabinet: Cabinet, _ id: String) async throws -> CardPayment {
-        try #require(
-            try await cabinet.school.database.read { tx in try UUID(uuidString: id).flatMap { try tx.cardPayment(.id($0)) } })
+        let key = FormKey.made(of: try #require(UUID(uuidString: id)), at: cabinet.school.school)
+        return try #require(try await cabinet.school.database.read { try $0.cardPayment(.id(key)) })
     }
 
     @Test("AC-02, BY-03: a mother sees what she pays, pays at the bank, comes back, and the money is there")
@@ -208,10 +208,11 @@ import Testing
             func giveBack(_ id: UUID, _ amount: String) async throws -> Browser.Seen {
                 try await accountant.post(page + "/refunds", ["id": id.text, "amount": amount, "reason": "Ошиблись суммой"])
             }
-            let taken = try await giveBack(payment.id, "10")
+            let token = try #require(form["id"].flatMap { UUID(uuidString: $0) })
+            let taken = try await giveBack(token, "10")
             #expect(taken.status == .unprocessableContent && taken.body.contains("уже отправлена с другими данными"))
             // The form that is shown again has an id of its own.
-            #expect(taken.body.contains(#"name="id""#) && !taken.body.contains(#"value="\#(payment.id.text)""#))
+            #expect(taken.body.contains(#"name="id""#) && !taken.body.contains(#"value="\#(token.text)""#))
             // By the id of a receipt of the desk: another thing, so it is given back, once.
             for _ in 1...3 { #expect(try await giveBack(desk, "10").status == .seeOther) }
             let other = try await giveBack(desk, "11")
@@ -243,7 +244,7 @@ import Testing
             try await emulator.payer(try #require(payment.payAt), says: "pay")
             try await school.database.execute("update card_payment set asked_at = made_at - interval '5 s'")
             _ = try await mother.get(payment.path)
-            let after = try await Self.kept(cabinet, payment.id.text)
+            let after = try await Self.kept(cabinet, try #require(form["id"]))
             #expect(after.state == .credited && after.receipt == nil)
         }
     }

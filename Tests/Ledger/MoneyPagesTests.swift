@@ -79,7 +79,7 @@ import Web
             let given = try await mother.get("/ledger/children/\(school.masha.text)/statement")
             Self.isWhole(given)
             #expect(given.body.contains("Перевод другому ребёнку: Егор"))
-            #expect(given.body.contains("/ledger/children/\(school.egor.text)/statement?month=2026-11#line-\(id.text)"))
+            #expect(given.body.contains("/ledger/children/\(school.egor.text)/statement?month=2026-11#line-\(FormKey.made(of: id, at: school.school).text)"))
             let got = try await mother.get("/ledger/children/\(school.egor.text)/statement?kind=transfers")
             #expect(got.body.contains("Перевод от другого ребёнка: Маша") && got.body.contains("+100,50"))
         }

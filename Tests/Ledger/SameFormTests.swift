@@ -90,7 +90,8 @@ import Web
                         "seed \(seed), round \(round): \(form.path) \(form.fields) answered \(seen.status.code)")
                 }
                 for table in Set(forms.map(\.asked.table)) {
-                    let kept = try await school.database.rows("select count(*) from \(unescaped: table) where id = \(id)", as: Int.self)
+                    let key = FormKey.made(of: id, at: school.school)
+                    let kept = try await school.database.rows("select count(*) from \(unescaped: table) where id = \(key)", as: Int.self)
                     // An account has one request at a time, and a child one subscription: these may have come to nothing.
                     #expect(kept[0] <= 1 && (kept[0] == 1 || table != "transfer"), "seed \(seed), round \(round): \(kept) in \(table)")
                 }

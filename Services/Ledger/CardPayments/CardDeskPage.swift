@@ -269,7 +269,7 @@ struct CardRefundForm: Sendable {
         try wrong.throwIfAny()
         let email = form["email"]?.trimmed
         let ask = AskCardRefund(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), paymentID: payment, schoolID: school,
+            id: try await FormKey.cardRefund.of(form, school: school, visit, database), paymentID: payment, schoolID: school,
             amount: amount ?? .zero, reason: reason, email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
         do {
             let refund = try await database.transaction { [outbox] in try ask.run(in: $0, outbox, at: visit.now) }

@@ -23,7 +23,7 @@ struct CardForm: Sendable {
         }
         let email = form["email"]?.trimmed
         let start = StartCardPayment(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), child: child, amount: amount,
+            id: try await FormKey.cardPayment.of(form, child: child, visit, database), child: child, amount: amount,
             fee: form["fee"].flatMap { Int64($0) }.map(Money.init(kopecks:)) ?? .zero,
             email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
         do {

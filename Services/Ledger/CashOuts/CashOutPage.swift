@@ -171,14 +171,15 @@ struct CashOutForm {
         guard let amount else { return .noContent }
         let child = try visit.uuid("child")
         let ask = AskCashOut(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), child: child, amount: amount, way: way,
+            id: try await FormKey.cashOut.of(form, child: child, visit, database), child: child, amount: amount, way: way,
             details: way == .bank ? details : "", by: visit.viewer.personID)
         return try await run(visit, then: "/ledger/children/\(child.text)/cash-outs") { try ask.run(in: $0, outbox, at: visit.now) }
     }
 
     func withdraw(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let end = EndCashOut(id: try visit.uuid("request"), end: .withdrawn, by: visit.viewer.personID, child: child)
+        let end = EndCashOut(
+            id: try await FormKey.cashOut.named("request", visit, database), end: .withdrawn, by: visit.viewer.personID, child: child)
         return try await run(visit, then: "/ledger/children/\(child.text)/cash-outs") { try end.run(in: $0, outbox, at: visit.now) }
     }
 
@@ -200,7 +201,8 @@ struct CashOutForm {
 
     private func end(_ visit: Visit, _ end: EndCashOut.End) async throws -> Answer {
         let end = EndCashOut(
-            id: try visit.uuid("request"), end: end, by: visit.viewer.personID, school: try visit.uuid("school"))
+            id: try await FormKey.cashOut.named("request", visit, database), end: end, by: visit.viewer.personID,
+            school: try visit.uuid("school"))
         return try await run(visit, then: "/ledger/cash-outs") { try end.run(in: $0, outbox, at: visit.now) }
     }
 

@@ -28,7 +28,8 @@ struct DeskForm {
             return try await again(visit, child, typed)
         }
         let topUp = TopUpAtDesk(
-            id: typed.id, child: child, amount: amount, receipt: typed.receipt, by: visit.viewer.personID)
+            id: try await FormKey.transfer.of(form, child: child, visit, database), child: child, amount: amount,
+            receipt: typed.receipt, by: visit.viewer.personID)
         do {
             _ = try await database.once { [outbox] in try topUp.run(in: $0, outbox, at: visit.now) }
         } catch let refusal as TopUpRefused {
@@ -48,7 +49,7 @@ struct DeskForm {
             }
             return try await again(visit, child, typed)
         }
-        return .seeOther("/ledger/desk?done=\(typed.id.text)")
+        return .seeOther("/ledger/desk?done=\(topUp.id.text)")
     }
 
     private func again(_ visit: Visit, _ child: UUID, _ typed: DeskPage.Typed) async throws -> Answer {

@@ -97,7 +97,7 @@ struct TransferForm {
         try wrong.throwIfAny()
         guard let amount, let to else { return .noContent }
         let transfer = TransferInFamily(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), from: child, to: to, amount: amount,
+            id: try await FormKey.transfer.of(form, child: child, visit, database), from: child, to: to, amount: amount,
             by: visit.viewer.personID)
         do {
             try await database.once { [outbox] tx in

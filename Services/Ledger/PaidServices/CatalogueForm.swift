@@ -30,7 +30,7 @@ struct CatalogueForm {
         try wrong.throwIfAny()
         guard let rhythm, let price, let from, let rest else { return .noContent }
         let offer = OfferService(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), school: school, provider: provider, title: title,
+            id: try await FormKey.service.of(form, school: school, visit, database), school: school, provider: provider, title: title,
             about: rest.about, terms: ServiceTerms(rhythm: rhythm, from: from, until: rest.until), price: price, places: rest.places,
             audience: rest.audience, by: visit.viewer.personID)
         do {

@@ -148,7 +148,7 @@ struct SubscriptionForm {
         let child = try visit.uuid("child")
         let form = try await visit.form()
         let subscribe = SubscribeChild(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), service: try visit.uuid("service"), child: child,
+            id: try await FormKey.subscription.of(form, child: child, visit, database), service: try visit.uuid("service"), child: child,
             agreed: form["agreed"].flatMap { Money($0.trimmed) }, by: visit.viewer.personID)
         do {
             try await database.once { [outbox] in try subscribe.run(in: $0, outbox, at: visit.now) }
@@ -160,7 +160,8 @@ struct SubscriptionForm {
 
     func end(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let end = EndSubscription(id: try visit.uuid("subscription"), child: child, by: visit.viewer.personID)
+        let end = EndSubscription(
+            id: try await FormKey.subscription.named("subscription", visit, database), child: child, by: visit.viewer.personID)
         do {
             try await database.transaction { [outbox] in _ = try end.run(in: $0, outbox, at: visit.now) }
         } catch let refusal as SubscriptionRefused {

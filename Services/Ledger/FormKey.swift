@@ -1,0 +1,65 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The key of what a form does: it follows from the school and the form's token, so no form names what is another school's, or what the
+/// books will post by a rule.
+enum FormKey {
+    case transfer, refund, cashOut, subsidy, cardPayment, cardRefund, service, subscription
+
+    /// The same for every kind: one token does one thing.
+    static func derived(from form: Form, at school: UUID, _ now: Date) -> UUID { form.newID("movement", of: school, at: now) }
+
+    /// Of a form about a child.
+    func of(_ form: Form, child: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
+        try await database.read { tx -> UUID in
+            guard let school = try Self.school(of: child, in: tx) else { return .v7(at: visit.now) }
+            return try key(form, school, visit.now, in: tx)
+        }
+    }
+
+    /// Of a form about a school.
+    func of(_ form: Form, school: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
+        try await database.read { try key(form, school, visit.now, in: $0) }
+    }
+
+    /// What a path about a school or a child names: by its id, or by the token with which a program has made it.
+    func named(_ parameter: String, _ visit: Visit, _ database: Database) async throws -> UUID {
+        let named = try visit.uuid(parameter)
+        return try await database.read { tx -> UUID in
+            let school = try (try? visit.uuid("school")) ?? Self.school(of: visit.uuid("child"), in: tx)
+            guard let school else { return named }
+            let made = Self.derived(from: Form(values: ["id": [named.text]]), at: school, visit.now)
+            return try isKept(made, at: school, in: tx) ? made : named
+        }
+    }
+
+    /// The version before kept things under the token itself: a form that it has done is not done a second time.
+    private func key(_ form: Form, _ school: UUID, _ now: Date, in tx: borrowing Transaction) throws -> UUID {
+        guard let token = form["id"].flatMap({ UUID(uuidString: $0) }) else { return .v7(at: now) }
+        return try isKept(token, at: school, in: tx) ? token : Self.derived(from: form, at: school, now)
+    }
+
+    private func isKept(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> Bool {
+        try tx.first("select t.id from \(records) t where t.id = \(id) and t.school_id = \(school)", as: UUID.self) != nil
+    }
+
+    private static func school(of child: UUID, in tx: borrowing Transaction) throws -> UUID? {
+        try tx.first("select school_id from meals_account where id = \(Account.id(of: child))", as: UUID.self)
+    }
+
+    /// With `id` and `school_id`.
+    private var records: SQL {
+        switch self {
+        case .transfer: "(select made.id, m.school_id from transfer made join meals_account m on m.id = made.account_id)"
+        case .refund: "refund_request"
+        case .cashOut: "cash_out"
+        case .subsidy: "subsidy"
+        case .cardPayment: "card_payment"
+        case .cardRefund: "card_refund"
+        case .service: "paid_service"
+        case .subscription: "subscription"
+        }
+    }
+}
