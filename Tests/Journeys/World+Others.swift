@@ -63,8 +63,8 @@ extension World {
                 try tx.execute(
                     """
                     insert into card_payment (id, account_id, person_id, school_id, by_id, amount, fee, state, acquirer_id, ask_at, made_at)
-                    values (\(payment), \(Account.id(of: world.child)), \(world.child), \(world.school), \(world.mother), 5000, 0, 'open', 'p1',
-                        \(now + 3_600), \(now))
+                    values (\(payment), \(Account.id(of: world.child)), \(world.child), \(world.school), \(world.mother), 5000, 0, 'open',
+                        \(payment.text), \(now + 3_600), \(now))
                     """)
             }
             let list = try await bring(at: world.school, in: database)
