@@ -60,7 +60,7 @@ def test_listeners_find_their_messages(released: Path) -> None:
 def test_pages_say_what_they_said(installation: Installation, released: Path) -> None:
     before = kept(released, "pages")
     lost = corrections.unexplained(pages.lost(before, pages.asked(installation.demo, before)), corrections.of(released))
-    assert not lost, "\n".join(lost[:40])
+    assert not lost, "\n".join(lost[:200])
 
 
 def test_the_books_are_right(installation: Installation) -> None:
