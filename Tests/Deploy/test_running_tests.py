@@ -1,5 +1,6 @@
 """`deploy/test` itself: it finds what is named, refuses what is not there, and says what was skipped."""
 
+import os
 import re
 import sys
 from pathlib import Path
@@ -54,19 +55,31 @@ def test_a_browser_test_is_found_as_people_name_it(words):
 
 
 def test_the_last_line_names_what_failed_and_what_was_skipped():
-    swift = Phase("Swift tests", 0, 61, True, ['➜ Suite "From outside" skipped: "no folder"', "✔ Test run with 12 tests passed"])
+    said = ['➜ Suite "From outside" skipped: "no folder"', '➜ Test "Its own" skipped: "no folder"', "✔ Test run with 12 tests passed"]
+    swift = Phase("Swift tests", 0, 61, True, said)
     browser = Phase("browser tests", 61, 70, False, ["SKIPPED [2] test_a.py:3: no screen", "1 failed, 4 passed, 2 skipped in 9.00s"])
     assert phases.last_line([Phase("build", 0, 1, True, [])]) == "all tests passed"
-    assert phases.last_line([swift]) == 'all tests that ran passed; skipped: "From outside"'
-    assert phases.last_line([swift, browser]) == 'failed: browser tests; skipped: "From outside"; test_a.py:3: no screen'
+    assert phases.last_line([swift]) == 'all tests that ran passed; skipped: "From outside" (no folder)'
+    assert phases.last_line([swift, browser]) == 'failed: browser tests; skipped: "From outside" (no folder); test_a.py:3: no screen'
     assert phases.table([swift], 61).splitlines()[1].split() == ["Swift", "tests", "0:00", "1:01", "12"]
 
 
-def test_a_command_that_stays_silent_is_ended_and_fails(monkeypatch):
+@pytest.fixture
+def run(monkeypatch):
+    """Beside the run that has started these tests."""
+    monkeypatch.setenv("ZVONOK_TEST_PORTS", str(100_000 + os.getpid()))
+    made = phases.Run()
+    yield made
+    made.log.unlink()
+
+
+def test_tests_are_counted_in_colours_too(run):
+    assert run.phase("Swift tests", ["printf", r"\033[92m✔\033[0m Test run with 7 tests in 1 suite passed\n"])
+    assert phases.count(run.phases[0]) == 7
+
+
+def test_a_command_that_stays_silent_is_ended_and_fails(run, monkeypatch):
     monkeypatch.setattr(phases, "SILENCE", 0)
     monkeypatch.setattr(phases, "threads", lambda _: "")
-    monkeypatch.setenv("ZVONOK_TEST_PORTS", "1")
-    run = phases.Run()
     assert not run.phase("asleep", ["sleep", "600"])
     assert "nothing was said" in run.log.read_text()
-    run.log.unlink()

@@ -16,9 +16,11 @@ from stack.layout import ROOT
 
 #: A command that has said nothing for so many seconds will not end by itself.
 SILENCE = 600
+#: Swift Testing colours what it writes into a pipe.
+COLOUR = re.compile(r"\x1b\[[0-9;]*m")
 FAILURE = re.compile(r"^✘ |^↳ |^(\S+ )?error: |^FAILED |^ERROR |Fatal error|unexpected signal")
 #: How Swift Testing and pytest name what they skip.
-SKIPPED = re.compile(r"^➜ (?:Suite|Test) (.+) skipped|^SKIPPED \[\d+\] (.+)")
+SKIPPED = re.compile(r'^➜ (Suite|Test) (.+) skipped(?:\.|: "(.*)")$|^SKIPPED \[\d+\] (.+)')
 #: How each of them sums up.
 COUNT = re.compile(r"^. Test run with (\d+) tests?|^(?:\d+ failed, )?(\d+) passed\b")
 
@@ -96,7 +98,7 @@ def listen(child: "subprocess.Popen[str]", hear: Callable[[str], None]) -> None:
         with contextlib.suppress(ValueError):
             for line in child.stdout or []:
                 heard = time.monotonic()
-                hear(line)
+                hear(COLOUR.sub("", line))
 
     reader = threading.Thread(target=read, daemon=True)
     reader.start()
@@ -142,6 +144,9 @@ def table(phases: list[Phase], whole: float) -> str:
 
 def last_line(phases: list[Phase]) -> str:
     failed = [phase.name for phase in phases if not phase.is_passed]
-    skipped = [found[1] or found[2] for phase in phases for line in phase.said if (found := SKIPPED.search(line))]
+    found = [found for phase in phases for line in phase.said if (found := SKIPPED.search(line))]
+    # A suite stands for its tests, which are skipped for its reason.
+    of_suites = {one[3] for one in found if one[1] == "Suite" and one[3]}
+    skipped = [(one[2] or one[4]) + (f" ({one[3]})" if one[3] else "") for one in found if one[1] != "Test" or one[3] not in of_suites]
     verdict = f"failed: {', '.join(failed)}" if failed else "all tests that ran passed" if skipped else "all tests passed"
     return verdict + (f"; skipped: {'; '.join(dict.fromkeys(skipped))}" if skipped else "")
