@@ -84,11 +84,11 @@ public struct WebHost: Sendable {
                 return Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: asset.data)))
             }
         }
-        let document = OpenAPIDocument(book, pages: pages, publicAddress: publicAddress).json
+        let document = ServedDocument { OpenAPIDocument(book, pages: pages, publicAddress: publicAddress) }
         router.get(RouterPath("\(book.prefix)/openapi.json")) { _, _ in
             var headers: HTTPFields = [.contentType: "application/json; charset=utf-8", .cacheControl: "no-cache"]
             headers[.xContentTypeOptions] = "nosniff"
-            return Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: document)))
+            return Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: document.json)))
         }
         router.get(RouterPath("\(book.prefix)/offline")) { request, _ in
             let visit = outline(request, Parameters(), clock())

@@ -18,6 +18,8 @@ struct FormFields: Sendable {
         let method: String
         /// `/identity/people/{{id}}/snils`; in part or as a whole from the page's values.
         let action: String
+        /// Of the action's path.
+        let steps: [Substring]
         let fields: [Field]
     }
 
@@ -30,7 +32,8 @@ struct FormFields: Sendable {
                 let tag = Self.attributes(match.output.1)
                 guard let action = tag["action"] else { return nil }
                 let fields = Self.fields(Self.whole(String(match.output.2), templates))
-                return Form(template: name, method: tag["method"] ?? "get", action: action, fields: fields)
+                let steps = action.prefix { $0 != "?" }.split(separator: "/", omittingEmptySubsequences: false)
+                return Form(template: name, method: tag["method"] ?? "get", action: action, steps: steps, fields: fields)
             }
         }
     }
@@ -47,7 +50,8 @@ struct FormFields: Sendable {
     ///   - path: as the route book has it, `/identity/people/{person}/snils`.
     ///   - template: of the page that the form stands on, where that is known; its forms count whose address only the page knows.
     func fields(method: String, path: String, template: String?) -> [Field] {
-        var found = forms.filter { $0.method == method && Self.leads($0.action, to: path) }
+        let wanted = path.split(separator: "/", omittingEmptySubsequences: false)
+        var found = forms.filter { $0.method == method && Self.leads($0.steps, to: wanted) }
         if found.isEmpty, let template {
             found = forms.filter { $0.method == method && $0.template == template && $0.action.wholeMatch(of: /\{\{[\w.]+\}\}/) != nil }
         }
@@ -63,9 +67,7 @@ struct FormFields: Sendable {
     }
 
     /// Whether an action's text, its values being anything, is the route's path.
-    private static func leads(_ action: String, to path: String) -> Bool {
-        let steps = action.split(separator: "?")[0].split(separator: "/", omittingEmptySubsequences: false)
-        let wanted = path.split(separator: "/", omittingEmptySubsequences: false)
+    private static func leads(_ steps: [Substring], to wanted: [Substring]) -> Bool {
         guard steps.count == wanted.count else { return false }
         return zip(steps, wanted).allSatisfy { step, part in part.hasPrefix("{") ? step.hasPrefix("{{") : step == part }
     }
