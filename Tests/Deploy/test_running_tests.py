@@ -2,6 +2,7 @@
 
 import os
 import re
+import subprocess
 import sys
 from pathlib import Path
 
@@ -47,6 +48,12 @@ def test_a_name_that_nothing_has_is_refused_with_the_nearest(tmp_path):
         names.pytest_choice("Browser", ["dairy"])
     with pytest.raises(names.Unknown, match="no test of test_diary.py"):
         names.pytest_choice("Browser", ["diary", "no such words"])
+
+
+@pytest.mark.parametrize(("words", "said"), [(["Leger"], "perhaps Ledger"), (["--at", "tomorrow", "Browser"], "is no moment like")])
+def test_a_slip_is_refused_before_anything_is_built(words, said):
+    done = subprocess.run([names.TESTS.parent / "deploy" / "test", *words], capture_output=True, text=True, timeout=120)
+    assert done.returncode != 0 and said in done.stderr and done.stdout == ""
 
 
 @pytest.mark.parametrize("words", [["diary", "ticks off"], ["Tests/Browser/test_diary.py::ticks_off"], ["test_diary", "ticks", "off"]])

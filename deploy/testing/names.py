@@ -2,6 +2,7 @@
 
 import difflib
 import re
+import sys
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -27,6 +28,11 @@ def modules(names: str, others: Iterable[str] = ()) -> list[str]:
         if name.lower() not in known:
             raise Unknown("module with tests", name, [*known.values(), *others])
     return [known[name.lower()] for name in names.split(",")]
+
+
+def swift_choice(chosen: list[str], name: str) -> str | None:
+    """The pattern for what has this name in these modules; none for no name."""
+    return swift_filter(sorted(file for module in chosen for file in (TESTS / module).rglob("*.swift")), name) if name else None
 
 
 def swift_filter(files: list[Path], name: str) -> str:
@@ -69,5 +75,6 @@ def pytest_choice(folder: str, words: list[str]) -> list[str]:
     chosen = "_".join(" ".join([test, *words[1:]]).split())
     tests = re.findall(r"^def (test_\w+)", known[stem].read_text(), re.MULTILINE)
     if not any(chosen.partition("[")[0].lower() in one.lower() for one in tests):
-        raise Unknown(f"test of {known[stem].name}", chosen, tests)
+        print(f"{known[stem].name} has:", *tests, sep="\n  ", file=sys.stderr)
+        raise Unknown(f"test of {known[stem].name}", " ".join([test, *words[1:]]).strip(), [])
     return [str(known[stem].relative_to(ROOT)), *(["-k", chosen] if chosen else [])]

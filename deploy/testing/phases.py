@@ -47,6 +47,8 @@ class Run:
         self.phases: list[Phase] = []
         self.running: set[subprocess.Popen[str]] = set()
         self.is_interrupted = False
+        #: Ends the last line.
+        self.caveat = ""
 
     def phase(
         self, name: str, command: Sequence[str | Path], environment: dict[str, str] | None = None, shown: re.Pattern[str] | None = None,
@@ -84,7 +86,7 @@ class Run:
         print("", *failures[-80:], table(self.phases, time.monotonic() - self.began), sep="\n")
         if failed:
             print(f"the whole log: {self.log}")
-        print(last_line(self.phases), flush=True)
+        print(last_line(self.phases) + self.caveat, flush=True)
         return not failed
 
 

@@ -1,6 +1,7 @@
 """`deploy/test`: which parts a run has, and in which order."""
 
 import argparse
+import datetime
 import os
 import shutil
 import signal
@@ -42,24 +43,22 @@ def everything(run: Run) -> None:
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
-    files = sorted(file for module in modules for file in (names.TESTS / module).rglob("*.swift"))
-    chosen = names.swift_filter(files, name) if name else None
     servers = build_with_servers(run, modules)
     if is_green(run):
-        parts.swift_tests(run, servers, chosen)
+        parts.swift_tests(run, servers, names.swift_choice(modules, name))
 
 
 def against_running(run: Run, choice: list[str]) -> None:
-    """Builds and starts nothing, and says so where the sources have moved on."""
+    """Builds and starts nothing. Where the sources have moved on, the verdict is not about them, and the last line says so."""
     layout = demo_layout()
     supervisor = layout.folder / "supervisor.pid"
     if not is_alive(supervisor) or not layout.played.exists():
         sys.exit(f"deploy/test: no demo school runs in {layout.folder}; `deploy/up --detach` starts one")
     sources = [file for folder in ("Services", "Shared") for file in (ROOT / folder).rglob("*") if file.is_file() and file.suffix != ".md"]
     newest = max(sources, key=lambda file: file.stat().st_mtime)
-    parts.pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(layout.demo)})
     if newest.stat().st_mtime > supervisor.stat().st_mtime:
-        print(f"{newest.relative_to(ROOT)} is newer than what runs: `deploy/up --detach` brings it in")
+        run.caveat = f"; {newest.relative_to(ROOT)} is newer than what runs: `deploy/up --detach` brings it in"
+    parts.pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(layout.demo)})
 
 
 def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
@@ -80,7 +79,7 @@ def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
         of_modules(run, names.modules(what, OTHERS), " ".join(words))
 
 
-def by_another_clock(run: Run, moment: str, what: str, words: list[str]) -> None:
+def by_another_clock(run: Run, at: str, what: str, words: list[str]) -> None:
     """Builds, since nothing can be compiled by another clock, and becomes the same command at that moment."""
     if what in ("Browser", "Released"):
         parts.build(run, None)
@@ -89,12 +88,30 @@ def by_another_clock(run: Run, moment: str, what: str, words: list[str]) -> None
     if is_green(run):
         os.chdir(ROOT)
         again = ["deploy/test", *filter(None, [what]), *words]
-        os.execv(parts.PYTHON, [str(parts.PYTHON), "Tests/Deploy/another_clock.py", moment, *again])
+        os.execv(parts.PYTHON, [str(parts.PYTHON), "Tests/Deploy/another_clock.py", at, *again])
+
+
+def refuse_unknown(what: str, words: list[str]) -> None:
+    """A slip of the pen is refused before anything is installed or built."""
+    try:
+        if what in ("Browser", "Released", "Deploy"):
+            names.pytest_choice(what, words)
+        elif what and what not in OTHERS:
+            names.swift_choice(names.modules(what, OTHERS), " ".join(words))
+    except names.Unknown as unknown:
+        sys.exit(f"deploy/test: {unknown}")
+
+
+def moment(text: str) -> str:
+    try:
+        return datetime.datetime.fromisoformat(text).isoformat()
+    except ValueError:
+        raise argparse.ArgumentTypeError(f"«{text}» is no moment like 2027-08-16T12:00") from None
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="deploy/test", add_help=False, usage="see deploy/test --help")
-    parser.add_argument("--at")
+    parser.add_argument("--at", type=moment)
     parser.add_argument("--running", action="store_true")
     parser.add_argument("what", nargs="?", default="")
     parser.add_argument("words", nargs="*")
@@ -104,6 +121,7 @@ def main() -> None:
         parser.error("--running goes with Browser, and without --at")
     if what in ("Checks", "Year", "Packages") and (arguments.at or arguments.words):
         parser.error(f"{what} takes no --at and no names")
+    refuse_unknown(what, arguments.words)
 
     if subprocess.run([ROOT / "deploy" / "install", "checks" if what == "Checks" else "tests"]).returncode != 0:
         sys.exit("deploy/test: deploy/install failed")
@@ -119,8 +137,6 @@ def main() -> None:
             by_another_clock(run, arguments.at, what, arguments.words)
         else:
             chosen(run, what, arguments.words, arguments.running)
-    except names.Unknown as unknown:
-        sys.exit(f"deploy/test: {unknown}")
     except KeyboardInterrupt:
         run.interrupt()
         sys.exit(130)
