@@ -23,10 +23,6 @@ import Web
     /// Wakes the live pages.
     static let passagesHeard = CommittedChanges(channel: "access_passages")
 
-    static let settings: [Setting] = [
-        Setting("rabbitmq.management", "Address of the broker's management API with user and password; device users are kept there", isSecret: true)
-    ]
-
     static let borrowedMigrations = [ListTables.migrations]
 
     static func main() async { await run() }
@@ -85,10 +81,9 @@ import Web
 
     /// The keeper of device users, where the broker's management is configured.
     static func brokerUsers(_ parts: Parts) -> BrokerUsers? {
-        guard let address = parts.configuration.string(forKey: "rabbitmq.management", isSecret: true).flatMap(URL.init(string:))
-        else { return nil }
+        guard let hosts = parts.management else { return nil }
         return BrokerUsers(
-            database: parts.database, management: Management(address: address), broker: brokerPlace(parts),
+            database: parts.database, management: Management(hosts: hosts), broker: brokerPlace(parts),
             edgeExchange: parts.outbox.prefix + "school.edge", logger: parts.logger)
     }
 

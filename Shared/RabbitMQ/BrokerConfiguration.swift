@@ -70,7 +70,7 @@ public struct BrokerConfiguration: Sendable {
     }
 
     /// The address once for each of its hosts.
-    private static func oneByOne(_ url: String) -> [String] {
+    public static func oneByOne(_ url: String) -> [String] {
         guard let scheme = url.range(of: "://") else { return [url] }
         let end = url[scheme.upperBound...].firstIndex(of: "/") ?? url.endIndex
         let start = url[scheme.upperBound..<end].lastIndex(of: "@").map { url.index(after: $0) } ?? scheme.upperBound

@@ -18,9 +18,9 @@ import Testing
     let place = BrokerPlace(virtualHost: "access-\(UUID().uuidString.prefix(8).lowercased())")
 
     private func users(_ place: BrokerPlace? = nil, on other: Database? = nil) throws -> BrokerUsers {
-        let address = try #require(URL(string: try TestServers.management))
+        let hosts = try BrokerManagement(address: TestServers.management)
         return BrokerUsers(
-            database: other ?? database, management: Management(address: address), broker: place ?? self.place,
+            database: other ?? database, management: Management(hosts: hosts), broker: place ?? self.place,
             edgeExchange: "school.edge", logger: Logger(label: "test"))
     }
 
@@ -92,6 +92,41 @@ import Testing
             try await database.execute("update device set ended = true")
             #expect(try await users().reconcile() == 3)
             #expect(try await speaks(service, "service", as: "any"))
+        }
+    }
+
+    /// Runs `register-device` with a management address.
+    private func registerByCommand(_ name: String, management: String) async throws -> RegisterDevice.Credentials {
+        let url = try TestServers.amqp.replacing(/(@[^\/]+).*/) { "\($0.1)/\(place.virtualHost)" }
+        let parts = try await AccessService.parts(database: database, settings: ["rabbitmq.url": url, "rabbitmq.management": management])
+        var printed = Data()
+        let device = RegisterDevice(school: .v7(), name: name, place: "Двор", direction: nil, broker: place)
+        try await RegisterDeviceCommand.register(device, parts) { printed += $0 }
+        return try JSONDecoder().decode(RegisterDevice.Credentials.self, from: printed)
+    }
+
+    @Test("register-device prints the password while the management is away, and the service's next round makes the user")
+    func managementIsAway() async throws {
+        try await with([place]) {
+            let service = try users()
+            #expect(try await service.round() == 0)
+            let device = try await registerByCommand("gate-1", management: "http://admin:x@127.0.0.1:\(try freePorts(1)[0])")
+            #expect(try await !speaks(device.user, device.password, as: "gate-1"))
+            #expect(try await service.round() == 1)
+            #expect(try await speaks(device.user, device.password, as: "gate-1"))
+            // So goes the user of a device that was retired meanwhile.
+            let outbox = outbox
+            _ = try await database.transaction { try RetireDevice(device: device.deviceID).run(in: $0, outbox: outbox) }
+            #expect(try await service.round() == 1)
+            #expect(try await !speaks(device.user, device.password, as: "gate-1"))
+        }
+    }
+
+    @Test("of two management hosts the one that answers makes the user") func twoManagementHosts() async throws {
+        try await with([place]) {
+            let both = try TestServers.management.replacing("@", with: "@127.0.0.1:\(try freePorts(1)[0]),")
+            let device = try await registerByCommand("gate-1", management: both)
+            #expect(try await speaks(device.user, device.password, as: "gate-1"))
         }
     }
 

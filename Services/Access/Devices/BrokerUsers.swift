@@ -2,6 +2,7 @@ import Foundation
 import Logging
 import Postgres
 import Service
+import Synchronization
 
 /// The devices' users at the broker, kept equal to the table of devices.
 ///
@@ -21,18 +22,32 @@ struct BrokerUsers: RepeatedWork {
     let broker: BrokerPlace
     let edgeExchange: String
     let logger: Logger
-    var pause: Duration { .seconds(3600) }
+    var pause: Duration { .seconds(15) }
+    private let last = LastComparison()
 
-    func round() async throws -> Int { try await reconcile() }
+    /// What the table of devices was when this copy last compared it with the broker.
+    private final class LastComparison: Sendable {
+        let state = Mutex<(revision: Int, at: ContinuousClock.Instant)?>(nil)
+    }
+
+    /// Compares every hour, and as soon as a device was registered or retired: whoever did that may not have reached the broker.
+    func round() async throws -> Int {
+        let revision: Int = try await database.rows("select coalesce(sum(version), 0)::bigint from device", as: Int.self).first ?? 0
+        if let known = last.state.withLock({ $0 }), known.revision == revision, .now - known.at < .seconds(3600) { return 0 }
+        let changed = try await reconcile()
+        last.state.withLock { $0 = (revision, .now) }
+        return changed
+    }
 
     /// Compares both sides and mends the broker's; gives how many users were changed.
     @discardableResult
     func reconcile() async throws -> Int {
+        // Before the devices: a user that another copy makes in between would look like one without a device.
+        let users = try await management.get("users", as: [Management.User].self)
         let devices = try await database.read { try Device.all(in: $0) }
         let given = Set(devices.map(\.passwordHash))
         let active = devices.filter { !$0.isEnded }
         let wanted = Set(active.map(\.brokerUser))
-        let users = try await management.get("users", as: [Management.User].self)
         let rights = try await management.get("permissions", as: [Management.Right].self)
         let topics = try await management.get("topic-permissions", as: [Management.Right].self)
         func isOurs(_ user: Management.User) -> Bool { user.tags.names.contains(broker.tag) || given.contains(user.password_hash) }

@@ -1,11 +1,11 @@
 import Curl
 import Foundation
 import HTTPTypes
+import Service
 
 /// The broker's management interface, as far as users and their rights go.
 struct Management: Sendable {
-    /// With user and password.
-    let address: URL
+    let hosts: BrokerManagement
 
     /// The broker's answer was not what it should be.
     struct Failure: Error, CustomStringConvertible {
@@ -49,19 +49,20 @@ struct Management: Sendable {
     /// What is gone already is as good as deleted.
     func delete(_ path: String...) async throws { _ = try await exchange(.delete, path, nil) }
 
-    private static let client = HTTPClient(within: .seconds(10), upTo: 16 << 20)
+    private static let client = HTTPClient(within: .seconds(10), connectingWithin: .seconds(3), upTo: 16 << 20)
 
     private func exchange(_ method: HTTPRequest.Method, _ path: [String], _ body: [String: String]?) async throws -> Data {
         let place = path.map { $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? $0 }.joined(separator: "/")
-        let credentials = "\(address.user ?? ""):\(address.password ?? "")"
-        var fields: HTTPFields = [.authorization: "Basic \(Data(credentials.utf8).base64EncodedString())"]
+        var fields: HTTPFields = [.authorization: hosts.authorization]
         if body != nil { fields[.contentType] = "application/json" }
-        let answer = try await Self.client.send(
-            method, "\(address.scheme ?? "http")://\(address.host ?? "127.0.0.1"):\(address.port ?? 15672)/api/\(place)", fields,
-            body: try body.map { try JSONEncoder().encode($0) })
-        guard answer.status.kind == .successful || (method == .delete && answer.status == .notFound) else {
-            throw Failure(description: "the broker's management answered \(answer.status) to \(method.rawValue) \(place)")
+        let content = try body.map { try JSONEncoder().encode($0) }
+        return try await hosts.ask { host in
+            let address = (host.string ?? "") + (host.port == nil ? ":15672" : "")
+            let answer = try await Self.client.send(method, "\(address)/api/\(place)", fields, body: content)
+            guard answer.status.kind == .successful || (method == .delete && answer.status == .notFound) else {
+                throw Failure(description: "the broker's management answered \(answer.status) to \(method.rawValue) \(place)")
+            }
+            return answer.body
         }
-        return answer.body
     }
 }

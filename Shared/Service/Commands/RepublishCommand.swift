@@ -44,7 +44,7 @@ struct RepublishCommand<S: SchoolService>: AsyncParsableCommand {
             throw ValidationError("\(S.name) does not say \(stranger) again; it says \(known.joined(separator: ", "))")
         }
         if !only.isEmpty { return S.republications.filter { only.contains($0.name) } }
-        guard let management = parts.configuration.string(forKey: "rabbitmq.management", isSecret: true) else {
+        guard let management = parts.management else {
             throw ValidationError("without rabbitmq.management the queue's bindings are unknown: name the messages with --only")
         }
         let prefix = parts.outbox.prefix

@@ -86,7 +86,8 @@ extension Setting {
             isSecret: true),
         Setting("rabbitmq.authority", "file with the certificate authority that signed the broker's certificate"),
         Setting(
-            "rabbitmq.management", "http(s):// address of the management interface with user and password, for `check`",
+            "rabbitmq.management",
+            "http(s)://user:password@host:port of the management interface, for `republish` and the users of Access's devices; several hosts with commas between them",
             isSecret: true),
         Setting("http.host", "address to listen on", default: "127.0.0.1"),
         Setting("http.port", "port to listen on; 0 = any free one", .number, default: "8080"),

@@ -12,22 +12,20 @@ enum BoundKeys {
     ///
     /// - Parameters:
     ///   - virtualHost: where both are.
-    ///   - management: `http://user:password@host:15672`.
-    static func of(_ queue: String, on exchange: String, in virtualHost: String, management: String) async throws -> [String] {
-        guard var address = URLComponents(string: management) else {
-            throw ConfigurationRefused(faults: ["rabbitmq.management is no address"])
-        }
-        let login = "\(address.user ?? ""):\(address.password ?? "")"
-        address.user = nil
-        address.password = nil
-        let place = virtualHost.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
-        address.percentEncodedPath = "/api/queues/\(place)/\(queue)/bindings"
-        guard let url = address.url else { throw ConfigurationRefused(faults: ["«\(queue)» is no name of a queue"]) }
-        var request = URLRequest(url: url, timeoutInterval: 10)
-        request.setValue("Basic " + Data(login.utf8).base64EncodedString(), forHTTPHeaderField: "Authorization")
-        let (data, response) = try await URLSession.shared.data(for: request)
-        guard let answer = response as? HTTPURLResponse, answer.statusCode == 200 else {
-            throw NotReady("the management interface does not tell the bindings of \(queue); is its user an administrator?")
+    ///   - management: whom to ask.
+    static func of(_ queue: String, on exchange: String, in virtualHost: String, management: BrokerManagement) async throws -> [String] {
+        let path = [virtualHost, queue].map { $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "" }.joined(separator: "/")
+        let data = try await management.ask { host in
+            var address = host
+            address.percentEncodedPath = "/api/queues/\(path)/bindings"
+            guard let url = address.url else { throw ConfigurationRefused(faults: ["«\(queue)» is no name of a queue"]) }
+            var request = URLRequest(url: url, timeoutInterval: 10)
+            request.setValue(management.authorization, forHTTPHeaderField: "Authorization")
+            let (data, response) = try await URLSession.shared.data(for: request)
+            guard let answer = response as? HTTPURLResponse, answer.statusCode == 200 else {
+                throw NotReady("the management interface does not tell the bindings of \(queue); has its user the tag management?")
+            }
+            return data
         }
         return try JSONDecoder().decode([Binding].self, from: data).filter { $0.source == exchange }.map(\.routing_key)
     }

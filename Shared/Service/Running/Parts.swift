@@ -25,6 +25,8 @@ public struct Parts: Sendable {
     public let publicAddress: String
     /// Who looked at which child, on its way to the access log (BY-10).
     public let looks: LookBook
+    /// The broker's management interface; nil where none is configured.
+    public let management: BrokerManagement?
     /// Where the broker is.
     let broker: BrokerConfiguration
 }
@@ -86,7 +88,7 @@ extension SchoolService {
         }
         return Parts(
             database: database, outbox: outbox, pages: try Pages(bundle, prefix: "/\(name)"), configuration: reader, logger: logger,
-            zone: zone, publicAddress: address, looks: LookBook(), broker: broker)
+            zone: zone, publicAddress: address, looks: LookBook(), management: try BrokerManagement.configured(in: reader), broker: broker)
     }
 
     /// How the schema is reached, from the configuration.
