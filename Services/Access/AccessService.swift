@@ -23,6 +23,8 @@ import Web
     /// Wakes the live pages.
     static let passagesHeard = CommittedChanges(channel: "access_passages")
 
+    static let settings = SweepGateRecords.settings
+
     static let borrowedMigrations = [ListTables.migrations]
 
     static func main() async { await run() }
@@ -70,6 +72,7 @@ import Web
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             EndTemporaryCards(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetVisitors(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            SweepGateRecords(parts),
         ]
         if let users = brokerUsers(parts) { work.append(users) }
         return work

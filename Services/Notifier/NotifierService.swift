@@ -17,7 +17,7 @@ import Web
 
     static let borrowedMigrations = [AttachedFile.migrations]
 
-    static let settings: [Setting] = MailSettings.settings + PushService.settings + Gateway.settings
+    static let settings: [Setting] = MailSettings.settings + PushService.settings + Gateway.settings + [SweepNotices.term.setting]
 
     static func hearings(_ parts: Parts) -> [Hearing] { NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone)) }
 
@@ -27,7 +27,7 @@ import Web
         var work: [any ServiceLifecycle.Service] = [
             HearingChanges(LiveFeed.changes, parts.database), SweepLetters(database: parts.database, logger: parts.logger),
             SendPings(parts), TellErrands(parts), CountDownProlongations(database: parts.database, logger: parts.logger),
-            CountDownNominals(database: parts.database, logger: parts.logger),
+            CountDownNominals(database: parts.database, logger: parts.logger), SweepNotices(parts),
         ]
         if let returned = CollectReturned(parts) { work.append(returned) }
         // Nobody who waits for a way in stands behind the evening's letters.

@@ -133,7 +133,8 @@ struct RecordReadings {
             on conflict do nothing
             returning device_id, key
             """, as: UUID.self, String.self)
-        let new = Set(fresh.map { Key(device: $0.0, key: $0.1) })
+        let swept = try SweptReadings.removeRepeats(among: fresh, in: transaction)
+        let new = Set(fresh.map { Key(device: $0.0, key: $0.1) }).subtracting(swept.map { Key(device: $0.0, key: $0.1) })
         return once.filter { new.contains(Key(device: $0.device.id, key: $0.reading.key)) }
     }
 

@@ -30,9 +30,9 @@ enum WhenPupilMoves {
             let isThere = transfer.state == .confirmed || transfer.state == .done
             let zone = try Directory.zone(of: isThere ? transfer.toSchoolID : transfer.fromSchoolID, in: tx)
             var told = notice(of: transfer, to: place, on: zone.day(of: moment), at: moment)
-            told.isOld = heard.isRepublished
+            told.isOld = heard.isHistory
             notices.append(told)
-            try StaffNotice.tell(StaffNotice.notices(of: transfer, at: moment), isOld: heard.isRepublished, in: tx)
+            try StaffNotice.tell(StaffNotice.notices(of: transfer, at: moment), isOld: heard.isHistory, in: tx)
         }
         try Notice.tell(notices, in: tx)
         LiveFeed.touch(notices.map(\.childID))

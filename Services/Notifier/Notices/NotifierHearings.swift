@@ -90,7 +90,7 @@ enum NotifierHearings {
     ) throws {
         let notices = received.compactMap { one -> Notice? in
             guard var told = notice(one) else { return nil }
-            told.isOld = told.isOld || one.isRepublished
+            told.isOld = told.isOld || one.isHistory
             return told
         }
         try Notice.tell(notices, in: tx)

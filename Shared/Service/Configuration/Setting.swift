@@ -24,6 +24,8 @@ public struct Setting: Sendable, Equatable {
     public let isRequired: Bool
     /// Whether the value is never printed.
     public let isSecret: Bool
+    /// The values of a number for which 0 means «off»; nil allows any.
+    var rangeBesideZero: ClosedRange<Int>?
 
     /// - Parameters:
     ///   - key: with dots between levels, words in camelCase: `till.waitMilliseconds`.
@@ -63,7 +65,10 @@ public struct Setting: Sendable, Equatable {
 
     /// Why a value cannot be used; `nil` when it can.
     func refusal(of value: String) -> String? {
-        switch kind {
+        if let range = rangeBesideZero, let number = Int(value), number != 0, !range.contains(number) {
+            return "must be 0, or from \(range.lowerBound) to \(range.upperBound), not \(number)"
+        }
+        return switch kind {
         case .text: nil
         case .number: Int(value) == nil ? "must be a whole number, not «\(isSecret ? "…" : value)»" : nil
         case .flag: ["true", "false"].contains(value.lowercased()) ? nil : "must be true or false, not «\(value)»"

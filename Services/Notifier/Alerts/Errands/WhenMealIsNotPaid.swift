@@ -11,7 +11,7 @@ enum WhenMealIsNotPaid {
     static let reasons: Set<DeclineReason> = [.notEnoughMoney, .noAccount, .accountClosed]
 
     static func remember(_ refused: [Received<SaleRefused>], in tx: borrowing Transaction) throws {
-        let all = refused.filter { !$0.isRepublished && $0.event.kind == .collective && reasons.contains($0.event.reason) }.map(\.event)
+        let all = refused.filter { !$0.isHistory && $0.event.kind == .collective && reasons.contains($0.event.reason) }.map(\.event)
         guard !all.isEmpty else { return }
         // After a pause a refusal may be heard later than the payment that came after it.
         let paid = try paid(all.map(\.saleID), in: tx)

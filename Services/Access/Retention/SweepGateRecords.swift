@@ -1,0 +1,85 @@
+import Configuration
+import Directory
+import Foundation
+import Kernel
+import Logging
+import Postgres
+import Service
+
+/// Deletes raw readings, readings and passages that are past their terms. Who is inside is a table of its own, and stays.
+struct SweepGateRecords: RepeatedWork {
+    static let name = "old readings and passages"
+
+    /// The guard's page shows unreadable messages for a day.
+    private static let rawReadings = RetentionTerm(
+        "retention.rawReadingDays", of: "the messages of devices as they were sent", defaultDays: 35, minimumDays: 2)
+    /// The guard's page shows unknown cards for an hour.
+    private static let readings = RetentionTerm("retention.readingDays", of: "each touch of a card", defaultDays: 90, minimumDays: 2)
+    /// A device may deliver passages that are 45 days old.
+    private static let passages = RetentionTerm(
+        "retention.passageDays", of: "passages, which families see under «Attendance»", defaultDays: 0, minimumDays: 60)
+
+    static let settings = [rawReadings, readings, passages].map(\.setting)
+
+    let logger: Logger
+    var pause: Duration { .seconds(600) }
+    private let database: Database
+    private let batches: BatchDeletion
+    private let rawReadingDays: Int?
+    private let readingDays: Int?
+    private let passageDays: Int?
+
+    init(_ parts: Parts, batches: BatchDeletion = BatchDeletion()) {
+        database = parts.database
+        logger = parts.logger
+        self.batches = batches
+        rawReadingDays = Self.rawReadings.days(in: parts.configuration)
+        // Erasing a person finds his cards in raw readings by his readings, so these must not go first.
+        readingDays = rawReadingDays.flatMap { raw in Self.readings.days(in: parts.configuration).map { max($0, raw) } }
+        passageDays = Self.passages.days(in: parts.configuration)
+    }
+
+    func round() async throws -> Int { try await sweep(at: Date()) }
+
+    /// - Returns: how many rows were deleted.
+    func sweep(at now: Date) async throws -> Int {
+        var count = 0
+        if let rawReadingDays { count += try await sweepRawReadings(before: now - Double(rawReadingDays) * 86_400) }
+        if let readingDays { count += try await sweepReadings(before: now - Double(readingDays) * 86_400) }
+        if let passageDays { count += try await sweepPassages(olderThanDays: passageDays, at: now) }
+        return count
+    }
+
+    private func sweepRawReadings(before cutoff: Date) async throws -> Int {
+        try await batches.run { limit in
+            try await database.execute(
+                """
+                delete from raw_reading where id in (
+                    select id from raw_reading where received_at < \(cutoff) order by received_at limit \(limit) for update skip locked)
+                """)
+        }
+    }
+
+    private func sweepReadings(before cutoff: Date) async throws -> Int {
+        try await batches.run { limit in
+            try await database.transaction { try SweptReadings.sweep(before: cutoff, limit: limit, in: $0) }
+        }
+    }
+
+    /// Whole days go, by the clock of each school.
+    private func sweepPassages(olderThanDays days: Int, at now: Date) async throws -> Int {
+        var count = 0
+        for school in try await database.rows("select distinct school_id from device", as: UUID.self) {
+            let firstKept = try await database.read { try Directory.zone(of: school, in: $0) }.day(of: now) - days
+            count += try await batches.run { limit in
+                try await database.execute(
+                    """
+                    delete from passage where id in (
+                        select id from passage where school_id = \(school) and day < \(firstKept)
+                        order by day limit \(limit) for update skip locked)
+                    """)
+            }
+        }
+        return count
+    }
+}

@@ -1,0 +1,68 @@
+import Configuration
+import Events
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import Service
+
+/// Deletes notices that are past the operator's term; without a term, none.
+///
+/// A notice goes when its day, its moment and its last change are all older than the term: a correction of an old mark waits for its letter.
+struct SweepNotices: RepeatedWork {
+    static let name = "old notices"
+    /// Letters look back 14 days, the price of a day's meals 30, the staff's page of comings and goings 60.
+    static let minimumDays = 60
+    static let term = RetentionTerm(
+        "retention.noticeDays", of: "notices, which families see as a child's past days", defaultDays: 0, minimumDays: minimumDays)
+
+    let logger: Logger
+    var pause: Duration { .seconds(600) }
+    private let database: Database
+    private let batches: BatchDeletion
+    private let days: Int?
+
+    init(_ parts: Parts, batches: BatchDeletion = BatchDeletion()) {
+        database = parts.database
+        logger = parts.logger
+        self.batches = batches
+        days = Self.term.days(in: parts.configuration)
+    }
+
+    func round() async throws -> Int { try await sweep(at: Date()) }
+
+    /// - Returns: how many notices were deleted.
+    func sweep(at now: Date) async throws -> Int {
+        guard let days else { return 0 }
+        let cutoff = now - Double(days) * 86_400
+        // No school's day is more than one behind Moscow's.
+        let firstKept = SchoolZone.moscow.day(of: cutoff) - 1
+        // A book that is not back and a place that is offered still wait on the home page.
+        let ofFamilies = try await batches.run { limit in
+            try await database.execute(
+                """
+                delete from notice where id in (
+                    select id from notice where day < \(firstKept) and happened_at < \(cutoff) and changed_at < \(cutoff)
+                        and (ended or kind <> \(Notice.Kind.loan.rawValue))
+                        and (ended or kind <> \(Notice.Kind.course.rawValue) or facts ->> 'value' <> \(CourseState.offered.rawValue))
+                    order by day limit \(limit) for update skip locked)
+                """)
+        }
+        let ofStaff = try await batches.run { limit in
+            try await database.execute(
+                """
+                delete from staff_notice where id in (
+                    select id from staff_notice where changed_at < \(cutoff) and happened_at < \(cutoff)
+                    order by changed_at limit \(limit) for update skip locked)
+                """)
+        }
+        return ofFamilies + ofStaff
+    }
+}
+
+extension Received {
+    /// Whether the message raises no letter, alert or errand: it is republished, or so old that its notice may have been swept, and
+    /// then nothing would recognise it as a repeat.
+    var isHistory: Bool { isRepublished || Date().timeIntervalSince(time) > Double(SweepNotices.minimumDays) * 86_400 }
+}

@@ -1,0 +1,53 @@
+public import Configuration
+
+/// For how many days rows of one kind are kept: a setting whose value 0 keeps them for ever.
+public struct RetentionTerm: Sendable {
+    /// A century: longer terms are slips of the finger.
+    private static let maximumDays = 36_500
+
+    /// The key to list among the service's settings.
+    public let setting: Setting
+
+    /// - Parameters:
+    ///   - key: `retention.passageDays`.
+    ///   - rows: what is kept, for the help.
+    ///   - defaultDays: the term when none is configured; 0 keeps the rows for ever.
+    ///   - minimumDays: a shorter term stops the start.
+    public init(_ key: String, of rows: String, defaultDays: Int, minimumDays: Int) {
+        var setting = Setting(key, "days to keep \(rows); at least \(minimumDays), or 0 for ever", .number, default: "\(defaultDays)")
+        setting.rangeBesideZero = minimumDays...Self.maximumDays
+        self.setting = setting
+    }
+
+    /// The configured term; nil for ever.
+    public func days(in reader: ConfigReader) -> Int? {
+        reader.int(forKey: ConfigKey(setting.key)).flatMap { $0 > 0 ? $0 : nil }
+    }
+}
+
+/// Deletes many rows in short transactions, so that no lock is held long and a standby keeps up.
+public struct BatchDeletion: Sendable {
+    /// One round ends after so many batches; the next round goes on.
+    private static let maximumBatches = 1000
+    private static let pause = Duration.milliseconds(50)
+
+    private let size: Int
+
+    /// - Parameter size: rows in one batch.
+    public init(size: Int = 1000) { self.size = size }
+
+    /// Repeats `batch` until it finds fewer rows than it may take.
+    ///
+    /// - Parameter batch: deletes at most the given number of rows, skipping locked ones, and returns how many.
+    /// - Returns: how many rows were deleted.
+    public func run(_ batch: (Int) async throws -> Int) async throws -> Int {
+        var total = 0
+        for _ in 0..<Self.maximumBatches {
+            let deleted = try await batch(size)
+            total += deleted
+            if deleted < size { break }
+            try await Task.sleep(for: Self.pause)
+        }
+        return total
+    }
+}
