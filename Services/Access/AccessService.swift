@@ -30,7 +30,8 @@ import Web
     static func main() async { await run() }
 
     static func hearings(_ parts: Parts) -> [Hearing] {
-        [
+        let report = ReadingReport(logger: parts.logger)
+        return [
             DirectoryParts.hearing(queue: "access.directory") { placed, tx, outbox in
                 try WhenPupilsLeave.react(placed.pupils, in: tx, outbox: outbox)
             }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
@@ -46,7 +47,7 @@ import Web
             Hearing(
                 queue: "access.edge", exchange: .edge, order: .single, prefetch: 600, batch: 300,
                 afterBatch: { await passagesHeard.tellAll($0) },
-                [.raw(routingKey: "device.*.reading") { try WhenReadingArrives.react(to: $0, in: $1, outbox: $2) }]),
+                [.raw(routingKey: "device.*.reading") { try WhenReadingArrives.react(to: $0, in: $1, outbox: $2, report: report) }]),
         ]
     }
 
@@ -72,7 +73,7 @@ import Web
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             EndTemporaryCards(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetVisitors(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            SweepGateRecords(parts),
+            SweepGateRecords(parts), MeasureDevices(database: parts.database, logger: parts.logger),
         ]
         if let users = brokerUsers(parts) { work.append(users) }
         return work

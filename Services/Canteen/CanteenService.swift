@@ -82,6 +82,7 @@ import Web
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         [
             HearingChanges(salesEnded, parts.database), HearingChanges(ordersChanged, parts.database),
+            MeasureSales(database: parts.database, logger: parts.logger),
             GivingUpForgotten(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             RemindOfMenu(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetLists(parts.database, logger: parts.logger),

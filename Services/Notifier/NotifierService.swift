@@ -35,7 +35,7 @@ import Web
             let access = AccessLetters(pages: parts.pages, zone: parts.zone)
             work += [
                 DigestWorker(digests: Digests(pages: parts.pages, publicAddress: parts.publicAddress), delivery: evening),
-                UrgentLetters(delivery: urgent),
+                UrgentLetters(delivery: urgent), MeasureLetters(database: parts.database, logger: parts.logger),
                 SendAlerts(database: parts.database, pages: parts.pages, publicAddress: parts.publicAddress, logger: parts.logger),
                 LettersOfBefore(database: parts.database, access: access, logger: parts.logger),
             ]

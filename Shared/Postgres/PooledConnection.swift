@@ -60,6 +60,7 @@ actor PooledConnection {
             throw error
         }
         for signal in hooks.signals { signal.fire() }
+        for action in hooks.actions { action() }
         return result
     }
 

@@ -45,6 +45,9 @@ public struct Transaction: ~Copyable {
     /// Fires a signal once the transaction has been committed; never when it has not.
     public func afterCommit(_ signal: CommitSignal) { hooks.add(signal) }
 
+    /// Runs a short action once the transaction has been committed: what it counts or logs is not doubled by a repeat.
+    public func afterCommit(run action: @escaping @Sendable () -> Void) { hooks.actions.append(action) }
+
     /// Runs a part that may fail on its own: its failure undoes what the part did and nothing before it.
     public func savepoint<T>(_ body: () throws -> T) throws -> T {
         try connection.script("SAVEPOINT part")
@@ -78,6 +81,7 @@ public struct RowMismatch: Error, Sendable, CustomStringConvertible {
 /// Signals collected during a transaction; lives on the connection's queue.
 final class CommitHooks {
     private(set) var signals: [CommitSignal] = []
+    var actions: [@Sendable () -> Void] = []
 
     func add(_ signal: CommitSignal) {
         if !signals.contains(where: { $0 === signal }) { signals.append(signal) }

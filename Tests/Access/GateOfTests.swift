@@ -38,8 +38,8 @@ struct GateOfTests: Sendable {
         RawMessage(routingKey: "device.gate-1.reading", body: Array(body.utf8), receivedAt: time)
     }
 
-    func receive(_ messages: [RawMessage]) async throws {
-        try await database.transaction { [outbox] in try WhenReadingArrives.react(to: messages, in: $0, outbox: outbox) }
+    func receive(_ messages: [RawMessage], report: ReadingReport? = nil) async throws {
+        try await database.transaction { [outbox] in try WhenReadingArrives.react(to: messages, in: $0, outbox: outbox, report: report) }
     }
 
     func count(_ rows: String) async throws -> Int {

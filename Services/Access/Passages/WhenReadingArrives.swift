@@ -4,7 +4,9 @@ import Postgres
 
 /// What hardware says is kept as it was said, and then understood (design §5, «A passage»).
 enum WhenReadingArrives {
-    static func react(to messages: [RawMessage], in transaction: borrowing Transaction, outbox: Outbox) throws {
+    /// - Parameter report: is told of the batch once it is committed.
+    static func react(to messages: [RawMessage], in transaction: borrowing Transaction, outbox: Outbox, report: ReadingReport? = nil) throws {
+        var unreadable: [ReadingReport.Unreadable] = []
         var arrivals: [RecordReadings.Arrival] = []
         var names: [String] = []
         var outcomes: [String] = []
@@ -22,6 +24,8 @@ enum WhenReadingArrives {
                 outcomes.append("readings")
             } catch {
                 outcomes.append(reason(error))
+                let logged = if case .tampered = error { "it claims to be another device" } else { reason(error) }
+                unreadable.append(ReadingReport.Unreadable(device: name, reason: logged))
             }
         }
         try transaction.execute(
@@ -29,7 +33,9 @@ enum WhenReadingArrives {
             insert into raw_reading (device_name, received_at, body, outcome)
             select * from unnest(\(names), \(messages.map(\.receivedAt)), \(messages.map { Bytes($0.body) }), \(outcomes))
             """)
-        _ = try RecordReadings(arrivals: arrivals).run(in: transaction, outbox: outbox)
+        let result = try RecordReadings(arrivals: arrivals).run(in: transaction, outbox: outbox)
+        let devices = arrivals.map(\.reading.device)
+        transaction.afterCommit { [unreadable] in report?.add(result, from: devices, unreadable: unreadable) }
     }
 
     private static func reason(_ refused: ReadingMessage.Refused) -> String {

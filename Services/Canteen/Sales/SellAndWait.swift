@@ -2,6 +2,7 @@ import Foundation
 import Kernel
 import Logging
 import Messaging
+import Metrics
 import Postgres
 import Service
 
@@ -45,6 +46,12 @@ struct SellAndWait {
     /// Gives the sale as it ended; still pending when Ledger did not answer in time, and then it has been given up: no money will
     /// have moved when all is said.
     func run(_ sell: SellGoods, now: Date) async throws -> Sale {
+        let sale = try await awaitEnd(of: sell, now: now)
+        TillOutcome(sale).counter.increment()
+        return sale
+    }
+
+    private func awaitEnd(of sell: SellGoods, now: Date) async throws -> Sale {
         let outbox = outbox
         // Before the sale is asked for, so that an end that comes at once is not missed.
         let ended = CanteenService.salesEnded.waiter(for: sell.saleID)

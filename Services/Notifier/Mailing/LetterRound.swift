@@ -1,5 +1,6 @@
 import Foundation
 import Logging
+import Metrics
 import Postgres
 import Synchronization
 
@@ -65,6 +66,7 @@ struct LetterRound: Sendable {
                 underWay.begin(letter.id)
                 group.addTask {
                     let outcome = await send(letter)
+                    outcome.counter(of: letter.kind).increment()
                     await settler.add(TriedLetter(letter: letter, outcome: outcome))
                     underWay.end(letter.id)
                     return outcome

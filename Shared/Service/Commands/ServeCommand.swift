@@ -76,7 +76,7 @@ func serviceGroup<S: SchoolService>(
     let looks = LookCarrier(parts.looks, database: parts.database, outbox: parts.outbox, logger: parts.logger)
     var services: [any ServiceLifecycle.Service] = [
         health, ClosingDatabase(database: parts.database), ClosingDatabase(database: heard), relay, looks,
-        SweepInbox(database: parts.database, logger: parts.logger),
+        SweepInbox(database: parts.database, logger: parts.logger), MeasureReadiness(checks: checks, logger: parts.logger),
     ]
     services += loops.map(\.loop)
     services += S.work(parts)

@@ -7,8 +7,8 @@ public import ServiceLifecycle
 ///
 /// Copies of a service do it side by side and are killed anywhere, so a round must be right when two run at once and when one ends in
 /// the middle. A round that fails is said aloud and tried again: after a second, then after twice as long each time, at most after a
-/// minute and never later than it would have come anyway. Operators see `zvonok_round_failures_total`, `zvonok_round_changes_total`
-/// and `zvonok_round_ended_timestamp_seconds` by `work`.
+/// minute and never later than it would have come anyway. Operators see `zvonok_round_failures_total`, `zvonok_round_changes_total`,
+/// `zvonok_round_pause_seconds` and `zvonok_round_ended_timestamp_seconds` by `work`.
 public protocol RepeatedWork: ServiceLifecycle.Service {
     /// What the log and the metrics call it, in a few words: "paid services".
     static var name: String { get }
@@ -33,6 +33,7 @@ extension RepeatedWork {
         let failures = Counter(label: "zvonok_round_failures_total", dimensions: labels)
         let changes = Counter(label: "zvonok_round_changes_total", dimensions: labels)
         let ended = Gauge(label: "zvonok_round_ended_timestamp_seconds", dimensions: labels)
+        Gauge(label: "zvonok_round_pause_seconds", dimensions: labels).record(pause / .seconds(1))
         await cancelWhenGracefulShutdown {
             var failed = 0
             while !Task.isCancelled {

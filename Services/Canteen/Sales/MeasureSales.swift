@@ -1,0 +1,49 @@
+import Events
+import Logging
+import Metrics
+import Postgres
+import Service
+
+/// How a till's request for a sale ended, as the cashier saw it.
+enum TillOutcome: String, CaseIterable {
+    case completed
+    /// By a rule: no money, the daily limit, a ban, a closed account.
+    case refused
+    /// Ledger did not answer in time. This one is the operator's business.
+    case unanswered
+
+    init(_ sale: Sale) {
+        switch sale.state {
+        case .completed, .undone: self = .completed
+        case .pending: self = .unanswered
+        case .refused: self = sale.reason == .tooLate || sale.reason == .withdrawn ? .unanswered : .refused
+        }
+    }
+
+    var counter: Counter { Counter(label: "canteen_till_sales_total", dimensions: [("outcome", rawValue)]) }
+}
+
+/// Shows in the metrics which sales wait for Ledger. Meals of a class and sales made without the network are seen only here.
+struct MeasureSales: RepeatedWork {
+    static let name = "sales measured"
+
+    let database: Database
+    let logger: Logger
+    var pause: Duration { .seconds(30) }
+
+    func round() async throws -> Int {
+        // Prometheus sees no increase in the first value of a series.
+        for outcome in TillOutcome.allCases { outcome.counter.increment(by: 0) }
+        let pending = try await database.rows(
+            """
+            select count(*), coalesce(extract(epoch from now() - min(latest.asked_at)), 0)::float8
+            from sale cross join lateral (select max(asked_at) as asked_at from attempt where sale_id = sale.id) latest
+            where sale.state = 'pending'
+            """, as: Int.self, Double.self)
+        for (count, age) in pending {
+            Gauge(label: "canteen_sales_pending").record(count)
+            Gauge(label: "canteen_pending_sale_age_seconds").record(age)
+        }
+        return 0
+    }
+}
