@@ -12,11 +12,11 @@ public struct Money: Sendable, Hashable, Comparable, Codable {
 
     public init(kopecks: Int64) { self.kopecks = kopecks }
 
-    /// Reads an amount as people type it: `45`, `45,5`, `45.50`, `1 200,00`, with a sign or without.
+    /// Reads an amount as people type it: `45`, `45,5`, `45.50`, `1 200,00`, «200 руб.», «17 р 50 коп», with a sign or without.
     ///
     /// Gives nil for anything else, for more than two decimals, and beyond ``mostWritten``.
     public init?(_ text: String) {
-        var digits = text.filter { !$0.isWhitespace }
+        var digits = Self.withoutUnits(text.filter { !$0.isWhitespace })
         var sign: Int64 = 1
         if let first = digits.first, "+-−".contains(first) {
             if first != "+" { sign = -1 }
@@ -34,6 +34,22 @@ public struct Money: Sendable, Hashable, Comparable, Codable {
         let sum = Money(roubles: roubles) + Money(kopecks: kopecks)
         guard sum <= Self.mostWritten else { return nil }
         self.init(kopecks: sign * sum.kopecks)
+    }
+
+    /// «17руб.5коп.» as `17.05`; what has no unit, or one that is not the rouble, stays as it is.
+    private static func withoutUnits(_ text: String) -> String {
+        guard let unit = text.firstIndex(where: { $0.isLetter || $0 == "₽" }) else { return text }
+        let (figure, rest) = (text[..<unit], text[unit...].lowercased())
+        let name = rest.prefix { !$0.isNumber }
+        let kopecks = rest.dropFirst(name.count).prefix(while: \.isNumber)
+        func isOne(_ word: Substring, of names: [Substring]) -> Bool { names.contains(word.hasSuffix(".") ? word.dropLast() : word) }
+        // The Latin «p» looks the same as the Russian «р».
+        guard isOne(name, of: ["₽", "р", "p", "руб", "рубль", "рубля", "рублей", "rub", "rouble", "roubles", "ruble", "rubles"]) else {
+            return text
+        }
+        guard !kopecks.isEmpty else { return String(figure) }
+        guard isOne(rest.dropFirst(name.count + kopecks.count), of: ["к", "коп", "копейка", "копейки", "копеек"]) else { return text }
+        return "\(figure).\(kopecks.count == 1 ? "0" : "")\(kopecks)"
     }
 
     /// An amount of whole roubles.
