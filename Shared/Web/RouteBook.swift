@@ -47,6 +47,8 @@ public struct RouteBook: Sendable {
         var most = Oversize.usual
         /// What it shows, where that is known: for the document of the interface.
         var shape: (any Page.Type)? = nil
+        /// The fields of its form, or the parameters of its query.
+        var inputs: (any Inputs)? = nil
     }
 
     enum Act: Sendable {
@@ -65,36 +67,36 @@ public struct RouteBook: Sendable {
 
     /// A page, and its JSON for programs.
     public mutating func page<P: Page>(
-        _ path: String, _ permission: Permission, about subject: RouteSubject,
+        _ path: String, _ permission: Permission, about subject: RouteSubject, inputs: (any Inputs)? = nil,
         _ show: @escaping @Sendable (Visit) async throws -> P
     ) {
-        add(.get, path, .permitted(permission, subject)) { .page(try await show($0)) }
+        add(.get, path, .permitted(permission, subject), inputs) { .page(try await show($0)) }
         routes[routes.count - 1].shape = P.self
     }
 
     /// The page that `/` shows: where the decision does not let a reader in, he goes to the first page of his own work instead,
     /// which his token names. A program gets the refusal.
     public mutating func start<P: Page>(
-        _ path: String, _ permission: Permission, _ show: @escaping @Sendable (Visit) async throws -> P
+        _ path: String, _ permission: Permission, inputs: (any Inputs)? = nil, _ show: @escaping @Sendable (Visit) async throws -> P
     ) {
-        page(path, permission, about: .oneself, show)
+        page(path, permission, about: .oneself, inputs: inputs, show)
         routes[routes.count - 1].isStart = true
     }
 
     /// Something to look at that is not always a page: a redirection, a file.
     public mutating func get(
-        _ path: String, _ permission: Permission, about subject: RouteSubject,
+        _ path: String, _ permission: Permission, about subject: RouteSubject, inputs: (any Inputs)? = nil,
         _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
-        add(.get, path, .permitted(permission, subject), act)
+        add(.get, path, .permitted(permission, subject), inputs, act)
     }
 
     /// A change.
     public mutating func post(
-        _ path: String, _ permission: Permission, about subject: RouteSubject,
+        _ path: String, _ permission: Permission, about subject: RouteSubject, inputs: (any Inputs)? = nil,
         _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
-        add(.post, path, .permitted(permission, subject), act)
+        add(.post, path, .permitted(permission, subject), inputs, act)
     }
 
     /// A form: a change whose ``FieldErrors`` show the form once more, with what was typed (`visit.form()`) and the errors
@@ -102,11 +104,11 @@ public struct RouteBook: Sendable {
     ///
     /// - Parameter most: how many bytes it takes, where files of people come with it; 1 MB otherwise.
     public mutating func form<P: Page>(
-        _ path: String, _ permission: Permission, about subject: RouteSubject, most: Int? = nil,
+        _ path: String, _ permission: Permission, about subject: RouteSubject, most: Int? = nil, inputs: (any Inputs)? = nil,
         again: @escaping @Sendable (Visit, FieldErrors) async throws -> P,
         _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
-        add(.post, path, .permitted(permission, subject), act)
+        add(.post, path, .permitted(permission, subject), inputs, act)
         routes[routes.count - 1].again = { try await again($0, $1) }
         if let most { routes[routes.count - 1].most = most }
         routes[routes.count - 1].shape = P.self
@@ -117,17 +119,18 @@ public struct RouteBook: Sendable {
     /// A page shows it in `<div data-live="/access/…">`: the data of each event replaces what is in there, and an event without data
     /// loads the page again.
     public mutating func live(
-        _ path: String, _ permission: Permission, about subject: RouteSubject,
+        _ path: String, _ permission: Permission, about subject: RouteSubject, inputs: (any Inputs)? = nil,
         events: @escaping @Sendable (Visit) async throws -> AsyncStream<ServerEvent>
     ) {
-        routes.append(Route(method: .get, path: path, door: .permitted(permission, subject), act: .live(events)))
+        routes.append(Route(method: .get, path: path, door: .permitted(permission, subject), act: .live(events), inputs: inputs))
     }
 
     /// A route that needs no sign-in; its visit may be signed in all the same.
     public mutating func open(
-        _ method: HTTPRequest.Method = .get, _ path: String, _ act: @escaping @Sendable (Visit) async throws -> Answer
+        _ method: HTTPRequest.Method = .get, _ path: String, inputs: (any Inputs)? = nil,
+        _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
-        add(method, path, .open, act)
+        add(method, path, .open, inputs, act)
     }
 
     /// A route for devices that present `Authorization: Bearer <key>`.
@@ -136,14 +139,14 @@ public struct RouteBook: Sendable {
         _ find: @escaping @Sendable (_ key: String, borrowing Transaction) throws -> UUID?,
         _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
-        add(method, path, .device(find), act)
+        add(method, path, .device(find), nil, act)
     }
 
     /// A page of the terminal's cabinet (AC-15, AC-19): about the pupil of the token, without names (ID-33).
     public mutating func kiosk<P: Page>(
-        _ path: String, _ show: @escaping @Sendable (Visit, KioskGuest) async throws -> P
+        _ path: String, inputs: (any Inputs)? = nil, _ show: @escaping @Sendable (Visit, KioskGuest) async throws -> P
     ) {
-        add(.get, path, .kiosk) { visit in
+        add(.get, path, .kiosk, inputs) { visit in
             guard let guest = visit.guest else { throw Problem.notFound }
             return .page(try await show(visit, guest))
         }
@@ -151,10 +154,11 @@ public struct RouteBook: Sendable {
     }
 
     private mutating func add(
-        _ method: HTTPRequest.Method, _ path: String, _ door: Door, _ act: @escaping @Sendable (Visit) async throws -> Answer
+        _ method: HTTPRequest.Method, _ path: String, _ door: Door, _ inputs: (any Inputs)?,
+        _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
         precondition(path.hasPrefix(prefix), "\(path) does not lie under \(prefix)")
-        routes.append(Route(method: method, path: path, door: door, act: .answer(act)))
+        routes.append(Route(method: method, path: path, door: door, act: .answer(act), inputs: inputs))
     }
 }
 

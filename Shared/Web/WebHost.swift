@@ -109,9 +109,7 @@ public struct WebHost: Sendable {
         }
         for route in book.routes {
             let refused = route.method == .get ? refusals[route.path] : nil
-            let files = route.again == nil ? [] : pages.forms.fields(
-                method: "post", path: route.path, template: route.shape?.template
-            ).filter { $0.type == "file" }.map(\.name)
+            let files = route.again == nil ? [] : pages.forms.fields(of: route).filter { $0.type == "file" }.map(\.name)
             let work = "\(route.method.rawValue) \(route.path)"
             let serve: @Sendable (Request, Context) async throws -> Response = { request, context in
                 if let refused, Self.asksForRefused(request) {

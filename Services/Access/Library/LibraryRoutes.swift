@@ -76,9 +76,11 @@ struct LibraryRoutes {
         book.page("/access/schools/{school}/library/overdue", .keepLibrary, about: school) {
             try await OverduePage(forSchool: $0, database)
         }
-        book.page("/access/schools/{school}/library/rules", .keepLibrary, about: school) { try await RulesPage(for: $0, database) }
+        book.page("/access/schools/{school}/library/rules", .keepLibrary, about: school, inputs: RulesPage.done) {
+            try await RulesPage(for: $0, database)
+        }
         book.form(
-            "/access/schools/{school}/library/rules", .keepLibrary, about: school,
+            "/access/schools/{school}/library/rules", .keepLibrary, about: school, inputs: RulesForm.inputs,
             again: { try await RulesPage(for: $0, database, wrong: $1) }
         ) { try await rules.save($0) }
     }

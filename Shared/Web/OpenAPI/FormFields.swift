@@ -1,4 +1,5 @@
 import Foundation
+import HTTPTypes
 
 /// What the forms of a service's pages send, read from the templates: the page and the document cannot differ.
 struct FormFields: Sendable {
@@ -11,6 +12,8 @@ struct FormFields: Sendable {
         var choices: [String] = []
         /// Sent several times, as ticked boxes are.
         var isMany = false
+        /// What it takes, where its ``Input`` says so.
+        var summary: String? = nil
     }
 
     private struct Form {
@@ -62,6 +65,23 @@ struct FormFields: Sendable {
             if found.count > 1 { field.isRequired = false }
             if let other = fields[field.name], other.type == "radio" { field.choices = other.choices + field.choices }
             fields[field.name] = field
+        }
+        return fields.values.sorted { $0.name < $1.name }
+    }
+
+    /// The fields of a route: those of the pages' forms, described by the route's ``Inputs``, and the inputs that no template names.
+    ///
+    /// An input never makes a field required, for programs were promised that they need not send it.
+    func fields(of route: RouteBook.Route) -> [Field] {
+        let shown = fields(method: route.method == .get ? "get" : "post", path: route.path, template: route.shape?.template)
+        var fields = Dictionary(shown.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
+        for input in route.inputs?.definitions ?? [] {
+            var field = fields[input.name] ?? Field(name: input.name, isMany: input.isMany && input.control != .file)
+            if input.control == .file { field.type = "file" }
+            if input.control == .password { field.type = "password" }
+            field.most = input.maximumLength ?? field.most
+            field.summary = input.summary + (input.isRequired && route.method != .get ? "; not empty" : "")
+            fields[input.name] = field
         }
         return fields.values.sorted { $0.name < $1.name }
     }

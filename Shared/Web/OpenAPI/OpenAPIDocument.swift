@@ -3,7 +3,7 @@ import Events
 public import Foundation
 import HTTPTypes
 
-/// What a service offers to programs, as OpenAPI 3.1: made from its route book, its pages' types and its pages' forms, so
+/// What a service offers to programs, as OpenAPI 3.1: made from its routes, their inputs, its pages' types and their forms, so
 /// that it says what is so.
 ///
 /// Not described: what an open route or a device's answers with (any JSON or page), the JSON that a device sends, and
@@ -81,7 +81,7 @@ private struct Writer {
         ]
         var parameters: [JSONText] = []
         if route.method == .get {
-            for field in forms.fields(method: "get", path: route.path, template: route.shape?.template) {
+            for field in forms.fields(of: route) where !field.name.contains(InputDefinition.row) {
                 parameters.append(["name": .text(field.name), "in": "query", "schema": Self.schema(of: field)])
             }
         } else {
@@ -108,11 +108,16 @@ private struct Writer {
 
     private func requestBody(_ route: RouteBook.Route) -> JSONText {
         if case .device = route.door { return ["content": ["application/json": ["schema": ["type": "object"]]], "required": true] }
-        let fields = forms.fields(method: "post", path: route.path, template: route.shape?.template)
+        let all = forms.fields(of: route)
+        let (fields, rows) = (all.filter { !$0.name.contains(InputDefinition.row) }, all.filter { $0.name.contains(InputDefinition.row) })
         let required = fields.filter(\.isRequired).map { JSONText.text($0.name) }
         var schema: [String: JSONText] = ["type": "object"]
         if !fields.isEmpty {
             schema["properties"] = .object(Dictionary(fields.map { ($0.name, Self.schema(of: $0)) }, uniquingKeysWith: { $1 }))
+        }
+        if !rows.isEmpty {
+            let patterns = rows.map { ("^\($0.name.replacing(InputDefinition.row, with: ".+"))$", Self.schema(of: $0)) }
+            schema["patternProperties"] = .object(Dictionary(patterns, uniquingKeysWith: { $1 }))
         }
         if !required.isEmpty { schema["required"] = .list(required) }
         let media: JSONText = ["schema": .object(schema)]
@@ -195,6 +200,7 @@ private struct Writer {
         case "radio" where field.choices.count > 1: schema["enum"] = .list(field.choices.map { .text($0) })
         default: break
         }
+        if let summary = field.summary { schema["description"] = .text(summary) }
         if let most = field.most { schema["maxLength"] = .number(most) }
         return field.isMany ? ["type": "array", "items": .object(schema)] : .object(schema)
     }

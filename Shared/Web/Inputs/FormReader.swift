@@ -1,0 +1,104 @@
+/// What a ``FormReader`` reads: an ``Input``, or several that make one value.
+public protocol ReadableInput<Value>: Sendable {
+    associatedtype Value: Sendable
+
+    /// The value that was sent; nil when there is none, and then `errors` says why.
+    func value(in reader: FormReader, noting errors: inout FieldErrors) -> Value?
+}
+
+extension Input: ReadableInput {
+    public func value(in reader: FormReader, noting errors: inout FieldErrors) -> Value? {
+        do {
+            let sent = Sent(texts: reader.form.all(name), files: reader.form.files[name] ?? [])
+            guard let value = try parse(sent, reader.visit) ?? whenEmpty else { throw InputError(definition.missing) }
+            return value
+        } catch {
+            errors[self] = ((error as? InputError)?.reason ?? definition.missing).text(for: reader.visit)
+            return nil
+        }
+    }
+}
+
+/// Reads typed values from a form or a query.
+public struct FormReader: Sendable {
+    public let form: Form
+    public let visit: Visit
+
+    public init(_ form: Form, for visit: Visit) {
+        self.form = form
+        self.visit = visit
+    }
+
+    /// The values of some inputs, in their order.
+    ///
+    /// - Throws: ``FieldErrors`` of all that are wrong together with `others`, so that a person hears everything at once.
+    public func read<each Field: ReadableInput>(
+        _ inputs: repeat each Field, besides others: FieldErrors = FieldErrors()
+    ) throws -> (repeat (each Field).Value) {
+        var errors = others
+        for input in repeat each inputs { _ = input.value(in: self, noting: &errors) }
+        try errors.throwIfAny()
+        return (repeat try one(each inputs))
+    }
+
+    /// The value of an input; nil when it is wrong, and then its error is added to `errors`. For the rows of a table.
+    public func read<Field: ReadableInput>(_ input: Field, noting errors: inout FieldErrors) -> Field.Value? {
+        input.value(in: self, noting: &errors)
+    }
+
+    /// The same for an input that may be empty: nil also then.
+    public func read<Value>(_ input: Input<Value?>, noting errors: inout FieldErrors) -> Value? {
+        input.value(in: self, noting: &errors) ?? nil
+    }
+
+    /// The value of an input; nil when it is empty or wrong.
+    public subscript<Field: ReadableInput>(input: Field) -> Field.Value? { try? one(input) }
+
+    /// The same for an input that may be empty.
+    public subscript<Value>(input: Input<Value?>) -> Value? { (try? one(input)) ?? nil }
+
+    /// Whether the form has the input at all, even empty: a program sends only what it wants changed.
+    public func has<Value>(_ input: Input<Value>) -> Bool { form[input.name] != nil || form.file(input.name) != nil }
+
+    /// The rows for which an input like `mark-{row}` was sent, sorted as texts.
+    public func rows<Value>(of input: Input<Value>) -> [String] {
+        guard let place = input.name.firstRange(of: InputDefinition.row) else { return [] }
+        let (before, behind) = (input.name[..<place.lowerBound], input.name[place.upperBound...])
+        return form.values.keys.filter { $0.count > before.count + behind.count && $0.hasPrefix(before) && $0.hasSuffix(behind) }
+            .map { String($0.dropFirst(before.count).dropLast(behind.count)) }.sorted()
+    }
+
+    private func one<Field: ReadableInput>(_ input: Field) throws -> Field.Value {
+        var errors = FieldErrors()
+        guard let value = input.value(in: self, noting: &errors) else { throw errors }
+        return value
+    }
+}
+
+extension Visit {
+    /// Reads the form that was sent.
+    public func formReader() async throws -> FormReader { FormReader(try await form(), for: self) }
+
+    /// Reads what stands behind the question mark.
+    public var queryReader: FormReader { FormReader(queries, for: self) }
+
+    /// A parameter behind the question mark; nil when it is absent or cannot be read, for a page opens all the same.
+    public func query<Value>(_ input: Input<Value>) -> Value? { queryReader[input] }
+
+    /// The same for an input that may be empty.
+    public func query<Value>(_ input: Input<Value?>) -> Value? { queryReader[input] }
+
+    /// Whether a tick stands behind the question mark: `visit.isAsked(.saved)`.
+    public func isAsked(_ tick: Input<Bool>) -> Bool { queryReader[tick] ?? false }
+}
+
+extension FieldErrors {
+    /// One error beside one input, in the reader's language.
+    public init<Value>(_ input: Input<Value>, _ message: String) { self.init([input.name: message]) }
+
+    /// What is wrong with an input; nil when nothing is.
+    public subscript<Value>(input: Input<Value>) -> String? {
+        get { self[input.name] }
+        set { self[input.name] = newValue }
+    }
+}
