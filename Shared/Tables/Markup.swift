@@ -7,7 +7,7 @@ protocol MarkupReader: AnyObject {
     func ends(_ name: String) throws(FileRefused)
 }
 
-/// Reads XML in pieces, with expat. A text that declares a document type is refused: no office program writes one, and through it a
+/// Reads XML in pieces, with expat. A text that defines a document type is refused: no office program writes one, and through it a
 /// little text can become a giant one.
 final class Markup {
     /// The attributes of an element, as expat lends them for the moment.
@@ -22,6 +22,16 @@ final class Markup {
                 pair += 2
             }
             return nil
+        }
+
+        /// All of them, by their names without prefixes.
+        var all: [String: String] {
+            var (all, pair): ([String: String], _) = ([:], pairs)
+            while let key = pair?[0], let value = pair?[1] {
+                all[Markup.local(key)] = String(cString: value)
+                pair = pair.map { $0 + 2 }
+            }
+            return all
         }
     }
 
@@ -40,13 +50,25 @@ final class Markup {
         XML_SetCharacterDataHandler(parser) { markup, text, count in
             Markup.from(markup)?.reader.says(UnsafeBufferPointer(start: text, count: Int(count)))
         }
-        XML_SetStartDoctypeDeclHandler(parser) { markup, _, _, _, _ in Markup.from(markup)?.stop(Archive.damaged) }
+        XML_SetStartDoctypeDeclHandler(parser) { markup, _, _, _, hasDefinitions in
+            if hasDefinitions != 0 { Markup.from(markup)?.stop(Archive.damaged) }
+        }
+        XML_SetUnknownEncodingHandler(
+            parser,
+            { _, name, encoding in
+                guard let name, let encoding else { return 0 }
+                return Markup.describe(name, in: &encoding.pointee) ? 1 : 0
+            }, nil)
     }
 
     deinit { XML_ParserFree(parser) }
 
-    func take(_ piece: UnsafeRawBufferPointer) throws(FileRefused) {
-        let status = XML_Parse(parser, piece.baseAddress?.assumingMemoryBound(to: CChar.self), Int32(piece.count), 0)
+    /// Where it is reading, or has stopped.
+    var line: Int { Int(clamping: XML_GetCurrentLineNumber(parser)) }
+
+    /// - Parameter isLast: whether the text must be whole with this piece.
+    func take(_ piece: UnsafeRawBufferPointer, isLast: Bool = false) throws(FileRefused) {
+        let status = XML_Parse(parser, piece.baseAddress?.assumingMemoryBound(to: CChar.self), Int32(piece.count), isLast ? 1 : 0)
         if let refused { throw refused }
         guard status != XML_STATUS_ERROR else { throw Archive.damaged }
     }

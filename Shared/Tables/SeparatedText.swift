@@ -9,6 +9,8 @@ struct SeparatedText {
     /// What `sep=` names.
     private let named: UInt8?
 
+    var whole: String { String(decoding: text, as: UTF8.self) }
+
     init(_ text: String) {
         self.text = Array(text.utf8)
         let line = self.text.prefix { $0 != 10 && $0 != 13 }

@@ -72,6 +72,9 @@ public struct TableFile: Sendable {
         return TableFile(self, sheets: try grids().map { Sheet(name: $0.name, rows: [header] + $0.rows, damage: $0.damage) })
     }
 
+    /// What a text file says, whatever its encoding; nil for a workbook.
+    public var plainText: String? { text?.whole }
+
     /// A sheet to its end: of a text only the beginning was looked at.
     func whole(_ index: Int) throws(FileRefused) -> Sheet {
         guard let text else { return sheets[index] }

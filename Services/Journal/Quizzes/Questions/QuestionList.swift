@@ -31,8 +31,8 @@ struct QuestionList: Sendable, Equatable {
         let file = try await TableFile.read(content, name: name)
         do { return read(try Table(file, as: [kind])) } catch {
             // A text without a header has its questions line by line.
-            guard file.form == .text, let text = String(data: content, encoding: .utf8) ?? Windows1251.decode(content) else { throw error }
-            return read(text: text.hasPrefix("\u{FEFF}") ? String(text.dropFirst()) : text)
+            guard let text = file.plainText else { throw error }
+            return read(text: text)
         }
     }
 

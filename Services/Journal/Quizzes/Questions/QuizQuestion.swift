@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Postgres
 
 /// A question of a test, and what an answer to it is worth.
 struct QuizQuestion: Sendable, Equatable {
@@ -55,40 +54,6 @@ struct QuizQuestion: Sendable, Equatable {
             return options.contains { TypedAnswer($0.text) == typed } ? points : 0
         case .essay: return nil
         }
-    }
-
-    // MARK: - Kept
-
-    private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [QuizQuestion] {
-        try transaction.rows(
-            "select id, kind, body, options, points, ended from quiz_question where \(condition) order by place, id", as: UUID.self,
-            String.self, String.self, JSON<[Option]>.self, Int.self, Bool.self
-        ).map {
-            QuizQuestion(id: $0.0, kind: Kind(rawValue: $0.1) ?? .essay, text: $0.2, options: $0.3.value, points: $0.4, ended: $0.5)
-        }
-    }
-
-    /// Those of a test, in their order.
-    static func of(_ quiz: UUID, in transaction: borrowing Transaction) throws -> [QuizQuestion] {
-        try found("quiz_id = \(quiz) and not ended", in: transaction)
-    }
-
-    /// Those that somebody was asked, the ones that were taken out since among them.
-    static func all(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [QuizQuestion] {
-        try found("id = any(\(ids))", in: transaction)
-    }
-
-    /// Writes it down, a new one after the others; saved once more it is the same.
-    func save(in quiz: UUID, _ transaction: borrowing Transaction) throws {
-        try transaction.execute(
-            """
-            insert into quiz_question (id, quiz_id, place, kind, body, options, points)
-            select \(id), \(quiz), coalesce(max(place), 0) + 1, \(kind.rawValue), \(text), \(JSON(options)), \(points)
-            from quiz_question where quiz_id = \(quiz)
-            on conflict (id) do update
-                set kind = excluded.kind, body = excluded.body, options = excluded.options, points = excluded.points
-                where quiz_question.quiz_id = excluded.quiz_id
-            """)
     }
 }
 

@@ -1,5 +1,5 @@
 import Foundation
-import FoundationXML
+import Tables
 
 /// What aSc Timetables exports (`aSc Timetables 2012 XML`), whatever its encoding.
 ///
@@ -7,29 +7,17 @@ import FoundationXML
 enum AscFile {
     static func read(_ data: Data) throws(FileTimetable.Refused) -> FileTimetable {
         let reader = Reader()
-        let parser = XMLParser(data: data)
-        // The parser keeps no strong reference; `reader` lives to the end of this function.
-        parser.delegate = reader
-        guard parser.parse(), reader.isWhole else { throw .notXML(line: parser.lineNumber) }
-        return reader.timetable
+        do throws(XMLFile.Unreadable) { try XMLFile.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
+        return try reader.timetable()
     }
 
     /// Collects the elements by kind; cards come after what they are about, but nothing promises it.
-    private final class Reader: NSObject, XMLParserDelegate {
+    private final class Reader {
         private var elements: [String: [[String: String]]] = [:]
-        private var depth = 0
-        /// Whether the file came to its end: the parser is content with the beginning of one.
-        var isWhole: Bool { depth == 0 && !elements.isEmpty }
 
-        func parser(
-            _ parser: XMLParser, didStartElement element: String, namespaceURI: String?, qualifiedName: String?,
-            attributes: [String: String] = [:]
-        ) {
-            elements[element, default: []].append(attributes)
-            depth += 1
+        func handle(_ event: XMLFile.Event) {
+            if case .begins(let element, let attributes) = event { elements[element, default: []].append(attributes) }
         }
-
-        func parser(_ parser: XMLParser, didEndElement element: String, namespaceURI: String?, qualifiedName: String?) { depth -= 1 }
 
         private func names(_ element: String) -> [String: String] {
             Dictionary(
@@ -37,13 +25,14 @@ enum AscFile {
                 uniquingKeysWith: { $1 })
         }
 
-        var timetable: FileTimetable {
+        func timetable() throws(FileTimetable.Refused) -> FileTimetable {
             let (subjects, teachers, rooms, classes) = (names("subject"), names("teacher"), names("classroom"), names("class"))
             let groups = Dictionary((elements["group"] ?? []).compactMap { one in one["id"].map { ($0, one) } }, uniquingKeysWith: { $1 })
             let lessons = Dictionary((elements["lesson"] ?? []).compactMap { one in one["id"].map { ($0, one) } }, uniquingKeysWith: { $1 })
             func list(_ text: String?) -> [String] { (text ?? "").split(separator: ",").map(String.init) }
             var found = FileTimetable()
             var placed: Set<String> = []
+            var weight = 0
             for (index, card) in (elements["card"] ?? []).enumerated() {
                 guard let id = card["lessonid"], let lesson = lessons[id] else { continue }
                 placed.insert(id)
@@ -56,7 +45,7 @@ enum AscFile {
                 guard let number = Int(card["period"] ?? ""), (0...14).contains(number) else { leave(.noHour); continue }
                 // Of a commas' list of masks each may be meant; the card names one.
                 let days = Array(list(card["days"]).first ?? "")
-                guard days.contains("1") else { leave(.noDay); continue }
+                guard days.contains("1"), !days.dropFirst(7).contains("1") else { leave(.noDay); continue }
                 guard let weeks = WeekMask(list(card["weeks"]).first ?? "1") else { leave(.noWeeks); continue }
                 if list(card["terms"]).first?.contains("0") == true { leave(.partOfYear); continue }
                 let places = card["classroomids"].flatMap { $0.isEmpty ? nil : $0 } ?? lesson["classroomids"]
@@ -66,6 +55,9 @@ enum AscFile {
                     (whole.isEmpty ? [] : [(whole, nil)]) + learners.filter { $0.group != nil }.map { ([$0.schoolClass], $0.group) }
                 for (offset, day) in days.enumerated() where day == "1" {
                     for part in parts {
+                        // A few bytes of a card stand for all names of its lesson.
+                        weight += 1 + (lesson["teacherids"]?.utf8.count ?? 0) / 100 + (places?.utf8.count ?? 0) / 100
+                        guard weight <= FileTimetable.mostLessons else { throw .tooManyLessons }
                         found.lessons.append(
                             .init(
                                 place: index + 1, classes: part.classes, group: part.group, weekday: offset + 1, number: number,

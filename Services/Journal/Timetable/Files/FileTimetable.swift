@@ -35,6 +35,9 @@ struct FileTimetable: Codable, Sendable, Equatable {
     var lessons: [Lesson] = []
     var left: [Left] = []
 
+    /// A school of a hundred classes has about 5,000.
+    static let mostLessons = 50_000
+
     enum Refused: Error, Equatable {
         /// It is none of the kinds that are read.
         case unknownKind
@@ -43,6 +46,8 @@ struct FileTimetable: Codable, Sendable, Equatable {
         case noSolution
         /// It is no table that can be read, and why.
         case foreign(Sentence)
+
+        static let tooManyLessons = foreign(Sentence("The file has more lessons than any school's week."))
     }
 
     /// Reads whatever was brought: aSc Timetables' XML, an XHSTT archive, FET's CSV or a line for each lesson.
@@ -57,6 +62,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         } else {
             throw .unknownKind
         }
+        leaveOutWhatFitsNoWeek()
     }
 
     /// Reads the same from the file of any spreadsheet, and the table that hangs in the hall.
@@ -72,10 +78,27 @@ struct FileTimetable: Codable, Sendable, Equatable {
             throw (error as? FileRefused).map { Refused.foreign($0.sentence) } ?? refused
         }
         // A line for each lesson, with its header wherever it stands.
-        if let table = try? Table(file, as: [LessonList.kind]) { return try LessonList.read(CSVTable(table)) }
+        if let table = try? Table(file, as: [LessonList.kind]) {
+            var timetable = try LessonList.read(CSVTable(table))
+            timetable.leaveOutWhatFitsNoWeek()
+            return timetable
+        }
         let grids = ((try? file.grids()) ?? []).compactMap { HallGrid.read($0) }
         guard !grids.isEmpty else { throw refused }
-        return FileTimetable(lessons: grids.flatMap(\.lessons), left: grids.flatMap(\.left))
+        var timetable = FileTimetable(lessons: grids.flatMap(\.lessons), left: grids.flatMap(\.left))
+        timetable.leaveOutWhatFitsNoWeek()
+        return timetable
+    }
+
+    /// A lesson on the eighth day or at the fifteenth hour cannot be stored; it is named among what is left out.
+    private mutating func leaveOutWhatFitsNoWeek() {
+        func fault(_ lesson: Lesson) -> Left.Reason? {
+            !(1...7).contains(lesson.weekday) ? .noDay : !(0...14).contains(lesson.number) ? .noHour : nil
+        }
+        left += lessons.compactMap { lesson in
+            fault(lesson).map { Left(place: lesson.place, reason: $0, what: (lesson.classes + [lesson.subject]).joined(separator: " ")) }
+        }
+        lessons.removeAll { fault($0) != nil }
     }
 
     init(lessons: [Lesson] = [], left: [Left] = []) {
@@ -88,7 +111,8 @@ struct FileTimetable: Codable, Sendable, Equatable {
         let archive: XHSTTTimetable
         do throws(XHSTTTimetable.Refused) { archive = try XHSTTTimetable(data) } catch {
             switch error {
-            case .notXML(let line, _): throw .notXML(line: line)
+            case .notXML(let line): throw .notXML(line: line)
+            case .tooLarge: throw .tooManyLessons
             case .noSolution, .unknown: throw .noSolution
             }
         }

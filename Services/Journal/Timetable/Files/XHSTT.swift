@@ -1,5 +1,5 @@
 import Foundation
-import FoundationXML
+import Tables
 
 /// A high-school timetable in the XHSTT format: an instance's times, resources and events, and one solution's placement.
 ///
@@ -21,9 +21,14 @@ struct XHSTTTimetable: Sendable, Equatable {
     /// The type of every resource: `Class`, `Teacher`, `Room` …
     let resourceTypes: [String: String]
 
+    /// A cycle of four weeks with fifteen lessons a day has 420.
+    private static let mostTimes = 1000
+
     enum Refused: Error, Equatable {
-        case notXML(line: Int, String)
+        case notXML(line: Int)
         case noSolution
+        /// It has more times or lessons than any school.
+        case tooLarge
         /// The solution names something that the instance does not have.
         case unknown(String)
     }
@@ -33,13 +38,9 @@ struct XHSTTTimetable: Sendable, Equatable {
     /// - Parameter solution: which of the archive's solutions, 0 for the first.
     init(_ data: Data, solution: Int = 0) throws(Refused) {
         let reader = ArchiveReader()
-        let parser = XMLParser(data: data)
-        // The parser keeps no strong reference; `reader` lives to the end of this function.
-        parser.delegate = reader
-        guard parser.parse() else {
-            throw .notXML(line: parser.lineNumber, parser.parserError.map { "\($0)" } ?? "unreadable")
-        }
-        guard solution < reader.solutions.count else { throw .noSolution }
+        do throws(XMLFile.Unreadable) { try XMLFile.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
+        guard reader.solutions.indices.contains(solution) else { throw .noSolution }
+        guard reader.times.count <= Self.mostTimes else { throw .tooLarge }
         var placements: [Placement] = []
         for placed in reader.solutions[solution] {
             guard let event = reader.events[placed.event] else { throw .unknown(placed.event) }
@@ -50,6 +51,9 @@ struct XHSTTTimetable: Sendable, Equatable {
                 guard slot.day == reader.times[first].day else { break }
                 let day = (reader.days.firstIndex(of: slot.day) ?? 0) + 1
                 let number = reader.times[...(first + step)].count { $0.day == slot.day }
+                guard placements.count < FileTimetable.mostLessons, event.resources.count + placed.resources.count <= 1000 else {
+                    throw .tooLarge
+                }
                 placements.append(
                     Placement(
                         event: placed.event, course: event.course, dayNumber: day, number: number,
@@ -62,7 +66,7 @@ struct XHSTTTimetable: Sendable, Equatable {
 }
 
 /// Collects the parts of an archive as the parser meets them.
-private final class ArchiveReader: NSObject, XMLParserDelegate {
+private final class ArchiveReader {
     struct Event {
         var course = ""
         var duration = 1
@@ -87,10 +91,15 @@ private final class ArchiveReader: NSObject, XMLParserDelegate {
     private var currentEvent: String?
     private var currentResource: String?
 
-    func parser(
-        _ parser: XMLParser, didStartElement element: String, namespaceURI: String?, qualifiedName: String?,
-        attributes: [String: String] = [:]
-    ) {
+    func handle(_ event: XMLFile.Event) {
+        switch event {
+        case .begins(let element, let attributes): begin(element, attributes)
+        case .text(let more): text += more
+        case .ends(let element): end(element)
+        }
+    }
+
+    private func begin(_ element: String, _ attributes: [String: String]) {
         path.append(element)
         text = ""
         let (id, reference) = (attributes["Id"], attributes["Reference"])
@@ -117,11 +126,7 @@ private final class ArchiveReader: NSObject, XMLParserDelegate {
         }
     }
 
-    func parser(_ parser: XMLParser, foundCharacters string: String) { text += string }
-
-    func parser(
-        _ parser: XMLParser, didEndElement element: String, namespaceURI: String?, qualifiedName: String?
-    ) {
+    private func end(_ element: String) {
         let isSolution = path.contains("Solution")
         if element == "Duration", let duration = Int(text.trimmingCharacters(in: .whitespacesAndNewlines)) {
             if isSolution { place { $0.duration = duration } } else { edit { $0.duration = duration } }
@@ -133,9 +138,7 @@ private final class ArchiveReader: NSObject, XMLParserDelegate {
     }
 
     private func edit(_ change: (inout Event) -> Void) {
-        guard let currentEvent, var event = events[currentEvent] else { return }
-        change(&event)
-        events[currentEvent] = event
+        if let currentEvent { change(&events[currentEvent, default: Event()]) }
     }
 
     private func place(_ change: (inout Placed) -> Void) {

@@ -1,0 +1,55 @@
+public import Foundation
+import Kernel
+
+/// An XML file that somebody brings, read with expat. Foundation's `XMLParser` traps on a damaged file whose bytes are no UTF-8.
+public enum XMLFile {
+    /// What stands in the file, in its order. Names come without their prefixes.
+    public enum Event: Sendable, Equatable {
+        case begins(String, attributes: [String: String])
+        case text(String)
+        case ends(String)
+    }
+
+    /// The file is damaged or cut off, declares entities, is nested too deeply, or has an attribute that is no name of anything.
+    public struct Unreadable: Error, Sendable, Equatable {
+        public let line: Int
+    }
+
+    /// Reads a file in UTF-8, UTF-16, or the encoding of one byte a letter that it declares.
+    public static func read(_ data: Data, _ handle: @escaping (Event) -> Void) throws(Unreadable) {
+        guard data.count <= TableLimits.unpacked, let markup = try? Markup(Reader(handle)) else { throw Unreadable(line: 1) }
+        do {
+            try data.withUnsafeBytes { try markup.take($0, isLast: true) }
+        } catch {
+            throw Unreadable(line: markup.line)
+        }
+    }
+
+    private final class Reader: MarkupReader {
+        private static let maximumDepth = 100
+        /// In bytes; a list of all teachers of a school fits.
+        private static let maximumAttributeLength = 8192
+        private let handle: (Event) -> Void
+        private var depth = 0
+
+        init(_ handle: @escaping (Event) -> Void) { self.handle = handle }
+
+        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+            depth += 1
+            let all = attributes.all
+            guard depth <= Self.maximumDepth, all.values.allSatisfy({ $0.utf8.count <= Self.maximumAttributeLength && $0.canBeKept }) else {
+                throw Archive.damaged
+            }
+            handle(.begins(name, attributes: all))
+        }
+
+        func says(_ text: UnsafeBufferPointer<CChar>) {
+            handle(.text(String(decoding: text.map { UInt8(bitPattern: $0) }, as: UTF8.self)))
+        }
+
+        func ends(_ name: String) {
+            depth -= 1
+            handle(.ends(name))
+        }
+    }
+}
