@@ -74,6 +74,14 @@ import Web
         """
     }
 
+    @Test("whatever a server writes as its reason can be stored") func reasons() throws {
+        let address = "returns+0123456789abcdef0123456789abcdef@school.test"
+        let zero = try #require(DeliveryReport(Data(report(to: address, said: "550 User\0 unknown").utf8)))
+        #expect(zero.reason == "550 User unknown")
+        let heavy = try #require(DeliveryReport(Data(report(to: address, said: "a" + String(repeating: "\u{301}", count: 9000)).utf8)))
+        #expect(heavy.reason == "failed")
+    }
+
     @Test("a letter that comes back is known by its own mark, and nothing more goes where there is no mailbox") func comesBack()
         async throws
     {

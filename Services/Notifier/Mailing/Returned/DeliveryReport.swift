@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 
 /// What a mail server says of a letter that it took and could not deliver (RFC 3464), as far as it matters here.
 struct DeliveryReport: Sendable, Equatable {
@@ -26,7 +27,9 @@ struct DeliveryReport: Sendable, Equatable {
         let said = fields["diagnostic-code"].map { $0.split(separator: ";", maxSplits: 1).last.map(String.init) ?? $0 }
         status = fields["status"].flatMap(DeliveryStatus.init(in:)) ?? said.flatMap(DeliveryStatus.init(in:))
         let reason = (said ?? fields["status"] ?? action).trimmingCharacters(in: .whitespaces)
-        self.reason = String(reason.prefix(300))
+        // By signs and without the character 0, so that the database takes it whatever the server wrote.
+        let signs = String(reason.unicodeScalars.filter { $0.value != 0 }.prefix(300))
+        self.reason = signs.canBeKept ? signs : action
     }
 
     /// The fields of the part that programs read, folded lines in one; of a name that stands there twice the first.
