@@ -2,7 +2,7 @@
 public struct Phrase: Sendable {
     private let write: @Sendable (Visit) -> String
 
-    /// For a text with a sum or a day in it: `Phrase { $0.tr("Up to %@.", $0.format.money(limit)) }`.
+    /// For a text with a sum or a day in it, which only a visit can write.
     public init(_ write: @escaping @Sendable (Visit) -> String) { self.write = write }
 
     /// An English text of the catalogue, its `%@` filled in.
