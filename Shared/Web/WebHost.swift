@@ -138,6 +138,20 @@ public struct WebHost: Sendable {
     private func answer(
         _ request: Request, parameters: Parameters, _ route: RouteBook.Route, files: [String]
     ) async -> Response {
+        var sent: Sent?
+        let response = await attempt(request, parameters: parameters, route, files: files, &sent)
+        guard response.status == .notFound, case .permitted = route.door else { return response }
+        for resolved in (try? await FormTokens.resolve(parameters, of: request, in: database)) ?? [] {
+            let other = await attempt(request, parameters: resolved, route, files: files, &sent)
+            if other.status != .notFound { return other }
+        }
+        return response
+    }
+
+    /// - Parameter sent: the request's body once it has been read, which it can be only once.
+    private func attempt(
+        _ request: Request, parameters: Parameters, _ route: RouteBook.Route, files: [String], _ sent: inout Sent?
+    ) async -> Response {
         let now = clock()
         // What is known of the reader alone. Refusals show this one, so that they tell nothing of what was asked about.
         var outside = outline(request, parameters, now)
@@ -146,7 +160,8 @@ public struct WebHost: Sendable {
         do {
             // Much is read of nobody before the door has let him in.
             let isLarge = route.most > Oversize.usual
-            var body = isLarge ? Sent() : try await Sent.with(request, most: route.most)
+            if !isLarge, sent == nil { sent = try await Sent.with(request, most: route.most) }
+            var body = sent ?? Sent()
             switch route.door {
             case .open:
                 let token = try? await token(of: request)
@@ -187,7 +202,10 @@ public struct WebHost: Sendable {
                 if let refusal = try refusal(found.decision, outside, request) { return refusal }
                 // A program gets the empty list that it asked for; a person is told why it is empty.
                 if let topic = found.closed, !outside.wantsJSON, let refusal = try refusal(.notEntitled(topic), outside, request) { return refusal }
-                if isLarge { body = try await Sent.with(request, most: route.most) }
+                if sent == nil {
+                    body = try await Sent.with(request, most: route.most)
+                    sent = body
+                }
                 visit = outline(
                     request, parameters, now, token: token, body: body, subject: found.subject, zone: found.zone,
                     schools: found.schools)

@@ -28,6 +28,10 @@ private final class Count: Sendable {
     var now: Int { value.load(ordering: .relaxed) }
 }
 
+private final class Clubs: Sendable {
+    let owners = Mutex<[UUID: UUID]>([:])
+}
+
 /// Forms as browsers send them: what is refused, and what is sent again.
 @Suite("Forms", .database(.messaging, DirectoryParts.migrations, .web)) struct FormTests {
     let database = TestDatabase.current.database
@@ -63,6 +67,7 @@ private final class Count: Sendable {
         let refuse: @Sendable (Visit) async throws -> Typed = { visit in
             Typed(limit: .text("limit", "Предел", value: try await visit.form()["limit"] ?? "", wrong: "Напишите сумму."))
         }
+        let clubs = Clubs()
         var book = RouteBook(service: "test")
         book.form("/test/limit", .enterLessons, about: .anySchool, again: { visit, _ in try await refuse(visit) }) { _ in
             throw FieldErrors(["limit": "x"])
@@ -76,6 +81,21 @@ private final class Count: Sendable {
             try await Task.sleep(for: .milliseconds(30))
             made.one()
             return .seeOther("/test/things/\(made.now)")
+        }
+        // Everybody has clubs of his own, which nobody else finds.
+        book.post("/test/clubs", .enterLessons, about: .anySchool) { [database] visit in
+            let form = try await visit.form()
+            let id = form.newID("club", of: visit.viewer.personID, at: visit.now)
+            try await database.transaction { try FormTokens.note(form, made: id, as: "club", visit, in: $0) }
+            clubs.owners.withLock { $0[id] = visit.viewer.personID }
+            return .seeOther("/test/clubs/\(id.text)")
+        }
+        let ofClub = RouteSubject.resolved { visit, _ in
+            let club = try visit.uuid("club")
+            return clubs.owners.withLock { $0[club] } == visit.viewer.personID ? .school(school) : nil
+        }
+        book.post("/test/clubs/{club}", .enterLessons, about: ofClub) { visit in
+            .seeOther("/test/clubs/\(try visit.uuid("club").text)?name=\(try await visit.form()["name"] ?? "")")
         }
         var pages = try Pages(nil, prefix: "/test")
         try pages.add(
@@ -136,6 +156,25 @@ private final class Count: Sendable {
                 kept.count == 1 && kept.allSatisfy { $0.range(of: Data("много".utf8)) == nil && $0.range(of: Data("html".utf8)) == nil })
             #expect(try await post(client, "/test/limit", "limit=x", own, byBrowser: false).status == .unprocessableContent)
             #expect(try await get(client, "/test/entrance", nil).status == .notFound)
+        }
+    }
+
+    @Test("a program names what it made by its token; the same token of another hides nothing and opens nothing") func tokens() async throws
+    {
+        let (own, other) = (try await cookie(of: director), try await cookie(of: teacher))
+        try await withClient { client in
+            func send(_ path: String, _ body: String, _ cookie: String) async throws -> String? {
+                try await post(client, path, body, cookie, byBrowser: false).headers[.location]
+            }
+            let token = UUID().text
+            let first = try #require(try await send("/test/clubs", "id=\(token)", own))
+            #expect(first != "/test/clubs/\(token)")
+            #expect(try await send("/test/clubs/\(token)", "name=a", own) == "\(first)?name=a")
+            #expect(try await post(client, "/test/clubs/\(token)", "name=a", other, byBrowser: false).status == .notFound)
+            let second = try #require(try await send("/test/clubs", "id=\(token)", other))
+            #expect(try await send("/test/clubs/\(token)", "name=b", other) == "\(second)?name=b")
+            _ = try await send("/test/clubs", "id=\(first.suffix(36))", other)
+            for path in [first, "/test/clubs/\(token)"] { #expect(try await send(path, "name=c", own) == "\(first)?name=c") }
         }
     }
 

@@ -9,7 +9,7 @@ struct KeptRows: Sendable {
     private let all: String
 
     /// What a sender gets back, with what he has typed.
-    private static let ofSenders = ["web_sent_form", "web_refused_page"]
+    private static let ofSenders = ["web_sent_form", "web_refused_page", "web_form_token"]
 
     init(_ database: Database) async throws {
         self.database = database
@@ -25,6 +25,9 @@ struct KeptRows: Sendable {
             "select '\(table) ' || t::text as line, \(columns.joined(separator: " || ")) as ids from \(table) t"
         }.joined(separator: " union all ")
     }
+
+    /// An identifier that was sent as a form's token names, for its sender, what the form has made: from here on it does not.
+    func forgetTokens() async throws { try await database.execute("delete from web_form_token") }
 
     func everything() async throws -> Set<String> {
         Set(try await database.rows("select line from (\(unescaped: all)) kept", as: String.self))

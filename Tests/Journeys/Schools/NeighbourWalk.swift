@@ -149,7 +149,10 @@ struct NeighbourWalk {
         sent += 1
         let seen = Seen(status: response.status.code, body: Array(response.body.readableBytesView))
         #expect(seen.status != 500, "\(said)")
-        if request.method != .get, seen.status < 400 { try await expectUnchanged(said) }
+        if request.method != .get, seen.status < 400 {
+            try await expectUnchanged(said)
+            try await kept.forgetTokens()
+        }
         return seen
     }
 
