@@ -105,6 +105,7 @@ import Testing
         let times = try #require(WeeklyTime.read("Пятница 15.00 - 15.45; ср. 9:30–10:15"))
         #expect(times.map(\.weekday) == [3, 5] && times.map(\.starts.text) == ["9:30", "15:00"])
         #expect(WeeklyTime.read("wed 15:00–15:45")?.first?.ends.text == "15:45")
+        #expect(WeeklyTime.read("ср 9:30–10:15 пт 15:00–15:45") == times && WeeklyTime.read(WeeklyTime.typed(times)) == times)
         for wrong in ["", "вчера 15:00–15:45", "ср 15:00", "ср 16:00–15:00", "ср 15:00–16:00, ср 15:30–16:30", "ср 25:00–26:00"] {
             #expect(WeeklyTime.read(wrong) == nil, "\(wrong)")
         }

@@ -80,7 +80,7 @@ extension ClassGroupsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
         let (viewer, today) = (visit.viewer, visit.today)
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let read = try await database.read { tx in try Reading(schoolClass, viewer, today, in: tx) }
         title = visit.tr("%@: groups", read.record.name.text)
         size = visit.trn(read.pupils.count, "%d pupil", "%d pupils")
@@ -97,34 +97,34 @@ extension ClassGroupsPage {
         }
         hasTeachings = !teachings.isEmpty
         mayManage = read.mayManage
+        let isDividing = visit.path.hasSuffix("/divisions")
+        let placed = isDividing ? nil : form.reader?[GroupInputs.placing.subject]
         divisions = read.divisions.enumerated().map { index, division in
-            Self.division(
-                division, index, read, typed: typed?["count"] == nil && typed?["subject"] == division.subject ? typed : nil, wrong: wrong,
-                visit)
+            Self.division(division, index, read, form.ifSent(placed == division.subject))
         }
         place = "/journal/classes/\(schoolClass.text)/groups"
         divide = "/journal/classes/\(schoolClass.text)/divisions"
-        dividing = read.mayManage ? Self.dividing(read, typed: typed, wrong: wrong, visit) : []
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        dividing = read.mayManage ? Self.dividing(read, form.ifSent(isDividing)) : []
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = wrong?["form"]
     }
 
-    private static func division(
-        _ division: SchoolDivisions.Division, _ index: Int, _ read: Reading, typed: Form?, wrong: FieldErrors?, _ visit: Visit
-    ) -> Division {
+    private static func division(_ division: SchoolDivisions.Division, _ index: Int, _ read: Reading, _ form: FormRenderer) -> Division {
+        let (inputs, visit) = (GroupInputs.placing, form.visit)
         let groups = division.groups
         let rows = read.pupils.enumerated().map { number, pupil -> Row in
             let name = pupil.name?.listed ?? pupil.pupilCode
             let places = division.places[pupil.id] ?? []
-            let field = "place-\(pupil.id.text)"
+            let input = inputs.place.row(pupil.id.text)
             // Whoever is in two groups has no choice made for him.
-            let now = places.count > 1 ? "two" : places.first?.text ?? "none"
-            let chosen = typed?[field] ?? now
-            let choices = groups.map { ($0.id.text, $0.title) } + [("none", visit.tr("no group"))]
+            let now = places.count > 1 ? "two" : (places.first.map(GroupInputs.Place.group) ?? .nowhere).text
+            let chosen = form.reader?.sentText(of: input) ?? now
+            let choices = groups.map { ($0.id.text, $0.title) } + [(GroupInputs.Place.nowhere.text, visit.tr("no group"))]
+            let trouble = places.isEmpty ? visit.tr("in no group") : places.count > 1 ? visit.tr("in two groups") : nil
             return Row(
-                number: number + 1, name: name, field: field, wasField: "was-\(field)", was: now,
+                number: number + 1, name: name, field: input.name, wasField: inputs.was.row(input.name).name, was: now,
                 places: choices.map { Place(value: $0.0, words: "\(name): \($0.1)", isChosen: $0.0 == chosen) },
-                trouble: places.isEmpty ? visit.tr("in no group") : places.count > 1 ? visit.tr("in two groups") : nil)
+                trouble: form.errors[input] ?? trouble)
         }
         func names(_ fits: ([UUID]) -> Bool) -> String {
             read.pupils.filter { fits(division.places[$0.id] ?? []) }.map { $0.name?.listed ?? $0.pupilCode }.joined(separator: ", ")
@@ -143,52 +143,34 @@ extension ClassGroupsPage {
             troubles: [
                 none.isEmpty ? nil : visit.tr("In no group: %@", none), two.isEmpty ? nil : visit.tr("In two groups: %@", two),
             ].compactMap(\.self),
-            teachers: read.mayManage ? groups.map { naming($0, read, typed, visit) } : [],
-            from: .day(
-                "from", visit.tr("From which day"), value: typed?["from"] ?? read.day.iso,
-                hint: visit.tr("Lessons before it stay with the group of that time."), wrong: typed == nil ? nil : wrong?["from"],
-                isRequired: true, id: "from-\(index)"), isOpen: typed != nil || !none.isEmpty || !two.isEmpty || read.divisions.count == 1)
+            teachers: read.mayManage ? groups.map { naming($0, read, form) } : [],
+            from: form.field(
+                inputs.from, read.day, hint: visit.tr("Lessons before it stay with the group of that time."), id: "from-\(index)"),
+            isOpen: form.typed != nil || !none.isEmpty || !two.isEmpty || read.divisions.count == 1)
     }
 
-    private static func naming(_ group: GroupRecord, _ read: Reading, _ typed: Form?, _ visit: Visit) -> Naming {
-        let field = "teacher-\(group.id.text)"
-        let present = (read.teachers[group.id] ?? []).first?.personID.text ?? ""
-        let chosen = typed?[field] ?? present
-        let staff = read.staff.map { Field.Choice($0.id.text, $0.name.initials, isChosen: $0.id.text == chosen) }
+    private static func naming(_ group: GroupRecord, _ read: Reading, _ form: FormRenderer) -> Naming {
+        let (inputs, visit) = (GroupInputs.placing, form.visit)
+        let input = inputs.teacher.row(group.id.text)
+        let present = (read.teachers[group.id] ?? []).first?.personID
         return Naming(
-            teacher: .choice(
-                field, visit.tr("%@: teacher", group.title), [.init("", visit.tr("not named"), isChosen: chosen.isEmpty)] + staff, id: field
-            ),
-            wasField: "was-\(field)", was: present)
+            teacher: form.field(
+                input, present, among: read.staff.map { ($0.id, $0.name.initials) }, blank: visit.tr("not named"),
+                label: visit.tr("%@: teacher", group.title)),
+            wasField: inputs.was.row(input.name).name, was: input.text(of: present, for: visit))
     }
 
-    private static func dividing(_ read: Reading, typed: Form?, wrong: FieldErrors?, _ visit: Visit) -> [Field] {
-        let typed = typed?["count"] == nil ? nil : typed
-        func choice(_ name: String, _ label: String, _ choices: [(String, String)], hint: String? = nil) -> Field {
-            .choice(name, label, choices.map { .init($0.0, $0.1, isChosen: typed?[name] == $0.0) }, hint: hint, wrong: wrong?[name])
-        }
+    private static func dividing(_ read: Reading, _ form: FormRenderer) -> [Field] {
+        let inputs = GroupInputs.dividing
         let divided = Set(read.divisions.map(\.subject))
         let subjects = read.subjects.filter { !divided.contains($0) }
-        let subject: Field =
-            subjects.isEmpty
-            ? .text("subject", visit.tr("Subject"), value: typed?["subject"] ?? "", wrong: wrong?["subject"], most: 80, isRequired: true)
-            : choice("subject", visit.tr("Subject"), subjects.map { ($0, $0) })
         let others = read.classes.filter { $0.id != read.record.id && $0.name.grade == read.record.name.grade }
         return [
-            subject, choice("count", visit.tr("How many groups"), (2...4).map { ("\($0)", "\($0)") }),
-            choice(
-                "deal", visit.tr("Who goes where"),
-                [
-                    (FirstDeal.bySurname.rawValue, visit.tr("in equal parts, by surname")),
-                    (FirstDeal.byGender.rawValue, visit.tr("boys and girls")),
-                    (FirstDeal.nobody.rawValue, visit.tr("I place everybody myself")),
-                ]),
-            choice(
-                "with", visit.tr("Together with another class"),
-                [("", visit.tr("no, this class alone"))] + others.map { ($0.id.text, $0.name.text) }),
-            .day(
-                "from", visit.tr("From which day"), value: typed?["from"] ?? read.begin.iso, wrong: typed == nil ? nil : wrong?["from"],
-                isRequired: true),
+            subjects.isEmpty ? form.field(inputs.subject) : form.field(inputs.subject, among: subjects.map { ($0, $0) }),
+            form.field(inputs.count, among: GroupInputs.Dividing.counts.map { ($0, "\($0)") }),
+            form.field(inputs.deal),
+            form.field(inputs.otherClass, among: others.map { ($0.id, $0.name.text) }, blank: form.visit.tr("no, this class alone")),
+            form.field(inputs.from, read.begin),
         ]
     }
 

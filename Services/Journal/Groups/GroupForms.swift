@@ -38,69 +38,52 @@ struct GroupForms {
         return found
     }
 
-    /// A day that was typed or chosen; within a year, so that a slip of the finger does not move a class to another century.
-    private static func day(_ form: Form, _ visit: Visit) throws -> Day {
-        guard let day = Day(form["from"] ?? ""), abs(day.days(until: visit.today)) <= 400 else {
-            throw FieldErrors(["from": visit.tr("A day of this school year or the next.")])
-        }
-        return day
-    }
-
-    private static func line(_ name: String, _ form: Form, _ visit: Visit) throws -> String {
-        let words = (form[name] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        guard !words.isEmpty, words.count <= 80 else { throw FieldErrors([name: visit.tr("Write up to %@ characters.", 80)]) }
-        return words
-    }
-
     // MARK: - A class
 
     func divide(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let form = try await visit.form()
+        let (inputs, reader) = (GroupInputs.dividing, try await visit.formReader())
         let school = try await school(ofClass: schoolClass)
-        let subject = try Self.line("subject", form, visit)
-        guard let count = Int(form["count"] ?? ""), (2...4).contains(count), let deal = FirstDeal(rawValue: form["deal"] ?? "") else {
-            throw Problem.badRequest
-        }
+        let (subject, count, deal, other, from) = try reader.read(inputs.subject, inputs.count, inputs.deal, inputs.otherClass, inputs.from)
         let isByGender = deal == .byGender
-        if isByGender, count != 2 { throw FieldErrors(["count": visit.tr("Boys and girls are two groups.")]) }
-        let from = try Self.day(form, visit)
+        if isByGender, count != 2 { throw FieldErrors(inputs.count, visit.tr("Boys and girls are two groups.")) }
         var classes = [schoolClass]
-        if let other = form["with"], !other.isEmpty {
-            guard let id = UUID(uuidString: other), id != schoolClass, try await self.school(ofClass: id) == school else {
-                throw Problem.badRequest
-            }
-            classes.append(id)
+        if let other {
+            guard other != schoolClass, try await self.school(ofClass: other) == school else { throw Problem.badRequest }
+            classes.append(other)
         }
         let titles = isByGender ? [visit.tr("Boys"), visit.tr("Girls")] : (1...count).map { visit.tr("Group %@", $0) }
         let division = DivideClass(school: school, classes: classes, subject: subject, titles: titles, deal: deal, from: from)
         do {
             try await change(school) { try division.run(in: $0) }
         } catch DivideClass.Refused.alreadyDivided {
-            throw FieldErrors(["subject": visit.tr("The class is divided for this subject already.")])
+            throw FieldErrors(inputs.subject, visit.tr("The class is divided for this subject already."))
         }
         return .seeOther("/journal/classes/\(schoolClass.text)/groups?saved=1")
     }
 
     func place(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let form = try await visit.form()
+        let (inputs, reader) = (GroupInputs.placing, try await visit.formReader())
         let school = try await school(ofClass: schoolClass)
-        let from = try Self.day(form, visit)
+        var errors = FieldErrors()
         /// What stayed as the page showed it is nobody's wish: meanwhile another may have changed it.
-        func changed(_ prefix: String, none: String) -> [UUID: UUID?] {
-            var wishes: [UUID: UUID?] = [:]
-            for (name, values) in form.values where name.hasPrefix(prefix) {
-                guard let id = UUID(uuidString: String(name.dropFirst(prefix.count))), let value = values.first,
-                    form["was-\(name)"] != value
+        func changed<Value>(_ column: Input<Value?>) -> [UUID: Value?] {
+            var wishes: [UUID: Value?] = [:]
+            for row in reader.rows(of: column) {
+                let input = column.row(row)
+                guard let id = UUID(uuidString: row), let sent = reader.sentText(of: input),
+                    sent != reader.sentText(of: inputs.was.row(input.name))
                 else { continue }
-                if value == none { wishes.updateValue(nil, forKey: id) } else if let group = UUID(uuidString: value) { wishes[id] = group }
+                wishes.updateValue(reader.read(input, noting: &errors), forKey: id)
             }
             return wishes
         }
+        let places = changed(inputs.place).compactMapValues(\.self).mapValues(\.groupID)
+        let teachers = changed(inputs.teacher)
+        let from = try reader.read(inputs.from, besides: errors)
         let placing = PlacePupils(
-            schoolClass: schoolClass, subject: form["subject"] ?? "", places: changed("place-", none: "none"),
-            teachers: changed("teacher-", none: ""), from: from)
+            schoolClass: schoolClass, subject: reader[inputs.subject] ?? "", places: places, teachers: teachers, from: from)
         do {
             try await change(school) { try placing.run(in: $0) }
         } catch PlacePupils.Refused.noTeacherHere {
@@ -113,14 +96,12 @@ struct GroupForms {
 
     func found(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let form = try await visit.form()
-        guard let kind = GroupKind(rawValue: form["kind"] ?? ""), GroupsPage.kinds.contains(kind) else { throw Problem.badRequest }
-        let title = try Self.line("title", form, visit)
-        let subject = try Self.line("subject", form, visit)
+        let (inputs, reader) = (GroupInputs.founding, try await visit.formReader())
+        let (kind, title, subject, ticked) = try reader.read(inputs.kind, inputs.title, inputs.subject, inputs.classes)
         let known = Set(try await database.read { try Directory.classes(ofSchool: school, in: $0) }.map(\.id))
-        let classes = Set(form.all("class").compactMap { UUID(uuidString: $0) }).intersection(known).sorted()
-        if kind == .merged, classes.count < 2 { throw FieldErrors(["class": visit.tr("Choose at least two classes.")]) }
-        let id = form.newID("group", of: school, at: visit.now)
+        let classes = Set(ticked).intersection(known).sorted()
+        if kind == .merged, classes.count < 2 { throw FieldErrors(inputs.classes, visit.tr("Choose at least two classes.")) }
+        let id = reader.form.newID("group", of: school, token: inputs.token.name, at: visit.now)
         try await change(school) { tx in
             if try StudyGroups.found(id, kind, title, subject, classes: classes, school: school, in: tx) {
                 try GroupStates.changed([id], in: tx)
@@ -131,7 +112,7 @@ struct GroupForms {
 
     func rename(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
-        let title = try Self.line("title", try await visit.form(), visit)
+        let title = try await visit.formReader().read(GroupInputs.title)
         try await change(group.schoolID) { try StudyGroups.rename(group.id, title, in: $0) }
         return .seeOther("/journal/groups/\(group.id.text)?saved=1")
     }
@@ -148,13 +129,16 @@ struct GroupForms {
 
     func appoint(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
-        let form = try await visit.form()
-        let subject = try group.subject ?? Self.line("subject", form, visit)
-        let from = try Self.day(form, visit)
+        let (inputs, reader) = (GroupInputs.appointing, try await visit.formReader())
+        var errors = FieldErrors()
+        let subject = group.subject ?? reader.read(inputs.subject, noting: &errors) ?? ""
+        let (teacher, from) = try reader.read(inputs.teacher, inputs.from, besides: errors)
         let staff = try await database.read { try Directory.staff(ofSchool: group.schoolID, roles: Self.teachers, in: $0) }
-        guard let teacher = staff.first(where: { $0.id.text == form["teacher"]?.lowercased() }) else { throw Problem.badRequest }
+        guard staff.contains(where: { $0.id == teacher }) else {
+            throw FieldErrors(inputs.teacher, visit.tr("Choose a teacher of the school."))
+        }
         try await change(group.schoolID) { tx in
-            if try GroupPeople.appoint(teacher.id, group.id, teaching: subject, from: from, in: tx) {
+            if try GroupPeople.appoint(teacher, group.id, teaching: subject, from: from, in: tx) {
                 try GroupStates.changed([group.id], in: tx)
             }
         }
@@ -163,7 +147,8 @@ struct GroupForms {
 
     func dismiss(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
-        let (person, subject) = (try visit.uuid("person"), visit.query("subject") ?? group.subject ?? "")
+        let person = try visit.uuid("person")
+        let subject = visit.queryReader.soughtName(GroupInputs.taughtSubject) ?? group.subject ?? ""
         try await change(group.schoolID) { tx in
             if try GroupPeople.dismiss(person, group.id, teaching: subject, from: visit.today, in: tx) {
                 try GroupStates.changed([group.id], in: tx)
@@ -176,10 +161,9 @@ struct GroupForms {
     func join(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
         guard !group.kind.takesWholeClasses, group.kind != .subgroup else { throw Problem.notFound }
-        let form = try await visit.form()
-        let from = try Self.day(form, visit)
-        let chosen = form.all("pupil").compactMap { UUID(uuidString: $0) }
-        guard !chosen.isEmpty else { throw FieldErrors(["pupil": visit.tr("Tick whoever joins the group.")]) }
+        let (inputs, reader) = (GroupInputs.joining, try await visit.formReader())
+        let (chosen, from) = try reader.read(inputs.pupils, inputs.from)
+        guard !chosen.isEmpty else { throw FieldErrors(inputs.pupils, visit.tr("Tick whoever joins the group.")) }
         try await change(group.schoolID) { tx in
             // Nobody of another school, and of a group of classes nobody of another class. Who has a contract comes and goes by it.
             let contracted = try StudyContract.learners(of: group.id, on: visit.today, in: tx)
@@ -193,7 +177,7 @@ struct GroupForms {
             }
             if isChanged { try GroupStates.changed([group.id], in: tx) }
         }
-        let home = form["home"].map { "&class=\($0.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" } ?? ""
+        let home = reader[inputs.home].map { "&class=\($0.text)" } ?? ""
         return .seeOther("/journal/groups/\(group.id.text)?saved=1\(home)")
     }
 

@@ -61,10 +61,9 @@ struct GroupPage: Page {
 extension GroupPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let group = try visit.uuid("group")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let home = (typed?["home"] ?? visit.query("class")).flatMap { UUID(uuidString: $0) }
-        // Several forms stand here; what was typed, and what is wrong with it, belongs to the one that was sent.
-        let isJoining = typed != nil && visit.path.hasSuffix("/pupils")
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let (inputs, joining) = (GroupInputs.joining, form.ifSent(visit.path.hasSuffix("/pupils")))
+        let home = joining.reader?[inputs.home] ?? visit.query(GroupInputs.offeredClass)
         let read = try await database.read { tx in try Reading(group, visit.viewer, visit.today, home: home, in: tx) }
         let record = read.record
         let address = "/journal/groups/\(group.text)"
@@ -115,7 +114,7 @@ extension GroupPage {
         places = record.kind == .subgroup && read.mayManage ? record.classIDs.first.map { "/journal/classes/\($0.text)/groups" } : nil
         self.address = address
         mayManage = read.mayManage
-        naming = read.staff.isEmpty ? [] : Self.naming(read, isJoining ? nil : typed, isJoining ? nil : wrong, visit)
+        naming = read.staff.isEmpty ? [] : Self.naming(read, form.ifSent(visit.path.hasSuffix("/teachers")))
         hasNaming = !naming.isEmpty
         self.homes =
             read.mayManage && isListed
@@ -123,41 +122,31 @@ extension GroupPage {
                 visit.tr("Classes"),
                 read.choosable.map { .init($0.name.text, "\(address)?class=\($0.id.text)#add", isCurrent: $0.id == home) }) : nil
         self.home = home?.text ?? ""
-        let ticked = Set(typed?.all("pupil") ?? [])
+        let ticked = Set(joining.reader?[inputs.pupils] ?? [])
         boxes = read.candidates.map {
             Box(
                 id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.name?.listed ?? $0.pupilCode,
-                isChosen: ticked.contains($0.id.text))
+                isChosen: ticked.contains($0.id))
         }
         hasBoxes = !boxes.isEmpty
-        wrongPupils = wrong?["pupil"]
-        from = .day(
-            "from", visit.tr("From which day"), value: (isJoining ? typed?["from"] : nil) ?? read.day.iso,
-            wrong: isJoining ? wrong?["from"] : nil, isRequired: true, id: "from-pupils")
+        wrongPupils = joining.errors[inputs.pupils]
+        from = joining.field(inputs.from, read.day, id: "from-pupils")
         mayRename = read.mayManage && record.kind != .wholeClass
-        name = .text(
-            "title", visit.tr("What it is called"), value: typed?["title"] ?? record.title, wrong: wrong?["title"], autocomplete: "off",
-            most: 80,
-            isRequired: true)
+        name = form.field(GroupInputs.title, record.title)
         closing =
             mayRename && !read.isOfProgramme
             ? Confirmation(
                 id: "close", button: visit.tr("Close the group"), heading: record.title,
                 sentence: visit.tr("Nobody learns or teaches there from today; what was stays to be read."), action: "\(address)/end",
                 decision: visit.tr("Close the group")) : nil
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
-    private static func naming(_ read: Reading, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> [Field] {
-        let staff = read.staff.map { Field.Choice($0.id.text, $0.name.full, isChosen: typed?["teacher"] == $0.id.text) }
-        let subject: Field? =
-            read.record.subject == nil
-            ? .text(
-                "subject", visit.tr("Subject"), value: typed?["subject"] ?? "", wrong: wrong?["subject"], autocomplete: "off", most: 80,
-                isRequired: true) : nil
+    private static func naming(_ read: Reading, _ form: FormRenderer) -> [Field] {
+        let inputs = GroupInputs.appointing
         return [
-            .choice("teacher", visit.tr("Teacher"), staff), subject,
-            .day("from", visit.tr("From which day"), value: typed?["from"] ?? read.day.iso, wrong: wrong?["from"], isRequired: true),
+            form.field(inputs.teacher, among: read.staff.map { ($0.id, $0.name.full) }),
+            read.record.subject == nil ? form.field(inputs.subject) : nil, form.field(inputs.from, read.day),
         ].compactMap(\.self)
     }
 

@@ -10,24 +10,36 @@ enum GroupRoutes {
         let (schoolClass, group) = (RouteSubject.schoolClass(parameter: "class"), RouteSubject.group(parameter: "group"))
         book.page("/journal/groups", .seeGroups, about: .anySchool) { try await GroupsPage(for: $0, database) }
         book.form(
-            "/journal/schools/{school}/groups", .manageGroups, about: .school(parameter: "school"),
-            again: { visit, wrong in
-                try await GroupsPage(
-                    for: visit, database, typed: (school: try visit.uuid("school"), form: try await visit.form(), wrong: wrong))
-            }
+            "/journal/schools/{school}/groups", .manageGroups, about: .school(parameter: "school"), inputs: GroupInputs.founding,
+            again: { try await GroupsPage(for: $0, database, wrong: $1) }
         ) { try await forms.found($0) }
 
-        book.page("/journal/classes/{class}/groups", .seeGroups, about: schoolClass) { try await ClassGroupsPage(for: $0, database) }
+        book.page("/journal/classes/{class}/groups", .seeGroups, about: schoolClass, inputs: Input.saved) {
+            try await ClassGroupsPage(for: $0, database)
+        }
         let classAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await ClassGroupsPage(for: visit, database, wrong: wrong) }
-        book.form("/journal/classes/{class}/groups", .manageGroups, about: schoolClass, again: classAgain) { try await forms.place($0) }
-        book.form("/journal/classes/{class}/divisions", .manageGroups, about: schoolClass, again: classAgain) { try await forms.divide($0) }
+        book.form("/journal/classes/{class}/groups", .manageGroups, about: schoolClass, inputs: GroupInputs.placing, again: classAgain) {
+            try await forms.place($0)
+        }
+        book.form("/journal/classes/{class}/divisions", .manageGroups, about: schoolClass, inputs: GroupInputs.dividing, again: classAgain)
+        { try await forms.divide($0) }
 
-        book.page("/journal/groups/{group}", .seeGroups, about: group) { try await GroupPage(for: $0, database) }
+        book.page("/journal/groups/{group}", .seeGroups, about: group, inputs: GroupInputs.offeredClass.and(Input.saved)) {
+            try await GroupPage(for: $0, database)
+        }
         let groupAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await GroupPage(for: visit, database, wrong: wrong) }
-        book.form("/journal/groups/{group}", .manageGroups, about: group, again: groupAgain) { try await forms.rename($0) }
-        book.form("/journal/groups/{group}/teachers", .manageGroups, about: group, again: groupAgain) { try await forms.appoint($0) }
-        book.form("/journal/groups/{group}/pupils", .manageGroups, about: group, again: groupAgain) { try await forms.join($0) }
-        book.post("/journal/groups/{group}/teachers/{person}/end", .manageGroups, about: group) { try await forms.dismiss($0) }
+        book.form("/journal/groups/{group}", .manageGroups, about: group, inputs: GroupInputs.title, again: groupAgain) {
+            try await forms.rename($0)
+        }
+        book.form("/journal/groups/{group}/teachers", .manageGroups, about: group, inputs: GroupInputs.appointing, again: groupAgain) {
+            try await forms.appoint($0)
+        }
+        book.form("/journal/groups/{group}/pupils", .manageGroups, about: group, inputs: GroupInputs.joining, again: groupAgain) {
+            try await forms.join($0)
+        }
+        book.post("/journal/groups/{group}/teachers/{person}/end", .manageGroups, about: group, inputs: GroupInputs.taughtSubject) {
+            try await forms.dismiss($0)
+        }
         book.post("/journal/groups/{group}/pupils/{person}/end", .manageGroups, about: group) { try await forms.leave($0) }
         book.post("/journal/groups/{group}/end", .manageGroups, about: group) { try await forms.close($0) }
     }

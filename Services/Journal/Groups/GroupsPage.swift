@@ -54,10 +54,9 @@ struct GroupsPage: Page {
 }
 
 extension GroupsPage {
-    /// The kinds that are made here; whole classes and their parts have places of their own.
-    static let kinds: [GroupKind] = [.merged, .club, .course]
-
-    init(for visit: Visit, _ database: Database, typed: (school: UUID, form: Form, wrong: FieldErrors)? = nil) async throws {
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+        let sent = try await FormRenderer(for: visit, errors: wrong)
+        let sentTo = try? visit.uuid("school")
         let (viewer, today) = (visit.viewer, visit.today)
         let read = try await database.read { tx -> Reading in
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
@@ -104,26 +103,17 @@ extension GroupsPage {
         ].compactMap(\.self)
         isEmpty = parts.isEmpty
         foundings = read.schools.filter { read.managed.contains($0.id) }.map { school in
-            let typed = typed.flatMap { $0.school == school.id ? $0 : nil }
-            let chosen = Set(typed?.form.all("class") ?? [])
+            let (inputs, form) = (GroupInputs.founding, sent.ifSent(school.id == sentTo))
+            let chosen = Set(form.reader?[inputs.classes] ?? [])
             return Founding(
                 address: "/journal/schools/\(school.id.text)/groups", programmes: "/journal/schools/\(school.id.text)/programmes",
-                formID: typed?.form["id"] ?? UUID.v7(at: visit.now).text,
+                formID: form.text(inputs.token, UUID.v7(at: visit.now)),
                 school: read.managed.count > 1 ? school.name : nil,
-                kind: .choice(
-                    "kind", visit.tr("What it is"),
-                    Self.kinds.map { .init($0.rawValue, visit.tr($0.english), isChosen: typed?.form["kind"] == $0.rawValue) },
-                    id: "kind-\(school.id.text)"),
-                name: .text(
-                    "title", visit.tr("What it is called"), value: typed?.form["title"] ?? "", wrong: typed?.wrong["title"],
-                    autocomplete: "off", placeholder: "10А + 10Б", most: 80, isRequired: true, id: "title-\(school.id.text)"),
-                subject: .text(
-                    "subject", visit.tr("Subject"), value: typed?.form["subject"] ?? "", wrong: typed?.wrong["subject"],
-                    autocomplete: "off",
-                    most: 80, isRequired: true, id: "subject-\(school.id.text)"),
+                kind: form.field(inputs.kind, id: "kind-\(school.id.text)"), name: form.field(inputs.title, id: "title-\(school.id.text)"),
+                subject: form.field(inputs.subject, id: "subject-\(school.id.text)"),
                 classes: read.classes.filter { $0.schoolID == school.id }.map {
-                    ClassBox(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id.text))
-                }, wrongClasses: typed?.wrong["class"])
+                    ClassBox(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id))
+                }, wrongClasses: form.errors[inputs.classes])
         }
         hasFoundings = !foundings.isEmpty
     }

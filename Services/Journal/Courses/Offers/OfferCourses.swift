@@ -18,12 +18,12 @@ struct OfferCourses {
     }
 
     func make(_ visit: Visit) async throws -> Answer {
-        let (school, form) = (try visit.uuid("school"), try await visit.form())
+        let (school, reader) = (try visit.uuid("school"), try await visit.formReader())
         let address = try await database.transaction { tx -> String in
-            let offer = try OfferForm(form, nil, staff: try Self.staff(of: school, in: tx), visit)
+            let offer = try OfferForm(reader, nil, staff: try Self.staff(of: school, in: tx))
             // The same form sent twice makes it once; another name written into it after Back is another course.
             let id =
-                form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: school, "course \(offer.title) \($0)") }
+                reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: school, "course \(offer.title) \($0)") }
                 ?? .v7(at: visit.now)
             let made = try tx.execute(
                 """
@@ -48,12 +48,12 @@ struct OfferCourses {
 
     /// More places go to those who wait.
     func change(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in
             try CourseOffer.lock(try CourseOffer.named(visit, in: tx).schoolID, in: tx)
             let known = try CourseOffer.named(visit, in: tx)
             let taken = try known.periods.map { try SignUpList.of(known, $0, in: tx).taken }.max() ?? 0
-            let offer = try OfferForm(form, known, staff: try Self.staff(of: known.schoolID, in: tx), taken: taken, visit)
+            let offer = try OfferForm(reader, known, staff: try Self.staff(of: known.schoolID, in: tx), taken: taken)
             try tx.execute(
                 """
                 update course_offer set title = \(offer.title), about = \(offer.about), teacher_id = \(offer.teacher),

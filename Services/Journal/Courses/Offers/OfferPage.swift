@@ -42,7 +42,7 @@ struct OfferPage: Page {
 
 extension OfferPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (offer, lists, pupils, teacher, staff) = try await database.read { tx in
             let offer = try CourseOffer.named(visit, in: tx)
             let lists = try offer.periods.map { try SignUpList.of(offer, $0, in: tx) }
@@ -62,7 +62,7 @@ extension OfferPage {
         parts = zip(offer.periods, lists).map { period, list in Self.part(offer, period, list, pupils, visit) }
         address = offer.address
         mayChange = staff != nil
-        fields = staff.map { OfferForm.fields(typed, offer, staff: $0, wrong, visit) } ?? []
+        fields = staff.map { OfferForm.inputs.fields(form, offer, staff: $0) } ?? []
         withdrawal =
             staff == nil || offer.periods.contains { $0.groupID != nil }
             ? nil
@@ -70,7 +70,7 @@ extension OfferPage {
                 id: "withdraw", button: visit.tr("Take the course back"), heading: offer.title,
                 sentence: visit.tr("Whoever has signed up goes to his second choice if there is room."), action: "\(address)/withdrawal",
                 decision: visit.tr("Take the course back"))
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     private static func part(

@@ -90,10 +90,10 @@ struct NewOfferPage: Page {
 extension NewOfferPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let staff = try await database.read { try OfferCourses.staff(of: school, in: $0) }
         title = visit.tr("New course")
         address = "/journal/schools/\(school.text)/course-offers"
-        fields = OfferForm.fields(typed, nil, staff: staff, wrong, visit)
+        fields = OfferForm.inputs.fields(form, nil, staff: staff)
     }
 }

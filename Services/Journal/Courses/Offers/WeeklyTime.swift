@@ -28,9 +28,15 @@ struct WeeklyTime: Sendable, Hashable, Codable {
         ["вс", "вос", "sun"],
     ]
 
-    /// Reads `ср 15:00–15:45, пт 15:00–15:45`; nil for what is not written so.
+    /// As ``read(_:)`` takes them.
+    static func typed(_ times: [WeeklyTime]) -> String {
+        times.map { "\(names[$0.weekday - 1][0]) \($0.starts.text)–\($0.ends.text)" }.joined(separator: ", ")
+    }
+
+    /// Reads `ср 15:00–15:45, пт 15:00–15:45`, with or without the comma; nil for what is not written so.
     static func read(_ text: String) -> [WeeklyTime]? {
-        let parts = text.lowercased().split(whereSeparator: { $0 == "," || $0 == ";" || $0.isNewline })
+        let parts = text.lowercased().replacing(/([0-9])\s+([а-яёa-z])/) { "\($0.output.1),\($0.output.2)" }
+            .split(whereSeparator: { $0 == "," || $0 == ";" || $0.isNewline })
             .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
         guard !parts.isEmpty, parts.count <= most else { return nil }
         var times: [WeeklyTime] = []

@@ -8,6 +8,16 @@ import Web
 
 /// A pupil chooses a course, answers when a place is offered to him, and takes his choice back.
 struct ChooseCourse {
+    struct Fields: Inputs {
+        let period = Input.identifier("period", .tr("When I want to learn"))
+        let second = Input.identifier("second", .tr("My second choice"), hint: .tr("You go there if too few pupils choose this course."))
+            .optional
+    }
+
+    static let inputs = Fields()
+    /// Whether he takes the place that is offered.
+    static let takesPlace = Input.choice("answer", among: [("yes", true, nil), ("no", false, nil)]).or(false)
+
     let database: Database
     let outbox: Outbox
 
@@ -28,17 +38,16 @@ struct ChooseCourse {
 
     /// Pressed twice he has chosen once.
     func choose(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let wanted = form["period"].flatMap { UUID(uuidString: $0) }
-        let second = form["second"].flatMap { UUID(uuidString: $0) }
+        let (inputs, reader) = (Self.inputs, try await visit.formReader())
+        let (wanted, second) = (reader[inputs.period], reader[inputs.second])
         try await database.transaction { [outbox] tx in
             // Lessons are much to read: nobody waits for it.
             let (pupil, seen, _) = try Self.named(visit, in: tx)
             guard let chosen = seen.periods.first(where: { $0.id == wanted }) else {
-                throw FieldErrors(["period": visit.tr("Choose when you want to learn.")])
+                throw FieldErrors(inputs.period, visit.tr("Choose when you want to learn."))
             }
             if let clash = try CourseClash.withLessons(of: pupil, seen, chosen, in: tx) {
-                throw FieldErrors(["period": clash.sentence(visit)])
+                throw FieldErrors(inputs.period, clash.sentence(visit))
             }
             try CourseOffer.lock(seen.schoolID, in: tx)
             let (_, offer, own) = try Self.named(visit, in: tx)
@@ -47,7 +56,7 @@ struct ChooseCourse {
                 offer.isOpen(at: visit.now), offer.isFor(pupil)
             else { throw Self.closed }
             if let clash = try CourseClash.withCourses(of: pupil.id, offer, period, in: tx) {
-                throw FieldErrors(["period": clash.sentence(visit)])
+                throw FieldErrors(inputs.period, clash.sentence(visit))
             }
             if let second { try Self.check(second, besides: offer, pupil, visit, in: tx) }
             var list = try SignUpList.of(offer, period, in: tx)
@@ -69,16 +78,16 @@ struct ChooseCourse {
         let offers = try CourseOffer.found("id = (select offer_id from course_period where id = \(second))", in: transaction)
         guard let offer = offers.first, let period = offer.periods.first(where: { $0.id == second }), offer.id != first.id,
             offer.isOpen(at: visit.now), offer.isFor(pupil)
-        else { throw FieldErrors(["second": visit.tr("Choose another course for which one can sign up now.")]) }
+        else { throw FieldErrors(inputs.second, visit.tr("Choose another course for which one can sign up now.")) }
         let clash =
             try CourseClash.withLessons(of: pupil, offer, period, in: transaction)
             ?? CourseClash.withCourses(of: pupil.id, offer, period, besides: [first.id], in: transaction)
-        if let clash { throw FieldErrors(["second": clash.sentence(visit)]) }
+        if let clash { throw FieldErrors(inputs.second, clash.sentence(visit)) }
     }
 
     /// He takes the place that is offered, or leaves it to the next.
     func answer(_ visit: Visit) async throws -> Answer {
-        let isWanted = try await visit.form()["answer"] == "yes"
+        let isWanted = try await visit.formReader()[Self.takesPlace] ?? false
         let isHis = try await change(visit) { list, person in
             if isWanted { return list.accept(person, at: visit.now) }
             list.leave(person, at: visit.now)

@@ -23,7 +23,7 @@ struct CoursePage: Page {
 
 extension CoursePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (offer, own, teacher, lists, others) = try await database.read { tx in
             let (pupil, offer, own) = try ChooseCourse.named(visit, in: tx)
             let others = try CourseOffer.found(
@@ -48,18 +48,12 @@ extension CoursePage {
         let periods = zip(offer.periods, lists).filter { $0.0.isOpen(on: visit.today) }.map { period, list in
             let places =
                 list.free > 0 ? visit.trn(list.free, "%d free place", "%d free places") : visit.tr("no free places: one can wait")
-            return Field.Choice(period.id.text, "\(period.text(visit)): \(places)", isChosen: typed?["period"] == period.id.text)
+            return (value: period.id, title: "\(period.text(visit)): \(places)")
         }
-        periodField = isOpen ? .choice("period", visit.tr("When I want to learn"), periods, wrong: wrong?["period"]) : nil
-        let seconds = others.flatMap { other in
-            other.periods.map {
-                Field.Choice($0.id.text, "\(other.title), \($0.text(visit))", isChosen: typed?["second"] == $0.id.text)
-            }
-        }
-        secondField =
-            isOpen && !seconds.isEmpty
-            ? .choice(
-                "second", visit.tr("My second choice"), [Field.Choice("", visit.tr("without a second choice"))] + seconds,
-                hint: visit.tr("You go there if too few pupils choose this course."), wrong: wrong?["second"]) : nil
+        let inputs = ChooseCourse.inputs
+        periodField = isOpen ? form.field(inputs.period, among: periods) : nil
+        let seconds = others.flatMap { other in other.periods.map { (value: Optional($0.id), title: "\(other.title), \($0.text(visit))") } }
+        let hasSecond = isOpen && (!seconds.isEmpty || form.errors[inputs.second] != nil)
+        secondField = hasSecond ? form.field(inputs.second, among: seconds, blank: visit.tr("without a second choice")) : nil
     }
 }

@@ -85,7 +85,7 @@ extension CoursesPage {
         }
         hasOffers = !offers.isEmpty
         isEmpty = own.count + offers.count == 0
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     private static func row(
