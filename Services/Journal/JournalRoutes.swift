@@ -18,49 +18,70 @@ struct JournalRoutes {
         let database = database
         let gradebook = GradebookForm(database: database, outbox: outbox)
         let remarks = RemarkForm(database: database, outbox: outbox)
+        let lesson = GradebookForm.inputs
         var book = RouteBook(service: "/journal")
-        book.get("/journal/diary", .seeDiary, about: .oneself) { try await OwnChild.answer($0, .seeDiary, page: "diary", database) }
-        book.page("/journal/children/{child}/diary", .seeDiary, about: .child(parameter: "child")) {
+        book.get("/journal/diary", .seeDiary, about: .oneself, inputs: OwnChild.query) {
+            try await OwnChild.answer($0, .seeDiary, page: "diary", database)
+        }
+        book.page("/journal/children/{child}/diary", .seeDiary, about: .child(parameter: "child"), inputs: DiaryPage.week) {
             try await DiaryPage(for: $0, database)
         }
         let homework = TickHomework(database: database)
-        book.post("/journal/children/{child}/homework/{lesson}", .seeDiary, about: .child(parameter: "child")) {
+        book.post(
+            "/journal/children/{child}/homework/{lesson}", .seeDiary, about: .child(parameter: "child"), inputs: TickHomework.inputs
+        ) {
             try await homework.answer($0)
         }
-        book.page("/journal/gradebook", .enterLessons, about: .anySchool) { try await LessonsPage(for: $0, database) }
-        book.page("/journal/classes/{class}/gradebook", .enterLessons, about: .schoolClass(parameter: "class")) {
+        book.page("/journal/gradebook", .enterLessons, about: .anySchool, inputs: LessonsPage.shownDay) {
+            try await LessonsPage(for: $0, database)
+        }
+        book.page(
+            "/journal/classes/{class}/gradebook", .enterLessons, about: .schoolClass(parameter: "class"), inputs: GradebookPage.query
+        ) {
             try await GradebookPage(for: $0, database)
         }
         book.get("/journal/classes/{class}/people", .enterLessons, about: .schoolClass(parameter: "class")) {
             try await PeopleOfClass.answer($0, database)
         }
-        book.post("/journal/classes/{class}/lessons/{day}/{number}", .enterLessons, about: .schoolClass(parameter: "class")) {
+        book.post(
+            "/journal/classes/{class}/lessons/{day}/{number}", .enterLessons, about: .schoolClass(parameter: "class"), inputs: lesson
+        ) {
             try await gradebook.save($0)
         }
-        book.page("/journal/children/{child}/remarks", .enterLessons, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/remarks", .enterLessons, about: .child(parameter: "child"), inputs: RemarkPage.query) {
             try await RemarkPage(for: $0, database)
         }
-        book.post("/journal/children/{child}/remarks", .enterLessons, about: .child(parameter: "child")) { try await remarks.write($0) }
-        book.post("/journal/children/{child}/remarks/{remark}", .enterLessons, about: .child(parameter: "child")) {
+        book.post("/journal/children/{child}/remarks", .enterLessons, about: .child(parameter: "child"), inputs: RemarkForm.inputs) {
+            try await remarks.write($0)
+        }
+        book.post(
+            "/journal/children/{child}/remarks/{remark}", .enterLessons, about: .child(parameter: "child"),
+            inputs: RemarkForm.inputs.text.and(RemarkForm.inputs.lesson)
+        ) {
             try await remarks.correct($0)
         }
-        book.post("/journal/children/{child}/remarks/{remark}/withdrawal", .enterLessons, about: .child(parameter: "child")) {
+        book.post(
+            "/journal/children/{child}/remarks/{remark}/withdrawal", .enterLessons, about: .child(parameter: "child"),
+            inputs: RemarkForm.inputs.lesson
+        ) {
             try await remarks.withdraw($0)
         }
         GroupRoutes.add(to: &book, database, outbox)
-        book.page("/journal/groups/{group}/gradebook", .enterLessons, about: .group(parameter: "group")) {
+        book.page("/journal/groups/{group}/gradebook", .enterLessons, about: .group(parameter: "group"), inputs: GradebookPage.query) {
             try await GradebookPage(for: $0, database)
         }
-        book.post("/journal/groups/{group}/lessons/{day}/{number}", .enterLessons, about: .group(parameter: "group")) {
+        book.post("/journal/groups/{group}/lessons/{day}/{number}", .enterLessons, about: .group(parameter: "group"), inputs: lesson) {
             try await gradebook.save($0)
         }
-        book.page("/journal/lessons/{lesson}", .enterLessons, about: Learners.substitute) { try await GradebookPage(for: $0, database) }
-        book.post("/journal/lessons/{lesson}", .enterLessons, about: Learners.substitute) { try await gradebook.save($0) }
+        book.page("/journal/lessons/{lesson}", .enterLessons, about: Learners.substitute, inputs: GradebookPage.query) {
+            try await GradebookPage(for: $0, database)
+        }
+        book.post("/journal/lessons/{lesson}", .enterLessons, about: Learners.substitute, inputs: lesson) { try await gradebook.save($0) }
         HomeworkForms.add(to: &book, database, outbox)
-        book.page("/journal/classes/{class}/register", .enterLessons, about: .schoolClass(parameter: "class")) {
+        book.page("/journal/classes/{class}/register", .enterLessons, about: .schoolClass(parameter: "class"), inputs: RegisterPage.query) {
             try await RegisterPage(for: $0, database)
         }
-        book.page("/journal/groups/{group}/register", .enterLessons, about: .group(parameter: "group")) {
+        book.page("/journal/groups/{group}/register", .enterLessons, about: .group(parameter: "group"), inputs: RegisterPage.query) {
             try await RegisterPage(for: $0, database)
         }
         TimetableRoutes.add(to: &book, database, outbox)

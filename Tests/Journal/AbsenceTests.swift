@@ -85,7 +85,7 @@ private func day(_ text: String) -> Day { Day(text)! }
         try await school.story { [school] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             for (form, words) in [
-                (["from": ""], "Выберите день"), (["from": "2026-11-25", "until": "2026-11-24"], "Последний день"),
+                (["from": ""], "Укажите день"), (["from": "2026-11-25", "until": "2026-11-24"], "Последний день"),
                 (["from": "2026-11-21"], "уроков нет"), (["from": "2026-11-25", "first": "3", "last": "2"], "пропущенный урок"),
                 (["from": "2026-11-25", "until": "2026-11-27", "first": "3"], "Часть дня"),
             ] as [([String: String], String)] {

@@ -5,7 +5,7 @@ import Web
 /// Where families see who is in a class.
 enum PeopleRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
-        book.get("/journal/people", .seePeopleOfClass, about: .oneself) {
+        book.get("/journal/people", .seePeopleOfClass, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seePeopleOfClass, page: "people", database)
         }
         book.page("/journal/children/{child}/people", .seePeopleOfClass, about: .child(parameter: "child")) {

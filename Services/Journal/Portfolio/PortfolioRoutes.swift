@@ -9,37 +9,46 @@ enum PortfolioRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
         let forms = AchievementForms(database: database)
         let child = RouteSubject.child(parameter: "child")
-        let most = AttachedFile.mostOfForm
-        book.get("/journal/portfolio", .seePortfolio, about: .oneself) {
+        let (most, inputs, done) = (AttachedFile.mostOfForm, AchievementForms.inputs, PortfolioDone.input)
+        book.get("/journal/portfolio", .seePortfolio, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seePortfolio, page: "portfolio", database)
         }
-        book.page("/journal/children/{child}/portfolio", .seePortfolio, about: child) { try await PortfolioPage(for: $0, database) }
-        book.page("/journal/children/{child}/new-achievement", .addAchievements, about: child) {
+        book.page("/journal/children/{child}/portfolio", .seePortfolio, about: child, inputs: done.and(PortfolioPage.openSection)) {
+            try await PortfolioPage(for: $0, database)
+        }
+        book.page("/journal/children/{child}/new-achievement", .addAchievements, about: child, inputs: AchievementInputs.adding.section) {
             try await NewAchievementPage(for: $0, database)
         }
         book.form(
             "/journal/children/{child}/new-achievement", .addAchievements, about: child, most: most,
+            inputs: inputs.and(AchievementInputs.adding),
             again: { try await NewAchievementPage(for: $0, database, wrong: $1) }
         ) { try await forms.add($0) }
         let one = "/journal/children/{child}/achievements/{achievement}"
         let again = { @Sendable (visit: Visit, wrong: FieldErrors) in try await AchievementPage(for: visit, database, wrong: wrong) }
-        book.page(one, .seePortfolio, about: child) { try await AchievementPage(for: $0, database) }
-        book.form(one, .addAchievements, about: child, most: most, again: again) { try await forms.correct($0) }
-        book.post("\(one)/rounds/{number}", .addAchievements, about: child) { try await forms.fill($0) }
+        book.page(one, .seePortfolio, about: child, inputs: done) { try await AchievementPage(for: $0, database) }
+        book.form(one, .addAchievements, about: child, most: most, inputs: inputs, again: again) { try await forms.correct($0) }
+        book.post("\(one)/rounds/{number}", .addAchievements, about: child, inputs: AchievementInputs.result) { try await forms.fill($0) }
         book.post("\(one)/withdrawal", .addAchievements, about: child) { try await forms.remove($0) }
-        book.post("\(one)/confirmation", .enterLessons, about: child) { try await forms.confirm($0) }
-        book.form("\(one)/return", .enterLessons, about: child, again: again) { try await forms.giveBack($0) }
+        book.post("\(one)/confirmation", .enterLessons, about: child, inputs: AchievementInputs.confirming) { try await forms.confirm($0) }
+        book.form("\(one)/return", .enterLessons, about: child, inputs: AchievementInputs.reason, again: again) {
+            try await forms.giveBack($0)
+        }
         book.get("\(one)/files/{file}", .seePortfolio, about: child) { try await forms.file($0) }
 
-        book.page("/journal/classes/{class}/achievements", .seeClassToday, about: .schoolClass(parameter: "class")) {
+        book.page("/journal/classes/{class}/achievements", .seeClassToday, about: .schoolClass(parameter: "class"), inputs: done) {
             try await ClassPortfolioPage(for: $0, database)
         }
-        book.page("/journal/achievements", .enterLessons, about: .anySchool) { try await TeacherPortfolioPage(for: $0, database) }
+        book.page("/journal/achievements", .enterLessons, about: .anySchool, inputs: done) {
+            try await TeacherPortfolioPage(for: $0, database)
+        }
         let points = PointsForm(database: database)
         let school = RouteSubject.school(parameter: "school")
-        book.page("/journal/schools/{school}/portfolio-points", .closePeriods, about: school) { try await PointsPage(for: $0, database) }
+        book.page("/journal/schools/{school}/portfolio-points", .closePeriods, about: school, inputs: Input.saved) {
+            try await PointsPage(for: $0, database)
+        }
         book.form(
-            "/journal/schools/{school}/portfolio-points", .closePeriods, about: school,
+            "/journal/schools/{school}/portfolio-points", .closePeriods, about: school, inputs: PointsForm.inputs,
             again: { try await PointsPage(for: $0, database, wrong: $1) }
         ) { try await points.save($0) }
     }

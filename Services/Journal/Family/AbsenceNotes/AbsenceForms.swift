@@ -9,11 +9,12 @@ import Web
 
 /// What parents do with notes of absence.
 struct AbsenceForms {
+    static let inputs = AbsenceInputs()
     let database: Database
     let outbox: Outbox
 
     /// What a page says after a form.
-    enum Done: String {
+    enum Done: String, CaseIterable {
         case sent, known, corrected, withdrawn, begun, attached
 
         var words: String {
@@ -44,27 +45,25 @@ struct AbsenceForms {
         }
     }
 
-    /// How late a note is taken for what has been, how early for what will be, and how long it may last, in days.
-    private static let (latest, earliest, longest) = (30, 180, 90)
-
     /// A form makes one note, however often and however late it arrives: a telephone sends what was written without a connection until it
     /// has an answer (BY-17).
     func send(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let isNew = try await database.transaction { [outbox] tx in
             guard let record = try Directory.child(child, in: tx), let schoolClass = record.classID, !record.hasLeft else {
                 throw Problem.notFound
             }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
-            let text = try Self.text(form, schoolClass, timetable, visit)
-            let id = Self.id(of: form, text.term, child, visit)
+            let text = try Self.text(reader, schoolClass, timetable)
+            let id = Self.id(of: reader.form, text.term, child, visit)
             // Taken back since, it is not made once more either.
             guard try AbsenceNote.locked(id, of: child, in: tx) == nil else { return false }
             let isNew = try SendAbsenceNote(id: id, child: child, schoolClass: schoolClass, text: text, by: visit.viewer.personID)
                 .run(timetable, at: visit.now, in: tx, outbox: outbox)
-            if let files = form.files["files"], let note = try AbsenceNote.saying(text.term, of: child, in: tx) {
-                try AttachedFile.keep(files, from: "files", on: note.id, for: visit, in: tx)
+            let files = try reader.read(AbsenceInputs.files)
+            if !files.isEmpty, let note = try AbsenceNote.saying(text.term, of: child, in: tx) {
+                try AttachedFile.keep(files, from: AbsenceInputs.files.name, on: note.id, for: visit, in: tx)
             }
             return isNew
         }
@@ -73,17 +72,17 @@ struct AbsenceForms {
 
     func correct(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         return Self.back(
             child,
             try await change(visit, of: child) { note, timetable, tx, outbox in
                 let text: AbsenceText
                 switch Stage.of(note, timetable, visit) {
                 case .over: throw Problem.notFound
-                case .ahead: text = try Self.text(form, note.classID, timetable, visit)
+                case .ahead: text = try Self.text(reader, note.classID, timetable)
                 case .running:
                     text = AbsenceText(
-                        term: AbsenceTerm(from: note.term.from, until: try Self.lastDay(form, of: note, visit)), reason: note.reason,
+                        term: AbsenceTerm(from: note.term.from, until: try Self.lastDay(reader, of: note)), reason: note.reason,
                         words: note.words)
                 }
                 try note.change(to: text, by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox)
@@ -106,11 +105,11 @@ struct AbsenceForms {
     /// A certificate comes when the illness is over: it is hung on what was said.
     func attach(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("note"))
-        let files = try await visit.form().files["files"] ?? []
+        let files = try await visit.formReader().read(AbsenceInputs.files)
         try await database.transaction { tx in
             guard let note = try AbsenceNote.locked(id, of: child, in: tx), !note.isWithdrawn else { throw Problem.notFound }
-            guard !files.isEmpty else { throw FieldErrors(["files": visit.tr("Choose a file.")]) }
-            try AttachedFile.keep(files, from: "files", on: id, for: visit, in: tx)
+            guard !files.isEmpty else { throw FieldErrors(AbsenceInputs.files, visit.tr("Choose a file.")) }
+            try AttachedFile.keep(files, from: AbsenceInputs.files.name, on: id, for: visit, in: tx)
         }
         return Self.back(child, .attached)
     }
@@ -151,42 +150,29 @@ struct AbsenceForms {
 
 extension AbsenceForms {
     /// What was written; throws everything that is wrong with it at once.
-    static func text(_ form: Form, _ schoolClass: UUID, _ timetable: SchoolTimetable, _ visit: Visit) throws -> AbsenceText {
+    private static func text(_ reader: FormReader, _ schoolClass: UUID, _ timetable: SchoolTimetable) throws -> AbsenceText {
+        let visit = reader.visit
         var errors = FieldErrors()
-        let from = Day(form["from"] ?? "")
-        let until = form["until"].flatMap { $0.isEmpty ? nil : $0 }.map { Day($0) } ?? from
-        if from.map({ !(visit.today - latest...visit.today + earliest).contains($0) }) ?? true {
-            errors["from"] = visit.tr(
-                "A day between %@ and %@.", visit.format.date(visit.today - latest), visit.format.date(visit.today + earliest))
+        let (first, last) = (reader.read(inputs.firstLesson, noting: &errors), reader.read(inputs.lastLesson, noting: &errors))
+        if let first, let last, last < first { errors[inputs.lastLesson] = visit.tr("The last lesson comes after the first.") }
+        if first != nil || last != nil, let days = reader[inputs.days], days.lowerBound != days.upperBound {
+            errors[inputs.days.last] = visit.tr("A part of a day is of one day only.")
         }
-        if let from, until.map({ $0 < from || $0 > from + longest }) ?? true {
-            errors["until"] = visit.tr("The last day: not before the first, and at most three months later.")
-        }
-        let (first, last) = (number("first", form), number("last", form))
-        if let first, let last, last < first { errors["last"] = visit.tr("The last lesson comes after the first.") }
-        if first != nil || last != nil, from != until { errors["until"] = visit.tr("A part of a day is of one day only.") }
-        let words = (form["words"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        if words.count > AbsenceNote.longest { errors["words"] = visit.tr("Write up to %@ characters.", AbsenceNote.longest) }
-        try errors.throwIfAny()
-        guard let from, let until else { throw Problem.badRequest }
-        let term = AbsenceTerm(from: from, until: until, firstLesson: first, lastLesson: last)
+        let (days, words) = try reader.read(inputs.days, inputs.words, besides: errors)
+        let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound, firstLesson: first, lastLesson: last)
         // Of a class without a timetable nobody knows when it has lessons.
         if timetable.hasLessons(schoolClass), term.firstSchoolDay(timetable, schoolClass) == nil {
-            throw FieldErrors(["from": visit.tr("There are no lessons then: no note is needed.")])
+            throw FieldErrors(inputs.days.first, visit.tr("There are no lessons then: no note is needed."))
         }
-        return AbsenceText(
-            term: term, reason: form["reason"].flatMap(AbsenceNoteReason.init) ?? .illness, words: words.isEmpty ? nil : words)
-    }
-
-    private static func number(_ name: String, _ form: Form) -> Int? {
-        form[name].flatMap { Int($0) }.flatMap { (0...14).contains($0) ? $0 : nil }
+        return AbsenceText(term: term, reason: reader[inputs.reason] ?? .illness, words: words)
     }
 
     /// The last day of an absence that has begun: who is back today was away until yesterday.
-    private static func lastDay(_ form: Form, of note: AbsenceNote, _ visit: Visit) throws -> Day {
+    private static func lastDay(_ reader: FormReader, of note: AbsenceNote) throws -> Day {
+        let visit = reader.visit
         let earliest = max(note.term.from, visit.today - 1)
-        guard let day = Day(form["until"] ?? ""), day >= earliest, day <= note.term.from + longest else {
-            throw FieldErrors(["until": visit.tr("The last day away: %@ or later.", visit.format.date(earliest))])
+        guard let day = reader[AbsenceInputs.lastDay], day >= earliest, day <= note.term.from + AbsenceInputs.longest else {
+            throw FieldErrors(AbsenceInputs.lastDay, visit.tr("The last day away: %@ or later.", visit.format.date(earliest)))
         }
         return day
     }

@@ -49,6 +49,12 @@ struct AbsencePage: Page {
 }
 
 extension AbsencePage {
+    struct Query: Inputs {
+        let corrected = Input.identifier("correct")
+        let done = Input.choice("done", of: AbsenceForms.Done.allCases)
+    }
+
+    static let query = Query()
     /// How long a note is shown after its last day.
     private static let shown = 60
 
@@ -57,8 +63,9 @@ extension AbsencePage {
         let child = try visit.uuid("child")
         // The form of a certificate has nothing to do with the one of a new note.
         let attached = try visit.path.hasSuffix("/files") ? visit.uuid("note") : nil
-        let typed: Form? = try await wrong == nil || attached != nil ? nil : visit.form()
-        let asked = (typed?["note"] ?? visit.query("correct")).flatMap { UUID(uuidString: $0) }
+        let sent = try await FormRenderer(for: visit, errors: wrong)
+        let noteForm = sent.ifSent(attached == nil)
+        let asked = noteForm.reader?[AbsenceInputs.note] ?? visit.query(Self.query.corrected)
         let viewer = visit.viewer
         let read = try await database.read { tx -> Reading in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
@@ -66,7 +73,7 @@ extension AbsencePage {
             let seesFiles = try Directory.decide(viewer, .seeAbsenceFiles, about: .child(child), on: visit.today, in: tx) == .allowed
             return Reading(
                 child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
-                wrongFile: wrong?["files"],
+                sent: sent,
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
                 timetable: try SchoolTimetable.of(school: record.schoolID, only: record.classID, in: tx),
                 maySend: try Directory.decide(viewer, .sendAbsenceNotes, about: .child(child), on: visit.today, in: tx) == .allowed,
@@ -87,15 +94,14 @@ extension AbsencePage {
                         $0.name?.given ?? $0.pupilCode, "/journal/children/\($0.id.text)/absence", isCurrent: $0.id == child,
                         note: $0.className?.description, accent: $0.accent)
                 })
-        let outcome = visit.query("done").flatMap(AbsenceForms.Done.init)
+        let outcome = visit.query(Self.query.done)
         done = outcome.flatMap { $0 == .begun ? nil : visit.tr($0.words) }
         alarm = outcome == .begun ? visit.tr(AbsenceForms.Done.begun.words) : nil
         if read.maySend, !read.child.hasLeft, let schoolClass = read.child.classID {
             let corrected = read.notes.first { $0.id == asked && read.stage($0, visit) != .over }
             form = AbsenceFields(
                 address: address, schoolClass, read.timetable, corrected: corrected,
-                isRunning: corrected.map { read.stage($0, visit) == .running } ?? false, typed: typed,
-                wrong: attached == nil ? wrong ?? FieldErrors() : FieldErrors(), visit)
+                isRunning: corrected.map { read.stage($0, visit) == .running } ?? false, noteForm)
         } else {
             form = nil
         }
@@ -107,9 +113,9 @@ extension AbsencePage {
         let child: ChildRecord
         let notes: [AbsenceNote]
         let files: [UUID: [AttachedFile]]
-        /// The note on which a file was to be hung, and what is wrong with it.
+        /// The note on which a file was to be hung.
         let attached: UUID?
-        let wrongFile: String?
+        let sent: FormRenderer
         let people: [UUID: PersonRecord]
         let timetable: SchoolTimetable
         let maySend: Bool
@@ -143,10 +149,9 @@ extension AbsencePage {
         }
 
         private func attaching(_ note: AbsenceNote, _ visit: Visit) -> Attaching {
-            let wrong = note.id == attached ? wrongFile : nil
-            let field = AbsenceFields.certificate(visit, wrong: wrong, isRequired: true, id: "files-\(note.id.text)")
+            let field = sent.ifSent(note.id == attached).field(AbsenceInputs.files, id: "files-\(note.id.text)")
             return Attaching(
-                child: child.id, note: note.id, when: AbsenceWords.term(note.term, visit), files: field, isOpen: wrong != nil)
+                child: child.id, note: note.id, when: AbsenceWords.term(note.term, visit), files: field, isOpen: field.wrong != nil)
         }
     }
 }
@@ -176,55 +181,41 @@ struct AbsenceFields: Encodable, Sendable, Equatable {
     /// Only with a new note: to the others it is added below.
     let files: Field?
     let button: String
-
-    static func certificate(_ visit: Visit, wrong: String?, isRequired: Bool = false, id: String? = nil) -> Field {
-        .file(
-            "files", visit.tr("A certificate or another file"), accept: "image/*,.pdf", isMany: true,
-            hint: visit.tr("A photo will do. Only the class teacher and the heads of the school read it."), wrong: wrong,
-            isRequired: isRequired, id: id)
-    }
 }
 
 extension AbsenceFields {
     init(
-        address: String, _ schoolClass: UUID, _ timetable: SchoolTimetable, corrected note: AbsenceNote?, isRunning: Bool, typed: Form?,
-        wrong: FieldErrors, _ visit: Visit
+        address: String, _ schoolClass: UUID, _ timetable: SchoolTimetable, corrected note: AbsenceNote?, isRunning: Bool,
+        _ form: FormRenderer
     ) {
+        let (inputs, visit) = (AbsenceForms.inputs, form.visit)
         self.address = note.map { "\(address)/\($0.id.text)" } ?? address
         self.note = note?.id.text
         self.isRunning = isRunning
         heading = isRunning ? visit.tr("Until when?") : note == nil ? visit.tr("Will not come") : visit.tr("Correct the note")
-        let chosen = typed?["reason"].flatMap(AbsenceNoteReason.init) ?? note?.reason ?? .illness
+        let chosen = form.reader?[inputs.reason] ?? note?.reason ?? .illness
         reasons = AbsenceNoteReason.allCases.map {
             Pick(value: $0.rawValue, title: AbsenceWords.title($0, visit), isChosen: $0 == chosen)
         }
-        func shown(_ field: String, _ now: String) -> String { typed.map { $0[field] ?? "" } ?? now }
-        let next = Self.nextDay(schoolClass, timetable, visit)
-        from = .day("from", visit.tr("Day"), value: shown("from", (note?.term.from ?? next).iso), wrong: wrong["from"], isRequired: true)
-        let last = note.map { isRunning || $0.term.until > $0.term.from ? $0.term.until.iso : "" } ?? ""
-        until = .day(
-            "until", isRunning ? visit.tr("The last day away") : visit.tr("Until (if several days)"), value: shown("until", last),
-            wrong: wrong["until"], isRequired: isRunning)
-        let day = typed?["from"].flatMap { Day($0) } ?? note?.term.from ?? next
+        let begins = note?.term.from ?? Self.nextDay(schoolClass, timetable, visit)
+        from = form.field(inputs.days.first, begins)
+        let ends = note.flatMap { isRunning || $0.term.until > $0.term.from ? $0.term.until : nil }
+        until = form.field(isRunning ? AbsenceInputs.lastDay : inputs.days.last, ends)
+        let day = form.reader?[inputs.days.first] ?? begins
         let bells = Set(timetable.slots(of: schoolClass, on: day).map(\.number)).sorted()
         let numbers = bells.isEmpty ? timetable.bells.keys.sorted() : bells
-        func lesson(_ name: String, _ label: String, _ all: String, _ now: Int?, _ time: (SchoolTimetable.Bell) -> TimeOfDay) -> Field {
-            let value = shown(name, now.map(String.init) ?? "")
-            let choices = numbers.map { number in
-                Field.Choice(
-                    "\(number)",
-                    visit.tr("Lesson %@", number) + (timetable.bell(number, of: schoolClass, on: day).map { ", \(time($0).text)" } ?? ""),
-                    isChosen: value == "\(number)")
+        func lesson(_ input: Input<Int?>, _ blank: String, _ now: Int?, _ time: (SchoolTimetable.Bell) -> TimeOfDay) -> Field {
+            let entries = numbers.map { number -> (value: Int?, title: String) in
+                let rings = timetable.bell(number, of: schoolClass, on: day).map { ", \(time($0).text)" } ?? ""
+                return (number, visit.tr("Lesson %@", number) + rings)
             }
-            return .choice(name, label, [Field.Choice("", all, isChosen: value.isEmpty)] + choices, wrong: wrong[name])
+            return form.field(input, now, among: entries, blank: blank)
         }
-        first = lesson("first", visit.tr("Misses from"), visit.tr("the first lesson"), note?.term.firstLesson, \.starts)
-        self.last = lesson("last", visit.tr("Misses until"), visit.tr("the last lesson"), note?.term.lastLesson, \.ends)
-        words = .text(
-            "words", visit.tr("A word to the class teacher"), value: shown("words", note?.words ?? ""), wrong: wrong["words"],
-            autocomplete: "off", most: AbsenceNote.longest)
-        files = note == nil ? Self.certificate(visit, wrong: wrong["files"]) : nil
-        isPart = [first, self.last, words].contains { !$0.value.isEmpty || $0.wrong != nil } || wrong["files"] != nil
+        first = lesson(inputs.firstLesson, visit.tr("the first lesson"), note?.term.firstLesson, \.starts)
+        last = lesson(inputs.lastLesson, visit.tr("the last lesson"), note?.term.lastLesson, \.ends)
+        words = form.field(inputs.words, note?.words)
+        files = note == nil ? form.field(AbsenceInputs.files) : nil
+        isPart = [first, last, words].contains { !$0.value.isEmpty || $0.wrong != nil } || files?.wrong != nil
         button = note == nil ? visit.tr("Tell the school") : visit.tr("Save")
     }
 

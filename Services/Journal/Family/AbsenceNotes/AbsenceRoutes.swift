@@ -9,18 +9,26 @@ enum AbsenceRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = AbsenceForms(database: database, outbox: outbox)
         let child = RouteSubject.child(parameter: "child")
-        book.get("/journal/absence", .seeAbsenceNotes, about: .oneself) {
+        book.get("/journal/absence", .seeAbsenceNotes, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seeAbsenceNotes, page: "absence", database)
         }
-        book.page("/journal/children/{child}/absence", .seeAbsenceNotes, about: child) { try await AbsencePage(for: $0, database) }
+        book.page("/journal/children/{child}/absence", .seeAbsenceNotes, about: child, inputs: AbsencePage.query) {
+            try await AbsencePage(for: $0, database)
+        }
         let again = { @Sendable (visit: Visit, wrong: FieldErrors) in try await AbsencePage(for: visit, database, wrong: wrong) }
-        let most = AttachedFile.mostOfForm
-        book.form("/journal/children/{child}/absence", .sendAbsenceNotes, about: child, most: most, again: again) {
+        let (most, inputs, files) = (AttachedFile.mostOfForm, AbsenceForms.inputs, AbsenceInputs.files)
+        book.form("/journal/children/{child}/absence", .sendAbsenceNotes, about: child, most: most, inputs: inputs.and(files), again: again)
+        {
             try await forms.send($0)
         }
-        book.form("/journal/children/{child}/absence/{note}", .sendAbsenceNotes, about: child, again: again) { try await forms.correct($0) }
+        book.form(
+            "/journal/children/{child}/absence/{note}", .sendAbsenceNotes, about: child, inputs: inputs.and(AbsenceInputs.note),
+            again: again
+        ) { try await forms.correct($0) }
         book.post("/journal/children/{child}/absence/{note}/withdrawal", .sendAbsenceNotes, about: child) { try await forms.withdraw($0) }
-        book.form("/journal/children/{child}/absence/{note}/files", .sendAbsenceNotes, about: child, most: most, again: again) {
+        book.form(
+            "/journal/children/{child}/absence/{note}/files", .sendAbsenceNotes, about: child, most: most, inputs: files, again: again
+        ) {
             try await forms.attach($0)
         }
         book.get("/journal/children/{child}/absence/{note}/files/{file}", .seeAbsenceFiles, about: child) { try await forms.file($0) }

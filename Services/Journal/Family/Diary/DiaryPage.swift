@@ -89,10 +89,13 @@ struct DiaryPage: Page {
 }
 
 extension DiaryPage {
+    /// Any day of the week that is shown.
+    static let week = Input.day("week")
+
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
-        let monday = (visit.day("week") ?? today).monday
+        let monday = (visit.query(Self.week) ?? today).monday
         let viewer = visit.viewer
         let link = { @Sendable (task: UUID, file: AttachedFile) in
             file.link(below: "/journal/children/\(child.text)/extra-homework/\(task.text)", for: visit)

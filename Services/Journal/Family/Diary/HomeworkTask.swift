@@ -61,13 +61,21 @@ extension DiaryPage {
 
 /// A pupil ticks off what he has done; nobody does it for him. Pressed twice it stays as it was wished.
 struct TickHomework {
+    struct Fields: Inputs {
+        let isDone = Input.choice("done", among: [("1", true, nil), ("0", false, nil)]).or(true)
+        /// Where he was in the diary.
+        let week = DiaryPage.week.optional
+        let place = Input.choice("place", among: [("day", "day", nil), ("next", "next", nil)]).optional
+    }
+
+    static let inputs = Fields()
     let database: Database
 
     func answer(_ visit: Visit) async throws -> Answer {
         let (child, lesson) = (try visit.uuid("child"), try visit.uuid("lesson"))
         guard visit.viewer.isPupil, visit.viewer.personID == child else { throw Problem.notFound }
-        let form = try await visit.form()
-        let isDone = form["done"] != "0"
+        let reader = try await visit.formReader()
+        let isDone = reader[Self.inputs.isDone] ?? true
         let isKnown = try await database.transaction { tx -> Bool in
             guard isDone else {
                 try tx.execute("delete from homework_done where person_id = \(child) and lesson_id = \(lesson)")
@@ -84,8 +92,8 @@ struct TickHomework {
                 """) > 0
         }
         guard isKnown else { throw Problem.notFound }
-        let week = form["week"].flatMap { Day($0) }.map { "?week=\($0)" } ?? ""
-        let place = form["place"] == "next" ? "next" : "day"
+        let week = reader[Self.inputs.week].map { "?week=\($0)" } ?? ""
+        let place = reader[Self.inputs.place] ?? "day"
         return .seeOther("/journal/children/\(child.text)/diary\(week)#\(place)-\(lesson.text)")
     }
 }

@@ -10,8 +10,12 @@ enum AttendanceRoutes {
         let forms = ClassForms(database: database, outbox: outbox)
         let schoolClass = RouteSubject.schoolClass(parameter: "class")
         book.get("/journal/my-class", .seeClassToday, about: .anySchool) { try await MyClassPage.answer($0, database) }
-        book.page("/journal/classes/{class}/today", .seeClassToday, about: schoolClass) { try await ClassTodayPage(for: $0, database) }
-        book.page("/journal/classes/{class}/missed", .seeClassToday, about: schoolClass) { try await MissedPage(for: $0, database) }
+        book.page(
+            "/journal/classes/{class}/today", .seeClassToday, about: schoolClass, inputs: ClassForms.inputs.pupil.and(ClassForms.Done.input)
+        ) { try await ClassTodayPage(for: $0, database) }
+        book.page("/journal/classes/{class}/missed", .seeClassToday, about: schoolClass, inputs: MissedPage.Span.input) {
+            try await MissedPage(for: $0, database)
+        }
         book.post("/journal/classes/{class}/absence-notes/confirmation", .giveReasons, about: schoolClass) {
             try await forms.confirm($0, isAll: true)
         }
@@ -20,7 +24,7 @@ enum AttendanceRoutes {
         }
         book.post("/journal/classes/{class}/pupils/{pupil}/settlement", .giveReasons, about: schoolClass) { try await forms.settle($0) }
         book.form(
-            "/journal/classes/{class}/reasons", .giveReasons, about: schoolClass,
+            "/journal/classes/{class}/reasons", .giveReasons, about: schoolClass, inputs: ClassForms.inputs,
             again: { visit, wrong in try await ClassTodayPage(for: visit, database, wrong: wrong) }
         ) { try await forms.giveReason($0) }
     }

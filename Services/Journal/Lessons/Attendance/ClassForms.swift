@@ -8,12 +8,24 @@ import Web
 
 /// What a class teacher decides about absences. Everything may be pressed twice.
 struct ClassForms {
+    /// Why somebody was away.
+    struct Fields: Inputs {
+        let pupil = Input.identifier("pupil", .tr("Pupil")).explained(.tr("Choose a pupil."))
+        let reason = Input.choice("reason", of: AbsenceReason.allCases)
+        let days = PeriodInput(
+            Input.day("from", .tr("From")).within(days: -400...400), .day("until", .tr("To")), maximumDays: AbsenceInputs.longest,
+            error: .tr("The last day: not before the first, and at most three months later."))
+    }
+
+    static let inputs = Fields()
     let database: Database
     let outbox: Outbox
 
     /// What a page says after a form.
-    enum Done: String {
+    enum Done: String, CaseIterable {
         case confirmed, reason, nothing, settled
+
+        static let input = Input.choice("done", of: allCases)
 
         var words: String {
             switch self {
@@ -47,25 +59,14 @@ struct ClassForms {
     /// AB-1: why somebody was away, for a range of days; of coming days it is a note, so that everybody who needs it hears of it.
     func giveReason(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let form = try await visit.form()
-        let (from, until) = (Day(form["from"] ?? ""), Day(form["until"] ?? ""))
-        let pupil = form["pupil"].flatMap { UUID(uuidString: $0) }
-        guard let reason = form["reason"].flatMap(AbsenceReason.init) else { throw Problem.badRequest }
-        var errors = FieldErrors()
-        if pupil == nil { errors["pupil"] = visit.tr("Choose a pupil.") }
-        if from.map({ abs($0.days(until: visit.today)) > 400 }) ?? true { errors["from"] = visit.tr("A day of this school year.") }
-        if let from, until.map({ $0 < from || $0 > from + 90 }) ?? true {
-            errors["until"] = visit.tr("The last day: not before the first, and at most three months later.")
-        }
-        try errors.throwIfAny()
-        guard let from, let until, let pupil else { throw Problem.badRequest }
-        let term = AbsenceTerm(from: from, until: until)
+        let (pupil, reason, days) = try await visit.formReader().read(Self.inputs.pupil, Self.inputs.reason, Self.inputs.days)
+        let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound)
         let isChanged = try await database.transaction { [outbox] tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx),
                 try Directory.pupils(of: schoolClass, in: tx).contains(where: { $0.id == pupil })
             else { throw Problem.notFound }
             let count = try GiveReason(person: pupil, term: term, reason: reason, replaces: true).run(in: tx, outbox: outbox)
-            guard until >= visit.today, reason != .notValid else { return count > 0 }
+            guard term.until >= visit.today, reason != .notValid else { return count > 0 }
             let note = SendAbsenceNote(
                 id: .v7(at: visit.now), child: pupil, schoolClass: schoolClass,
                 text: AbsenceText(term: term, reason: reason == .illness ? .illness : .other, words: nil), by: visit.viewer.personID,

@@ -75,7 +75,7 @@ struct ClassTodayPage: Page {
 extension ClassTodayPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let viewer = visit.viewer
         let (record, today, files, mayReason, hasMeals, risks, achieved) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
@@ -92,7 +92,7 @@ extension ClassTodayPage {
         let address = "/journal/classes/\(schoolClass.text)"
         title = record.name.description
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
-        done = visit.query("done").flatMap(ClassForms.Done.init).map { visit.tr($0.words) }
+        done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
         let names = Dictionary(today.pupils.map { ($0.child.id, $0.child.listedName) }, uniquingKeysWith: { first, _ in first })
         notes = today.waiting.map { note in
             Note(
@@ -132,8 +132,7 @@ extension ClassTodayPage {
         let present = placed.count { if case .here = $0.place { true } else { false } }
         here = placed.allSatisfy { $0.place == .unknown || $0.place == .excused } ? nil : "\(present)"
         all = visit.trn(placed.count, "of %d pupil", "of %d pupils")
-        reason =
-            mayReason ? ReasonFields(address: "\(address)/reasons", today.pupils.map(\.child), typed, wrong ?? FieldErrors(), visit) : nil
+        reason = mayReason ? ReasonFields(address: "\(address)/reasons", today.pupils.map(\.child), form) : nil
         links = .ofClass(schoolClass, current: "today", visit)
         achievements = achieved == 0 ? nil : visit.trn(achieved, "%d achievement to confirm", "%d achievements to confirm")
     }
@@ -205,24 +204,24 @@ struct ReasonFields: Encodable, Sendable, Equatable {
     let address: String
     let pupil: Field
     let reasons: [AbsenceFields.Pick]
+    let wrongReason: String?
     let from: Field
     let until: Field
     let isOpen: Bool
 
-    init(address: String, _ pupils: [ChildRecord], _ typed: Form?, _ wrong: FieldErrors, _ visit: Visit) {
+    init(address: String, _ pupils: [ChildRecord], _ form: FormRenderer) {
+        let (inputs, visit) = (ClassForms.inputs, form.visit)
         self.address = address
-        let asked = typed?["pupil"] ?? visit.query("pupil")
-        pupil = .choice(
-            "pupil", visit.tr("Pupil"),
-            [Field.Choice("", visit.tr("Choose"))] + pupils.map { Field.Choice($0.id.text, $0.listedName, isChosen: $0.id.text == asked) },
-            wrong: wrong["pupil"])
-        let chosen = typed?["reason"].flatMap(AbsenceReason.init) ?? .illness
+        let asked = visit.query(inputs.pupil)
+        pupil = form.field(inputs.pupil, asked, among: pupils.map { ($0.id, $0.listedName) }, blank: visit.tr("Choose"))
+        let chosen = form.reader?[inputs.reason] ?? .illness
         reasons = AbsenceReason.allCases.map { reason in
             AbsenceFields.Pick(value: reason.rawValue, title: Self.title(reason, visit), isChosen: reason == chosen)
         }
-        from = .day("from", visit.tr("From"), value: typed?["from"] ?? visit.today.iso, wrong: wrong["from"], isRequired: true)
-        until = .day("until", visit.tr("To"), value: typed?["until"] ?? visit.today.iso, wrong: wrong["until"], isRequired: true)
-        isOpen = typed != nil || asked != nil
+        wrongReason = form.errors[inputs.reason]
+        from = form.field(inputs.days.first, visit.today)
+        until = form.field(inputs.days.last, visit.today)
+        isOpen = form.typed != nil || asked != nil
     }
 
     static func title(_ reason: AbsenceReason, _ visit: Visit) -> String {

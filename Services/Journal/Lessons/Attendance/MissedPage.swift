@@ -33,8 +33,10 @@ struct MissedPage: Page {
 }
 
 extension MissedPage {
-    private enum Span: String, CaseIterable {
+    enum Span: String, CaseIterable {
         case month, term, year
+
+        static let input = Input.choice("span", of: allCases)
 
         var title: String {
             switch self {
@@ -48,7 +50,7 @@ extension MissedPage {
     init(for visit: Visit, _ database: Database) async throws {
         let schoolClass = try visit.uuid("class")
         let today = visit.today
-        let span = visit.query("span").flatMap(Span.init) ?? .term
+        let span = visit.query(Span.input) ?? .term
         let viewer = visit.viewer
         let (record, pupils, missed, from, mayReason) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }

@@ -9,6 +9,7 @@ import Web
 /// Saving the open lesson.
 /// One wrong cell saves nothing, and everything that was typed stays.
 struct GradebookForm {
+    static let inputs = LessonInputs()
     let database: Database
     let outbox: Outbox
 
@@ -30,8 +31,9 @@ struct GradebookForm {
             return (learners, try AssessmentRules.of(school: learners.school, in: tx))
         }
         let place = try learners.only.map { ($0.held.day, $0.held.number) } ?? Self.place(visit)
-        let form = try await visit.form()
-        var reading = TypedLesson(whole: form, on: place.0, by: rules, visit)
+        let (inputs, reader) = (Self.inputs, try await visit.formReader())
+        let form = reader.form
+        var reading = LessonEntries(whole: reader, on: place.0, by: rules)
         if learners.home.name.grade == 1 { reading.refuseMarks(visit) }
         let typed = reading
         guard typed.errors.messages.isEmpty else {
@@ -50,36 +52,26 @@ struct GradebookForm {
             if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Self.notHeld }
             let written = try WrittenLesson.find(key.lessonID, in: tx)
             let known = try LessonCells.of(key.lessonID, in: tx)
-            var undecided: Set<String> = []
-            func wanted(_ field: String, now: String) -> String? {
-                switch form.wish(for: field, was: LessonFields.was(field), choice: LessonFields.choice(field), now: now) {
-                case .nothing: return nil
-                case .write(let text): return text
-                case .decide:
-                    undecided.insert(field)
-                    return nil
-                }
-            }
-            var texts: [String: String] = [:]
-            for (name, now) in LessonFields.texts(of: written) { texts[name] = wanted(name, now: now) ?? now }
+            var wishes = LessonWishes(reader)
+            let topic = wishes.value(of: inputs.topic, now: written?.topic)
+            let homework = wishes.value(of: inputs.homework, now: written?.homework)
+            let due = wishes.value(of: inputs.due, now: written?.due)
+            let works = wishes.works(of: written)
             var cells: [Int: [UUID: CellEntry]] = [:]
             for (place, entries) in typed.cells {
                 // Cells of people who are not in the class are nobody's.
                 for pupil in learners.pupils.map(\.id) {
                     guard let entry = entries[pupil] else { continue }
                     let now = known[pupil]?.entry(of: place).text ?? ""
-                    if wanted(LessonFields.cell(pupil, place: place), now: now) != nil { cells[place, default: [:]][pupil] = entry }
+                    if wishes.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }
                 }
             }
-            guard undecided.isEmpty else { return .undecided(undecided) }
+            guard wishes.undecided.isEmpty else { return .undecided(wishes.undecided) }
             cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, learners.pupils, in: tx).explain($0) }
-            let works = TypedLesson.works(texts, form, before: written)
             if let wrong = Self.nameless(works, cells, known, visit) { return .refused(wrong) }
-            func text(_ name: String) -> String? { texts[name].flatMap { $0.isEmpty ? nil : String($0.prefix(500)) } }
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             try RecordLesson(
-                slot: key, school: learners.school, subject: slot.subject, topic: text("topic"), homework: text("homework"),
-                due: texts["due"].flatMap { Day($0) },
+                slot: key, school: learners.school, subject: slot.subject, topic: topic, homework: homework, due: due,
                 works: Dictionary(uniqueKeysWithValues: works.map { ($0, .init(work: $1, cells: cells[$0] ?? [:])) }),
                 teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form)
             ).run(at: visit.now, in: tx, outbox: outbox)
@@ -114,11 +106,11 @@ struct GradebookForm {
         _ works: [Int: LessonWork], _ cells: [Int: [UUID: CellEntry]], _ known: [UUID: LessonCells], _ visit: Visit
     ) -> FieldErrors? {
         var wrong = FieldErrors()
-        for place in LessonWork.places where place != LessonWork.first && works[place]?.title == nil {
-            let typed = cells[place] ?? [:]
-            let left = known.filter { typed[$0.key] == nil }.map { $0.value.entry(of: place) } + typed.values
+        for work in inputs.works where work.place != LessonWork.first && works[work.place]?.title == nil {
+            let typed = cells[work.place] ?? [:]
+            let left = known.filter { typed[$0.key] == nil }.map { $0.value.entry(of: work.place) } + typed.values
             if left.contains(where: { $0 != .empty }) {
-                wrong[LessonFields.work(place)] = visit.tr("There are marks for this work: say what they are for, or take them away first.")
+                wrong[work.title] = visit.tr("There are marks for this work: say what they are for, or take them away first.")
             }
         }
         return wrong.messages.isEmpty ? nil : wrong

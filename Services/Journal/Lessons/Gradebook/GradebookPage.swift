@@ -107,14 +107,25 @@ struct GradebookPage: Page {
 }
 
 extension GradebookPage {
+    /// Which lesson is open: the one of this subject that is nearest to the day.
+    struct Query: Inputs {
+        let subject = Input.storedName("subject")
+        let day = Input.day("day")
+        let number = Input.whole("number", in: 0...99)
+        let saved = Input.saved
+    }
+
+    static let query = Query()
+
     init(
         for visit: Visit, _ database: Database, at given: (day: Day, number: Int)? = nil, typed: Form? = nil,
         errors: FieldErrors = FieldErrors(),
         undecided: Set<String> = []
     ) async throws {
-        let day = given?.day ?? visit.day("day") ?? visit.today
-        let asked = given?.number ?? visit.query("number").flatMap { Int($0) }
-        let wanted = visit.query("subject") ?? typed?["subject"]
+        let (inputs, reader) = (GradebookForm.inputs, typed.map { FormReader($0, for: visit) })
+        let day = given?.day ?? visit.query(Self.query.day) ?? visit.today
+        let asked = given?.number ?? visit.query(Self.query.number)
+        let wanted = visit.queryReader.soughtName(Self.query.subject) ?? reader?[inputs.subject]
         let read = try await database.read { tx -> Reading in
             let learners = try Learners(visit, in: tx)
             let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: tx)
@@ -154,14 +165,16 @@ extension GradebookPage {
             visit.tr("Lessons"), visit.format.date(read.key.day), before: read.earlier.map { address($0.day, $0.number) },
             visit.tr("The lesson before"),
             after: read.later.map { address($0.day, $0.number) }, visit.tr("The lesson after"))
+        let sent = reader.map(inputs.sentTexts) ?? [:]
         // What he has not touched is shown as it is now; what he typed stays, and is held against what he saw when he typed it.
         func shown(_ field: String, _ now: String) -> (value: String, was: String) {
-            guard let typed, let value = typed[field], let was = typed[LessonFields.was(field)] else { return (typed?[field] ?? now, now) }
+            guard let value = sent[field] else { return (now, now) }
+            guard let was = reader?.sentText(of: inputs.cells.was(field)) else { return (value, now) }
             return value == was ? (now, now) : (value, undecided.contains(field) ? now : was)
         }
-        let places = OpenWorks.places(of: read.open, typed)
+        let places = OpenWorks.places(of: read.open, reader)
         rows = read.learners.pupils.enumerated().map { index, pupil in
-            let field = LessonFields.cell(pupil.id)
+            let field = inputs.cells.cell(pupil.id).name
             var (value, was) = shown(field, read.cells[read.key.lessonID]?[pupil.id]?.entry.text ?? "")
             let note = read.notes.byPupil[pupil.id]
             let release = read.release(of: pupil.id, on: read.key.day)
@@ -169,10 +182,10 @@ extension GradebookPage {
             if let note, read.open == nil, typed == nil { value = note.registerSign }
             let name = pupil.name?.listed ?? pupil.pupilCode
             let further = places.dropFirst().map { place in
-                let field = LessonFields.cell(pupil.id, place: place)
+                let field = inputs.cells.cell(pupil.id, place: place).name
                 let text = shown(field, read.cells[read.key.lessonID]?[pupil.id]?.entry(of: place).text ?? "")
                 return OpenWorks.Cell(
-                    field: field, wasField: LessonFields.was(field), was: text.was, value: text.value,
+                    field: field, wasField: inputs.cells.was(field).name, was: text.was, value: text.value,
                     label: "\(name), \(read.open?.works[place]?.title ?? "\(place)")", isLong: text.value.count > 3,
                     isWrong: errors[field] != nil)
             }
@@ -180,7 +193,7 @@ extension GradebookPage {
             return Row(
                 number: index + 1, name: name, field: field,
                 cells: read.shown(of: pupil.id, in: read.term.before), laterCells: read.shown(of: pupil.id, in: read.term.after),
-                was: was, wasField: LessonFields.was(field), value: value,
+                was: was, wasField: inputs.cells.was(field).name, value: value,
                 error: wrong.contains { $0 != nil } ? wrong.compactMap(\.self).joined(separator: " ") : nil, isWrong: errors[field] != nil,
                 remarks: "/journal/children/\(pupil.id.text)/remarks?lesson=\(read.key.day)/\(read.key.number)",
                 history: "/journal/children/\(pupil.id.text)/written-marks?subject=\(LessonsPage.encoded(read.slot.subject))",
@@ -192,19 +205,21 @@ extension GradebookPage {
                 further: further.isEmpty ? nil : .init(cells: further))
         }
         let offered = typed == nil && read.open?.work.title == nil ? read.standing.offered : [:]
-        let texts = LessonFields.texts(of: read.open).map { name, now in (name, offered[name].map { (value: $0, was: now) } ?? shown(name, now)) }
-        let values = Dictionary(uniqueKeysWithValues: texts.map { ($0, $1.value) })
-        let works = OpenWorks(places, read.open, values, errors, visit)
+        let stored = inputs.fields(read.open, works: LessonWork.places, FormRenderer(for: visit, typed: nil))
+        let texts = stored.map { field in (field.name, offered[field.name].map { (value: $0, was: field.value) } ?? shown(field.name, field.value)) }
+        let values = Form(values: Dictionary(uniqueKeysWithValues: texts.map { ($0, [$1.value]) }))
+        let form = FormRenderer(for: visit, typed: values, errors: errors)
+        let works = OpenWorks(places, read.open, form)
         self.works = works
-        before = texts.filter { works.shows($0.0) }.map { Before(name: LessonFields.was($0), value: $1.was) }
-        fields = ["topic", "homework", "due", "work", "weight"].map { OpenWorks.field($0, values[$0] ?? "", errors[$0], visit) }
-        disagreements = Self.disagreements(undecided, read, typed, visit)
+        before = texts.filter { works.shows($0.0) }.map { Before(name: inputs.cells.was($0).name, value: $1.was) }
+        fields = inputs.fields(read.open, works: LessonWork.first...LessonWork.first, form)
+        disagreements = undecided.isEmpty ? [] : Self.disagreements(undecided, read, stored, sent, visit)
         hasDisagreements = !disagreements.isEmpty
         isTyped = typed != nil
         standing = read.standing.shown(typed, errors, visit)
         self.address = read.learners.address(read.key.day, read.slot.number)
         hasRemarks = read.learners.only == nil
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm =
             errors["lesson"]
             ?? (!errors.messages.isEmpty
@@ -213,12 +228,15 @@ extension GradebookPage {
     }
 
     /// What stands there now beside what he typed, field by field in the order of the page.
-    private static func disagreements(_ undecided: Set<String>, _ read: Reading, _ typed: Form?, _ visit: Visit) -> [Disagreement] {
-        let texts = LessonFields.texts(of: read.open).map { name, now in (field: name, title: LessonFields.title(name, visit), now: now) }
+    private static func disagreements(
+        _ undecided: Set<String>, _ read: Reading, _ stored: [Field], _ sent: [String: String], _ visit: Visit
+    ) -> [Disagreement] {
+        let inputs = GradebookForm.inputs
+        let texts = stored.map { (field: $0.name, title: $0.label, now: $0.value) }
         let cells = LessonWork.places.flatMap { place in
             read.learners.pupils.map { pupil in
                 (
-                    field: LessonFields.cell(pupil.id, place: place), title: pupil.name?.listed ?? pupil.pupilCode,
+                    field: inputs.cells.cell(pupil.id, place: place).name, title: pupil.name?.listed ?? pupil.pupilCode,
                     now: read.cells[read.key.lessonID]?[pupil.id]?.entry(of: place).text ?? ""
                 )
             }
@@ -226,7 +244,7 @@ extension GradebookPage {
         func words(_ text: String) -> String { text.isEmpty ? visit.tr("nothing") : "«\(text)»" }
         return (texts + cells).filter { undecided.contains($0.field) }.map { field, title, now in
             Disagreement(
-                title: title, choice: LessonFields.choice(field), theirs: words(now), mine: words(typed?[field] ?? ""),
+                title: title, choice: inputs.choice.row(field).name, theirs: words(now), mine: words(sent[field] ?? ""),
                 by: read.writers?.byField[field].map { "\($0.name), \(visit.format.moment($0.at, now: visit.now))" })
         }
     }

@@ -37,11 +37,12 @@ struct LessonsPage: Page {
 }
 
 extension LessonsPage {
+    static let shownDay = Input.day("day")
     /// For how many days it is said that something has not been written.
     private static let reminded = 6
 
     init(for visit: Visit, _ database: Database) async throws {
-        let day = visit.day("day") ?? visit.today
+        let day = visit.query(Self.shownDay) ?? visit.today
         let (own, reports) = try await database.read { tx in
             (
                 try OwnLessons(of: visit.viewer, from: day - Self.reminded, to: day, today: visit.today, in: tx),

@@ -39,13 +39,9 @@ struct OpenWorks: Encodable, Sendable, Equatable {
     /// What works are usually called.
     let kinds: [String]
 
-    /// - Parameters:
-    ///   - places: of the works that have a column.
-    ///   - texts: what the fields say by their names.
-    init(_ places: [Int], _ lesson: WrittenLesson?, _ texts: [String: String], _ errors: FieldErrors, _ visit: Visit) {
-        func fields(_ place: Int) -> [Field] {
-            [LessonFields.work(place), LessonFields.weight(place)].map { Self.field($0, texts[$0] ?? "", errors[$0], visit) }
-        }
+    /// - Parameter places: of the works that have a column.
+    init(_ places: [Int], _ lesson: WrittenLesson?, _ form: FormRenderer) {
+        func fields(_ place: Int) -> [Field] { GradebookForm.inputs.works.first { $0.place == place }?.fields(lesson, form) ?? [] }
         heads =
             places.count == 1
             ? []
@@ -62,8 +58,8 @@ struct OpenWorks: Encodable, Sendable, Equatable {
     }
 
     /// Those of a lesson, and those for which something was typed.
-    static func places(of lesson: WrittenLesson?, _ typed: Form?) -> [Int] {
-        let named = typed?.values.keys.compactMap { LessonFields.owner(of: $0)?.place } ?? []
+    static func places(of lesson: WrittenLesson?, _ typed: FormReader?) -> [Int] {
+        let named = typed.map { GradebookForm.inputs.cells.owners(in: $0).map(\.place) } ?? []
         return Set(named).union(lesson?.works.keys.map(\.self) ?? []).union([LessonWork.first]).sorted()
     }
 
@@ -71,17 +67,5 @@ struct OpenWorks: Encodable, Sendable, Equatable {
     func shows(_ field: String) -> Bool {
         guard field.contains("-") else { return true }
         return (fields + adding).contains { $0.name == field }
-    }
-
-    /// A field about the lesson as a whole, or about one of its works.
-    static func field(_ name: String, _ value: String, _ wrong: String?, _ visit: Visit) -> Field {
-        let title = LessonFields.title(name, visit)
-        if name == "due" { return .day(name, title, value: value, wrong: wrong) }
-        if name.hasPrefix("weight") {
-            return .text(name, title, value: value, wrong: wrong, autocomplete: "off", inputMode: "decimal", most: 4)
-        }
-        let isWork = name.hasPrefix("work")
-        return .text(
-            name, title, value: value, wrong: wrong, autocomplete: "off", most: isWork ? 200 : 500, suggestions: isWork ? "kinds" : nil)
     }
 }

@@ -35,6 +35,7 @@ struct ExtraHomeworkPage: Page {
     let due: Field
     let files: Field
     let boxes: [Box]
+    let wrongPupils: String?
     /// Whether somebody is chosen already.
     let isForSome: Bool
     let rows: [Row]
@@ -44,7 +45,7 @@ struct ExtraHomeworkPage: Page {
 
 extension ExtraHomeworkPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (lesson, tasks, people, attached) = try await database.read { tx in
             let lesson = try TaughtLesson(visit, in: tx)
             let tasks = try ExtraHomework.of(lesson.key, in: tx)
@@ -57,17 +58,16 @@ extension ExtraHomeworkPage {
         gradebook = lesson.gradebook
         let address = lesson.tasks
         self.address = address
-        text = .area(
-            "text", visit.tr("What is to be done"), value: typed?["text"] ?? "", wrong: wrong?["text"], most: ExtraHomework.longest,
-            isRequired: true)
-        due = .day(
-            "due", visit.tr("Due on"), value: typed?["due"] ?? "", hint: visit.tr("Empty: for the next lesson."), wrong: wrong?["due"])
-        files = .file("files", visit.tr("Files"), isMany: true, wrong: wrong?["files"])
-        let chosen = Set(typed?.all("pupil") ?? [])
+        let inputs = HomeworkForms.inputs
+        text = form.field(inputs.text)
+        due = form.field(inputs.due)
+        files = form.field(inputs.files)
+        let chosen = Set(form.reader?[inputs.pupils] ?? [])
         boxes = lesson.learners.pupils.map {
-            Box(id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.listedName, isChosen: chosen.contains($0.id.text))
+            Box(id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.listedName, isChosen: chosen.contains($0.id))
         }
-        isForSome = !chosen.isEmpty
+        wrongPupils = form.errors[inputs.pupils]
+        isForSome = !chosen.isEmpty || wrongPupils != nil
         let names = Dictionary(lesson.learners.pupils.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         rows = tasks.map { task in
             let own = (people[task.id] ?? []).compactMap { names[$0] }.sorted()
@@ -83,6 +83,6 @@ extension ExtraHomeworkPage {
                     action: "\(address)/\(task.id.text)/withdrawal", decision: visit.tr("Take back")))
         }
         isEmpty = rows.isEmpty
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 }

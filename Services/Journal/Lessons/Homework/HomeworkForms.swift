@@ -8,6 +8,15 @@ import Web
 
 /// A teacher gives homework with files, or to some of his pupils, and takes it back.
 struct HomeworkForms {
+    struct Fields: Inputs {
+        let text = Input.text("text", .tr("What is to be done"), maximumLength: ExtraHomework.longest)
+        let due = Input.day("due", .tr("Due on"), hint: .tr("Empty: for the next lesson.")).explained(LessonInputs.dueError).optional
+        let files = Input.file("files", .tr("Files")).many
+        /// Nobody for everybody.
+        let pupils = Input.identifier("pupil").many
+    }
+
+    static let inputs = Fields()
     let database: Database
     let outbox: Outbox
 
@@ -23,9 +32,9 @@ struct HomeworkForms {
         ]
         for (lesson, about) in places {
             let path = lesson + "/homework"
-            book.page(path, .enterLessons, about: about) { try await ExtraHomeworkPage(for: $0, database) }
+            book.page(path, .enterLessons, about: about, inputs: Input.saved) { try await ExtraHomeworkPage(for: $0, database) }
             book.form(
-                path, .enterLessons, about: about, most: AttachedFile.mostOfForm,
+                path, .enterLessons, about: about, most: AttachedFile.mostOfForm, inputs: inputs,
                 again: { try await ExtraHomeworkPage(for: $0, database, wrong: $1) }
             ) { try await forms.give($0) }
             book.post(path + "/{task}/withdrawal", .enterLessons, about: about) { try await forms.withdraw($0) }
@@ -38,20 +47,14 @@ struct HomeworkForms {
     }
 
     private func give(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let text = (form["text"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        let chosen = Set(form.all("pupil").compactMap { UUID(uuidString: $0) })
-        let asked = form["due"].flatMap { $0.isEmpty ? nil : $0 }
+        let (inputs, reader) = (Self.inputs, try await visit.formReader())
         let address = try await database.transaction { [outbox] tx -> String in
             let lesson = try TaughtLesson(visit, in: tx)
-            let due = asked.flatMap { Day($0) }
-            var wrong = FieldErrors()
-            if text.isEmpty { wrong["text"] = visit.tr("Write at least a word.") }
-            if text.count > ExtraHomework.longest { wrong["text"] = visit.tr("Write up to %@ characters.", ExtraHomework.longest) }
-            if asked != nil, due.map({ $0 <= lesson.key.day || $0 > lesson.key.day + Self.farthest }) ?? true {
-                wrong["due"] = visit.tr("A day after the lesson, or nothing: then it is due in the next one.")
+            var errors = FieldErrors()
+            if let due = reader[inputs.due], due <= lesson.key.day || due > lesson.key.day + Self.farthest {
+                errors[inputs.due] = LessonInputs.dueError.text(for: visit)
             }
-            try wrong.throwIfAny()
+            let (text, due, files, chosen) = try reader.read(inputs.text, inputs.due, inputs.files, inputs.pupils, besides: errors)
             // People who are not in the class are nobody's.
             let pupils = lesson.learners.pupils.map(\.id).filter { chosen.contains($0) }
             guard chosen.isEmpty || !pupils.isEmpty else { throw Problem.badRequest }
@@ -61,7 +64,8 @@ struct HomeworkForms {
             // The same form sent twice gives it once; what is written into it after Back is another task.
             let said = "\(lesson.key.lessonID.text) \(text) \(due?.iso ?? "") \(pupils.map(\.text).sorted())"
             let id =
-                form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: person, "homework \($0) \(said)") } ?? .v7(at: visit.now)
+                reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: person, "homework \($0) \(said)") }
+                ?? .v7(at: visit.now)
             let given = try tx.execute(
                 """
                 insert into homework_task
@@ -76,7 +80,7 @@ struct HomeworkForms {
             if !isForAll {
                 try tx.execute("insert into homework_task_pupil (task_id, person_id) select \(id), unnest(\(pupils))")
             }
-            try AttachedFile.keep(form.files["files"] ?? [], from: "files", on: id, for: visit, in: tx)
+            try AttachedFile.keep(files, from: inputs.files.name, on: id, for: visit, in: tx)
             try outbox.publish(try ExtraHomework.told("id = \(id)", in: tx), in: tx)
             return lesson.tasks
         }

@@ -50,6 +50,14 @@ struct RegisterPage: Page {
 }
 
 extension RegisterPage {
+    struct Query: Inputs {
+        let subject = Input.storedName("subject")
+        /// `2026-2`, or `2026` for the whole year.
+        let period = Input.line("period", maximumLength: 20)
+    }
+
+    static let query = Query()
+
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { try Reading(visit, in: $0) }
         let (learners, period) = (read.learners, read.period)
@@ -118,10 +126,11 @@ extension RegisterPage {
             let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
             let plan = try ClassPlan(learners.home, today: visit.today, in: tx)
             let taught = (learners.part.map { plan.subjects(of: $0) } ?? plan.subjects).filter(may.allows(subject:))
-            guard let subject = visit.query("subject") ?? taught.first, may.allows(subject: subject) else { throw Problem.notFound }
+            let asked = visit.queryReader.soughtName(query.subject)
+            guard let subject = asked ?? taught.first, may.allows(subject: subject) else { throw Problem.notFound }
             self.subject = subject
             periods = plan.periods
-            let period = periods.period(visit.query("period")) ?? periods.period(on: visit.today)
+            let period = periods.period(visit.query(query.period)) ?? periods.period(on: visit.today)
             self.period = period
             lessons = try WrittenLesson.held(
                 learners.classID, group: learners.part, subject: subject, from: period.starts, to: period.ends, in: tx)

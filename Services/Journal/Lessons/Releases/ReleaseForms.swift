@@ -6,6 +6,15 @@ import Web
 
 /// The class teacher releases pupils from a subject, and ends it where somebody takes part again earlier.
 struct ReleaseForms {
+    struct Fields: Inputs {
+        let pupil = Input.identifier("pupil", .tr("Pupil")).explained(.tr("Choose a pupil."))
+        let subject = Input.storedName("subject", .tr("Subject")).explained(.tr("Choose a subject."))
+        let days = PeriodInput(
+            Input.day("from", .tr("From")).within(days: -longest...longest), .day("until", .tr("To")), maximumDays: longest,
+            error: .tr("The last day: not before the first, and at most a year later."))
+    }
+
+    static let inputs = Fields()
     let database: Database
 
     /// The longest release, in days: it is given anew for each school year.
@@ -14,27 +23,20 @@ struct ReleaseForms {
     static func add(to book: inout RouteBook, _ database: Database) {
         let forms = ReleaseForms(database: database)
         let schoolClass = RouteSubject.schoolClass(parameter: "class")
-        book.page("/journal/classes/{class}/releases", .seeClassToday, about: schoolClass) { try await ReleasesPage(for: $0, database) }
+        book.page("/journal/classes/{class}/releases", .seeClassToday, about: schoolClass, inputs: ReleasesPage.done) {
+            try await ReleasesPage(for: $0, database)
+        }
         book.form(
-            "/journal/classes/{class}/releases", .giveReasons, about: schoolClass,
+            "/journal/classes/{class}/releases", .giveReasons, about: schoolClass, inputs: inputs,
             again: { try await ReleasesPage(for: $0, database, wrong: $1) }
         ) { try await forms.give($0) }
         book.post("/journal/classes/{class}/releases/{release}/end", .giveReasons, about: schoolClass) { try await forms.end($0) }
     }
 
     private func give(_ visit: Visit) async throws -> Answer {
-        let (schoolClass, form) = (try visit.uuid("class"), try await visit.form())
-        let (from, until) = (Day(form["from"] ?? ""), Day(form["until"] ?? ""))
-        let (pupil, subject) = (form["pupil"].flatMap { UUID(uuidString: $0) }, form["subject"] ?? "")
-        var errors = FieldErrors()
-        if pupil == nil { errors["pupil"] = visit.tr("Choose a pupil.") }
-        if subject.isEmpty { errors["subject"] = visit.tr("Choose a subject.") }
-        if from.map({ abs($0.days(until: visit.today)) > Self.longest }) ?? true { errors["from"] = visit.tr("A day of this school year.") }
-        if until.map({ $0 < from ?? $0 || $0 > (from ?? $0) + Self.longest }) ?? true {
-            errors["until"] = visit.tr("The last day: not before the first, and at most a year later.")
-        }
-        try errors.throwIfAny()
-        guard let from, let until, let pupil else { throw Problem.badRequest }
+        let schoolClass = try visit.uuid("class")
+        let (pupil, subject, days) = try await visit.formReader().read(Self.inputs.pupil, Self.inputs.subject, Self.inputs.days)
+        let (from, until) = (days.lowerBound, days.upperBound)
         try await database.transaction { tx in
             guard try Directory.pupils(of: schoolClass, in: tx).contains(where: { $0.id == pupil }),
                 try ReleasesPage.subjects(of: schoolClass, on: visit.today, in: tx).contains(subject)

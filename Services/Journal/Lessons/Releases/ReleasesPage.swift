@@ -32,12 +32,13 @@ struct ReleasesPage: Page {
     let isEmpty: Bool
     let giving: Giving?
 
+    static let done = Input.tick("done", value: "1")
     /// How far ahead releases are shown, in days.
     private static let ahead = 400
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (viewer, today) = (visit.viewer, visit.today)
         let (record, pupils, releases, subjects, mayGive) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
@@ -52,7 +53,7 @@ struct ReleasesPage: Page {
         title = visit.tr("Releases")
         className = record.name.description
         links = .ofClass(schoolClass, current: "releases", visit)
-        done = visit.query("done") == nil ? nil : visit.tr("«осв» stands in the register by itself until then.")
+        done = visit.isAsked(Self.done) ? visit.tr("«осв» stands in the register by itself until then.") : nil
         let names = Dictionary(pupils.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         rows = releases.map {
             Row(
@@ -60,18 +61,14 @@ struct ReleasesPage: Page {
                 ending: mayGive ? "\(address)/\($0.id.text)/end" : nil)
         }
         isEmpty = rows.isEmpty
-        func choices(_ field: String, _ all: [(value: String, title: String)]) -> [Field.Choice] {
-            [Field.Choice("", visit.tr("Choose"))] + all.map { Field.Choice($0.value, $0.title, isChosen: typed?[field] == $0.value) }
-        }
+        let (inputs, blank) = (ReleaseForms.inputs, visit.tr("Choose"))
         giving =
             mayGive
             ? Giving(
                 address: address,
-                pupil: .choice(
-                    "pupil", visit.tr("Pupil"), choices("pupil", pupils.map { ($0.id.text, $0.listedName) }), wrong: wrong?["pupil"]),
-                subject: .choice("subject", visit.tr("Subject"), choices("subject", subjects.map { ($0, $0) }), wrong: wrong?["subject"]),
-                from: .day("from", visit.tr("From"), value: typed?["from"] ?? today.iso, wrong: wrong?["from"], isRequired: true),
-                until: .day("until", visit.tr("To"), value: typed?["until"] ?? "", wrong: wrong?["until"], isRequired: true))
+                pupil: form.field(inputs.pupil, among: pupils.map { ($0.id, $0.listedName) }, blank: blank),
+                subject: form.field(inputs.subject, among: subjects.map { ($0, $0) }, blank: blank),
+                from: form.field(inputs.days.first, today), until: form.field(inputs.days.last))
             : nil
     }
 

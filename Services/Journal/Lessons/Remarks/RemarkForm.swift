@@ -8,11 +8,12 @@ import Web
 
 /// Writing, correcting and taking back remarks and comments.
 struct RemarkForm {
+    static let inputs = RemarkInputs()
     let database: Database
     let outbox: Outbox
 
     /// What a page says after a form.
-    enum Done: String {
+    enum Done: String, CaseIterable {
         case written, repeated, corrected, withdrawn
 
         var words: String {
@@ -48,14 +49,14 @@ struct RemarkForm {
 
     func write(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
-        let text = Self.text(form)
-        if let error = Self.refusal(of: text, visit) {
-            return .page(try await RemarkPage(for: visit, database, typed: form, error: error), .unprocessableContent)
+        let (inputs, reader) = (Self.inputs, try await visit.formReader())
+        var errors = FieldErrors()
+        guard let text = reader.read(inputs.text, noting: &errors) else {
+            return .page(try await RemarkPage(for: visit, database, typed: reader.form, errors: errors), .unprocessableContent)
         }
-        let id = form.newID("remark", of: child, at: visit.now)
-        let corrected = form["corrects"].flatMap(UUID.init(uuidString:))
-        let isForParentsOnly = form["for"] != "both"
+        let id = reader.form.newID("remark", of: child, token: inputs.token.name, at: visit.now)
+        let (corrected, lesson) = (reader[inputs.corrected], reader[inputs.lesson])
+        let isForParentsOnly = inputs.isForParentsOnly(reader)
         let outcome = try await database.transaction { [outbox] tx -> WriteRemark.Outcome in
             let (record, timetable, groups) = try Self.pupil(child, in: tx)
             // Words for the parents never take the place of words that the pupil reads.
@@ -68,32 +69,33 @@ struct RemarkForm {
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             return try WriteRemark(
                 id: id, school: record.schoolID, person: child, day: visit.today,
-                subject: Self.lesson(form["lesson"] ?? "", of: record, timetable, groups)?.slot.subject, text: text,
+                subject: Self.lesson(lesson ?? "", of: record, timetable, groups)?.slot.subject, text: text,
                 isForParentsOnly: isForParentsOnly, by: visit.viewer.personID, byName: name
             ).run(at: visit.now, in: tx, outbox: outbox)
         }
         switch outcome {
-        case .written: return Self.back(child, form["lesson"], corrected == nil ? .written : .corrected)
-        case .repeated: return Self.back(child, form["lesson"], .repeated)
-        case .differs(let before): return .page(try await RemarkPage(for: visit, database, typed: form, before: before), .conflict)
+        case .written: return Self.back(child, lesson, corrected == nil ? .written : .corrected)
+        case .repeated: return Self.back(child, lesson, .repeated)
+        case .differs(let before): return .page(try await RemarkPage(for: visit, database, typed: reader.form, before: before), .conflict)
         }
     }
 
     func correct(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("remark"))
-        let form = try await visit.form()
-        let text = Self.text(form)
-        if let error = Self.refusal(of: text, visit) {
-            return .page(try await RemarkPage(for: visit, database, typed: form, error: error, corrected: id), .unprocessableContent)
+        let reader = try await visit.formReader()
+        var errors = FieldErrors()
+        guard let text = reader.read(Self.inputs.text, noting: &errors) else {
+            let page = try await RemarkPage(for: visit, database, typed: reader.form, errors: errors, corrected: id)
+            return .page(page, .unprocessableContent)
         }
         try await change(id, of: child, to: text, visit)
-        return Self.back(child, form["lesson"], .corrected)
+        return Self.back(child, reader[Self.inputs.lesson], .corrected)
     }
 
     func withdraw(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         try await change(try visit.uuid("remark"), of: child, to: nil, visit)
-        return Self.back(child, visit.query("lesson"), .withdrawn)
+        return Self.back(child, visit.query(Self.inputs.lesson), .withdrawn)
     }
 
     private func change(_ id: UUID, of child: UUID, to text: String?, _ visit: Visit) async throws {
@@ -102,13 +104,6 @@ struct RemarkForm {
             guard let remark = try Remark.own(id, about: child, by: visit.viewer.personID, in: tx) else { throw Problem.notFound }
             try remark.change(to: text, in: tx, outbox: outbox)
         }
-    }
-
-    private static func text(_ form: Form) -> String { (form["text"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines) }
-
-    private static func refusal(of text: String, _ visit: Visit) -> String? {
-        if text.isEmpty { return visit.tr("Write at least a word.") }
-        return text.count <= Remark.longest ? nil : visit.tr("Write up to %@ characters.", Remark.longest)
     }
 
     private static func back(_ child: UUID, _ lesson: String?, _ done: Done) -> Answer {

@@ -57,17 +57,27 @@ struct RemarkPage: Page {
 }
 
 extension RemarkPage {
+    struct Query: Inputs {
+        let corrected = Input.identifier("correct")
+        let lesson = RemarkForm.inputs.lesson
+        let done = Input.choice("done", of: RemarkForm.Done.allCases)
+    }
+
+    static let query = Query()
+
     /// - Parameters:
     ///   - corrected: the remark whose text is in the form.
     ///   - before: what the same form had written before.
     init(
-        for visit: Visit, _ database: Database, typed: Form? = nil, error: String? = nil, corrected: UUID? = nil, before: Remark? = nil
+        for visit: Visit, _ database: Database, typed: Form? = nil, errors: FieldErrors? = nil, corrected: UUID? = nil,
+        before: Remark? = nil
     ) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
         let viewer = visit.viewer
-        let asked = corrected ?? visit.query("correct").flatMap(UUID.init(uuidString:))
-        let lessonKey = typed?["lesson"] ?? visit.query("lesson") ?? ""
+        let (inputs, form) = (RemarkForm.inputs, FormRenderer(for: visit, typed: typed, errors: errors))
+        let asked = corrected ?? visit.query(Self.query.corrected)
+        let lessonKey = form.reader?[inputs.lesson] ?? visit.query(Self.query.lesson) ?? ""
         let (record, remarks, slot) = try await database.read { tx in
             let (record, timetable, groups) = try RemarkForm.pupil(child, in: tx)
             // Others' remarks are for those whom the one decision lets read them; one's own everybody remembers.
@@ -97,17 +107,17 @@ extension RemarkPage {
                     ) : nil)
         }
         isEmpty = rows.isEmpty
-        text = .area(
-            "text", visit.tr("Text"), value: typed?["text"] ?? own?.text ?? "", wrong: error, most: Remark.longest, isRequired: true)
-        isForBoth = typed?["for"] == "both"
+        text = form.field(inputs.text, own?.text)
+        let isForParentsOnly = form.reader.map(inputs.isForParentsOnly) ?? true
+        isForBoth = !isForParentsOnly
         lesson = slot.map { key, slot in
             Lesson(
                 title: "\(record.className?.description ?? "") \(slot.subject), \(visit.format.date(key.day))",
                 address: LessonsPage.address(key.classID, slot.subject, key.day, key.number, group: key.groupID))
         }
         self.lessonKey = slot == nil ? "" : lessonKey
-        done = visit.query("done").flatMap { RemarkForm.Done(rawValue: $0) }.map { visit.tr($0.words) }
-        self.before = before.map { Before(id: $0.id.text, text: $0.text, isCorrectable: $0.isForParentsOnly == (typed?["for"] != "both")) }
+        done = visit.query(Self.query.done).map { visit.tr($0.words) }
+        self.before = before.map { Before(id: $0.id.text, text: $0.text, isCorrectable: $0.isForParentsOnly == isForParentsOnly) }
         isCorrection = own != nil
         isCorrectionForBoth = own?.isForParentsOnly == false
         earlierMarks = "/journal/children/\(child.text)/earlier-marks"

@@ -7,6 +7,7 @@ import Web
 
 /// What families and teachers do with achievements. What a family writes waits for a teacher; what a teacher writes stands (PF-11, PF-12).
 struct AchievementForms {
+    static let inputs = AchievementInputs()
     let database: Database
 
     private static func isStaff(_ visit: Visit, about child: UUID, in tx: borrowing Transaction) throws -> Bool {
@@ -19,18 +20,22 @@ struct AchievementForms {
 
     func add(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let section = try await database.transaction { tx -> AchievementSection in
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             let sections = try AchievementSection.of(school: record.schoolID, in: tx).filter(\.isOpen)
-            guard let section = NewAchievementPage.chosen(form["section"], among: sections) else { throw Problem.notFound }
+            guard let section = NewAchievementPage.chosen(reader[AchievementInputs.adding.section], among: sections) else {
+                throw Problem.notFound
+            }
             let teachers = try AchievementText.teachers(of: record, on: visit.today, in: tx)
-            let text = try AchievementText(form, in: section, teachers: teachers, visit)
+            var errors = FieldErrors()
+            let results = Self.results(reader, in: section, noting: &errors)
+            let text = try AchievementText(reader, in: section, teachers: teachers, besides: errors)
             let (isStaff, name) = (try Self.isStaff(visit, about: child, in: tx), try Self.name(visit, in: tx))
             // The same form sent twice adds it once; something else written into it after Back is added, too.
             let person = visit.viewer.personID
             let what = "achievement \(child.text) \(text.title) \(text.subject ?? "")"
-            let id = form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: person, "\(what) \($0)") } ?? .v7(at: visit.now)
+            let id = reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: person, "\(what) \($0)") } ?? .v7(at: visit.now)
             let confirmed: (by: UUID, name: String, at: Date)? = isStaff ? (person, name, visit.now) : nil
             let added = try tx.execute(
                 """
@@ -41,47 +46,52 @@ struct AchievementForms {
                 on conflict (id) do nothing
                 """)
             guard added == 1 else { return section }
-            for (round, value) in Self.results(form, in: section) {
+            for (round, value) in results {
                 try tx.execute(
                     """
                     insert into achievement_result (achievement_id, number, value, is_confirmed)
                     values (\(id), \(round), \(value.rawValue), \(isStaff))
                     """)
             }
-            try AttachedFile.keep(form.files["files"] ?? [], from: "files", on: id, for: visit, in: tx)
+            try AttachedFile.keep(text.files, from: Self.inputs.files.name, on: id, for: visit, in: tx)
             return section
         }
         return Self.portfolio(of: child, section.id, .added)
     }
 
     /// How far he has come when it is added.
-    private static func results(_ form: Form, in section: AchievementSection) -> [(round: Int, value: AchievementResult)] {
+    private static func results(
+        _ reader: FormReader, in section: AchievementSection, noting errors: inout FieldErrors
+    ) -> [(round: Int, value: AchievementResult)] {
+        let inputs = AchievementInputs.adding
         switch section.kind {
-        case .presence: return form["defence"] == "yes" && section.rounds.count > 1 ? [(1, .part), (2, .part)] : [(1, .part)]
+        case .presence: return reader[inputs.isDefended] == true && section.rounds.count > 1 ? [(1, .part), (2, .part)] : [(1, .part)]
         case .rounds:
-            let round = form["round"].flatMap { Int($0) } ?? 1
-            guard round >= 1, round <= section.rounds.count else { return [] }
-            return [(round, form["result"].flatMap(AchievementResult.init) ?? .part)]
+            guard let round = reader[inputs.round], round <= section.rounds.count else {
+                errors[inputs.round] = reader.visit.tr("Choose one.")
+                return []
+            }
+            return [(round, reader[inputs.result] ?? .part)]
         }
     }
 
     func correct(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let done = try await database.transaction { tx -> PortfolioDone in
             let achievement = try Achievement.locked(id, of: child, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             guard try !achievement.isConfirmed || Self.isStaff(visit, about: child, in: tx) else { return .locked }
             let text = try AchievementText(
-                form, in: try AchievementSection.of(achievement, in: tx), correcting: achievement,
-                teachers: try AchievementText.teachers(of: record, on: visit.today, in: tx), visit)
+                reader, in: try AchievementSection.of(achievement, in: tx), correcting: achievement,
+                teachers: try AchievementText.teachers(of: record, on: visit.today, in: tx))
             try tx.execute(
                 """
                 update achievement set title = \(text.title), subject = \(text.subject), form = \(text.form), day = \(text.day),
                     prepared_by = \(text.preparedBy), returned_because = null, version = version + 1
                 where id = \(id)
                 """)
-            try AttachedFile.keep(form.files["files"] ?? [], from: "files", on: id, for: visit, in: tx)
+            try AttachedFile.keep(text.files, from: Self.inputs.files.name, on: id, for: visit, in: tx)
             return .saved
         }
         return Self.page(of: child, id, done)
@@ -90,15 +100,16 @@ struct AchievementForms {
     /// Fills a round, changes it or empties it (PF-08).
     func fill(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
-        let sent = try await visit.form()["result"] ?? ""
+        let reader = try await visit.formReader()
         let (section, done) = try await database.transaction { tx -> (UUID, PortfolioDone) in
             let achievement = try Achievement.locked(id, of: child, in: tx)
             let section = try AchievementSection.of(achievement, in: tx)
             guard let number = Int(count: try visit.parameter("number")), section.rounds.indices.contains(number - 1) else {
                 throw Problem.notFound
             }
-            let value = AchievementResult(rawValue: sent)
-            guard sent.isEmpty || value.map(section.kind.results.contains) ?? false else { throw Problem.badRequest }
+            var errors = FieldErrors()
+            let value = reader.read(AchievementInputs.result, noting: &errors)
+            guard errors.messages.isEmpty, value.map(section.kind.results.contains) ?? true else { throw Problem.badRequest }
             let isStaff = try Self.isStaff(visit, about: child, in: tx)
             guard achievement.mayChange(round: number, isStaff: isStaff) else { return (section.id, .locked) }
             let old = achievement.results[number]
@@ -134,12 +145,12 @@ struct AchievementForms {
     /// A teacher agrees with everything that stands there, as he has read it.
     func confirm(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let (schoolClass, done) = try await database.transaction { tx -> (UUID?, PortfolioDone) in
             let achievement = try Achievement.locked(id, of: child, in: tx)
             let schoolClass = try Directory.child(child, in: tx)?.classID
             guard achievement.isUnconfirmed else { return (schoolClass, .confirmed) }
-            guard form["version"] == "\(achievement.version)" else { return (schoolClass, .changed) }
+            guard reader[AchievementInputs.confirming.version] == achievement.version else { return (schoolClass, .changed) }
             try tx.execute(
                 """
                 update achievement set confirmed_by = \(visit.viewer.personID), confirmed_by_name = \(Self.name(visit, in: tx)),
@@ -150,9 +161,9 @@ struct AchievementForms {
             return (schoolClass, .confirmed)
         }
         // Back to the list from which it was pressed.
-        switch (form["from"], schoolClass) {
-        case ("class", let schoolClass?): return .seeOther("/journal/classes/\(schoolClass.text)/achievements?done=\(done.rawValue)")
-        case ("teacher", _): return .seeOther("/journal/achievements?done=\(done.rawValue)")
+        switch (reader[AchievementInputs.confirming.from], schoolClass) {
+        case (.schoolClass, let schoolClass?): return .seeOther("/journal/classes/\(schoolClass.text)/achievements?done=\(done.rawValue)")
+        case (.teacher, _): return .seeOther("/journal/achievements?done=\(done.rawValue)")
         default: return Self.page(of: child, id, done)
         }
     }
@@ -160,11 +171,7 @@ struct AchievementForms {
     /// He cannot agree, and says why; the family puts it right.
     func giveBack(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
-        let reason = (try await visit.form()["reason"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        if reason.isEmpty { throw FieldErrors(["reason": visit.tr("Write at least a word.")]) }
-        if reason.count > Achievement.longest {
-            throw FieldErrors(["reason": visit.tr("Write up to %@ characters.", Achievement.longest)])
-        }
+        let reason = try await visit.formReader().read(AchievementInputs.reason)
         let done = try await database.transaction { tx -> PortfolioDone in
             guard try Achievement.locked(id, of: child, in: tx).isUnconfirmed else { return .changed }
             try tx.execute("update achievement set returned_because = \(reason) where id = \(id)")

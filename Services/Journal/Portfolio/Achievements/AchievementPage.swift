@@ -62,7 +62,7 @@ extension AchievementPage {
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), let achievement = try Achievement.one(id, of: child, in: tx) else {
                 throw Problem.notFound
@@ -107,17 +107,14 @@ extension AchievementPage {
             isStaff && achievement.isUnconfirmed
             ? Decision(
                 confirmation: "\(address)/confirmation", version: achievement.version, returning: "\(address)/return",
-                reason: .text(
-                    "reason", visit.tr("What has to be put right"), value: isReturned ? typed?["reason"] ?? "" : "",
-                    wrong: isReturned ? wrong?["reason"] : nil, autocomplete: "off", most: Achievement.longest, isRequired: true))
+                reason: form.ifSent(isReturned).field(AchievementInputs.reason))
             : nil
         let mayCorrect = mayChange && (isStaff || !achievement.isConfirmed)
         isCorrected = wrong != nil && !isReturned
         fields =
             mayCorrect
             ? AchievementFields(
-                address: address, section, correcting: achievement, teachers: read.teachers, typed: isReturned ? nil : typed,
-                wrong: isReturned ? nil : wrong, visit)
+                address: address, section, correcting: achievement, teachers: read.teachers, form.ifSent(!isReturned))
             : nil
         removal =
             mayCorrect

@@ -24,7 +24,7 @@ struct NewAchievementPage: Page {
 extension NewAchievementPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (record, sections, teachers, isStaff) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             return (
@@ -33,7 +33,8 @@ extension NewAchievementPage {
                 try Directory.decide(visit.viewer, .enterLessons, about: .child(child), on: visit.today, in: tx) == .allowed
             )
         }
-        guard let chosen = Self.chosen(typed?["section"] ?? visit.query("section"), among: sections) else { throw Problem.notFound }
+        let asked = (form.reader ?? visit.queryReader)[AchievementInputs.adding.section]
+        guard let chosen = Self.chosen(asked, among: sections) else { throw Problem.notFound }
         title = visit.tr("Add an achievement")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
@@ -42,13 +43,12 @@ extension NewAchievementPage {
         types = LinkRow(
             visit.tr("Type"), sections.map { .init($0.title, "\(address)?section=\($0.id.text)", isCurrent: $0.id == chosen.id) })
         type = chosen.title
-        fields = AchievementFields(address: address, chosen, teachers: teachers, typed: typed, wrong: wrong, visit)
+        fields = AchievementFields(address: address, chosen, teachers: teachers, form)
         waits = !isStaff
     }
 
     /// The section that was asked for, or the first.
-    static func chosen(_ asked: String?, among sections: [AchievementSection]) -> AchievementSection? {
-        let id = asked.flatMap { UUID(uuidString: $0) }
-        return sections.first { $0.id == id } ?? sections.first
+    static func chosen(_ id: UUID?, among sections: [AchievementSection]) -> AchievementSection? {
+        sections.first { $0.id == id } ?? sections.first
     }
 }

@@ -46,6 +46,9 @@ struct PortfolioPage: Page {
 }
 
 extension PortfolioPage {
+    /// The section that is unfolded.
+    static let openSection = Input.identifier("open")
+
     private struct Reading {
         let child: ChildRecord
         /// The pupils of his class.
@@ -145,7 +148,7 @@ extension PortfolioSection {
         let id = "section-\(section.id.text)"
         self.id = id
         title = section.title
-        isOpen = visit.query("open") == section.id.text
+        isOpen = visit.query(PortfolioPage.openSection) == section.id
         columns = section.rounds.map(\.title)
         rows = achievements.map { one in
             Row(

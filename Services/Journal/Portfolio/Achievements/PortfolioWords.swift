@@ -35,8 +35,10 @@ enum PortfolioWords {
 }
 
 /// What a page says after something was done.
-enum PortfolioDone: String {
+enum PortfolioDone: String, CaseIterable {
     case added, saved, removed, confirmed, returned, changed, locked
+
+    static let input = Input.choice("done", of: allCases)
 
     var words: String {
         switch self {
@@ -50,7 +52,7 @@ enum PortfolioDone: String {
         }
     }
 
-    static func said(_ visit: Visit) -> String? { visit.query("done").flatMap(PortfolioDone.init).map { visit.tr($0.words) } }
+    static func said(_ visit: Visit) -> String? { visit.query(input).map { visit.tr($0.words) } }
 }
 
 /// How far somebody came in one round, and the buttons that change it: a press opens them, so that they are there for keyboard and thumb.

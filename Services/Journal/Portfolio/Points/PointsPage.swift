@@ -40,7 +40,7 @@ struct PointsPage: Page {
 extension PointsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (record, sections) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
             return (record, try AchievementSection.of(school: school, in: tx))
@@ -48,42 +48,27 @@ extension PointsPage {
         title = visit.tr("Points of the portfolio")
         schoolName = record.name
         address = "/journal/schools/\(school.text)/portfolio-points"
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved. All sums are counted by it now.")
-        let asked = typed?["section"] ?? ""
-        forms =
-            sections.map { section in
-                let isTyped = typed != nil && section.id.text == asked
-                return SectionForm(section, typed: isTyped ? typed : nil, wrong: isTyped ? wrong : nil, visit)
-            } + [SectionForm(nil, typed: asked.isEmpty ? typed : nil, wrong: asked.isEmpty ? wrong : nil, visit)]
+        saved = visit.isAsked(.saved) ? visit.tr("Saved. All sums are counted by it now.") : nil
+        let asked = form.reader?[PointsForm.inputs.section]
+        forms = sections.map { SectionForm($0, form.ifSent($0.id == asked)) } + [SectionForm(nil, form.ifSent(asked == nil))]
     }
 }
 
 extension PointsPage.SectionForm {
     /// - Parameter section: nil for the form of a new one.
-    init(_ section: AchievementSection?, typed: Form?, wrong: FieldErrors?, _ visit: Visit) {
+    init(_ section: AchievementSection?, _ form: FormRenderer) {
+        let (inputs, visit) = (PointsForm.inputs, form.visit)
         let key = section?.id.text ?? "new"
         id = "section-\(key)"
         self.section = section?.id.text ?? ""
         heading = section?.title ?? visit.tr("One more section")
         detail = section.map { $0.isOpen ? Self.points(of: $0) : visit.tr("closed: nothing new is added") } ?? ""
-        isUnfolded = typed != nil
-        func text(
-            _ name: String, _ label: String, _ now: String, hint: String? = nil, most: Int = PointsForm.longest, isNumber: Bool = false
-        ) -> Field {
-            .text(
-                name, label, value: typed.map { $0[name] ?? "" } ?? now, hint: hint, wrong: wrong?[name], autocomplete: "off",
-                inputMode: isNumber ? "numeric" : nil, most: isNumber ? 4 : most, id: "\(name)-\(key)")
+        isUnfolded = form.typed != nil
+        func field<Value>(_ input: Input<Value>, _ value: Value? = nil, label: String? = nil) -> Field {
+            form.field(input, value, label: label, id: "\(input.name)-\(key)")
         }
-        title = text("title", visit.tr("Name of the section"), section?.title ?? "")
-        let kinds: [(AchievementSection.Kind, String)] = [
-            (.rounds, visit.tr("rounds with places: olympiads, contests, sport")),
-            (.presence, visit.tr("attended and defended: clubs, courses")),
-        ]
-        kind =
-            section == nil
-            ? .choice(
-                "kind", visit.tr("What is counted"),
-                kinds.map { Field.Choice($0.0.rawValue, $0.1, isChosen: typed?["kind"] == $0.0.rawValue) }, id: "kind-\(key)") : nil
+        title = field(inputs.title, section?.title)
+        kind = section == nil ? field(inputs.kind) : nil
         let places = section?.kind.results ?? AchievementResult.allCases
         let count = section?.kind == .presence ? max(section?.rounds.count ?? 0, 2) : AchievementSection.mostRounds
         rounds = (1...count).map { number in
@@ -95,25 +80,13 @@ extension PointsPage.SectionForm {
                     case (_, .part): visit.tr("Took part")
                     default: visit.tr("Place %@", place.rawValue)
                     }
-                return text(
-                    PointsForm.field(number, place), label, round.map { "\($0.points[place.rawValue] ?? 0)" } ?? "", isNumber: true)
+                let value: Int? = round.map { $0.points[place.rawValue] ?? 0 }
+                return field(inputs.points(number, place), value, label: label)
             }
-            return PointsPage.Round(
-                legend: visit.tr("Round %@", number), fields: [text("round-\(number)", visit.tr("Name"), round?.title ?? "")] + points)
+            return PointsPage.Round(legend: visit.tr("Round %@", number), fields: [field(inputs.round.row(number), round?.title)] + points)
         }
-        forms = text(
-            "forms", visit.tr("How one can take part"), section?.forms.joined(separator: ", ") ?? "",
-            hint: visit.tr("With commas between them; empty where it is not asked."), most: 300)
-        let isOpen = typed.map { $0["open"] != "no" } ?? section?.isOpen ?? true
-        openField =
-            section == nil
-            ? nil
-            : .choice(
-                "open", visit.tr("New achievements"),
-                [
-                    Field.Choice("yes", visit.tr("can be added"), isChosen: isOpen),
-                    Field.Choice("no", visit.tr("are not added any more"), isChosen: !isOpen),
-                ], id: "open-\(key)")
+        forms = field(inputs.forms, section?.forms)
+        openField = section.map { field(inputs.isOpen, $0.isOpen) }
     }
 
     /// `Школьный 5–1, Муниципальный 10–2`.

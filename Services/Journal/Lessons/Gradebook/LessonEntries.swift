@@ -1,0 +1,67 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// What somebody has typed into the form of a lesson, read; what cannot be read is named beside its field.
+struct LessonEntries {
+    /// The cells that were changed, by the work's place and pupil.
+    private(set) var cells: [Int: [UUID: CellEntry]] = [:]
+    private(set) var errors = FieldErrors()
+
+    /// - Parameters:
+    ///   - day: of the lesson.
+    ///   - rules: those of its school.
+    init(_ reader: FormReader, on day: Day, by rules: AssessmentRules) {
+        let (inputs, visit) = (GradebookForm.inputs.cells, reader.visit)
+        for (pupil, place) in inputs.owners(in: reader) {
+            let cell = inputs.cell(pupil, place: place)
+            guard inputs.isChanged(cell, in: reader), let text = reader.read(cell, noting: &errors) else { continue }
+            do throws(CellEntry.Refused) {
+                let entry = try CellEntry(text, on: day, by: rules)
+                if place != LessonWork.first, entry.attendance != .present {
+                    errors[cell] = visit.tr("Who was not there stands in the first column.")
+                } else {
+                    cells[place, default: [:]][pupil] = entry
+                }
+            } catch {
+                errors[cell] =
+                    switch error {
+                    case .absentWithWords: visit.tr("Behind an absence only a mark can stand, as in «н 4».")
+                    case .commentTooLong: visit.tr("The comment is too long.")
+                    case .notUnderstood:
+                        rules.givesOnes
+                            ? visit.tr("A mark from 1 to 5, н, б, у/п or оп.") : visit.tr("A mark from 2 to 5, н, б, у/п or оп.")
+                    }
+            }
+        }
+    }
+
+    /// Checks the changed fields about the lesson as a whole as well.
+    init(whole reader: FormReader, on day: Day, by rules: AssessmentRules) {
+        self.init(reader, on: day, by: rules)
+        let inputs = GradebookForm.inputs
+        var errors = errors
+        @discardableResult func changed<Value>(_ input: Input<Value?>) -> Value? {
+            inputs.cells.isChanged(input, in: reader) ? reader.read(input, noting: &errors) : nil
+        }
+        changed(inputs.topic)
+        changed(inputs.homework)
+        if let due = changed(inputs.due), due <= day { errors[inputs.due] = LessonInputs.dueError.text(for: reader.visit) }
+        for work in inputs.works {
+            changed(work.title)
+            changed(work.weight)
+        }
+        self.errors = errors
+    }
+
+    /// The first grade has no marks: what is to be said of a work is said in words.
+    mutating func refuseMarks(_ visit: Visit) {
+        for (place, entries) in cells {
+            for (pupil, entry) in entries where entry.marks?.parts.joined().contains(where: { MarkValue($0)?.scale == .five }) == true {
+                let cell = GradebookForm.inputs.cells.cell(pupil, place: place)
+                errors[cell] = visit.tr("The first grade has no marks: write a comment instead.")
+            }
+        }
+    }
+}

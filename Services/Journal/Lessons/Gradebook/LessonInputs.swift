@@ -1,0 +1,99 @@
+import Foundation
+import Kernel
+import Web
+
+/// The fields of the form in which a lesson is written down.
+struct LessonInputs: Inputs {
+    /// The pupils' cells, which the journal of a club has too.
+    struct Cells: Inputs {
+        /// The row is the pupil, and for a further work its place before him: `cell-2-<pupil>`. ``CellEntry`` reads what stands there.
+        private let cell = Input.line("cell-{row}", maximumLength: CellEntry.longestComment + 100)
+            .explained(.tr("The comment is too long.")).or("")
+        private let was = Input.text("was-{row}", maximumLength: 500).optional
+
+        func cell(_ pupil: UUID, place: Int = LessonWork.first) -> Input<String> {
+            cell.row(place == LessonWork.first ? pupil.text : "\(place)-\(pupil.text)")
+        }
+
+        /// The hidden field with what a cell or another field said when the page was made.
+        func was(_ field: String) -> Input<String?> { was.row(field.hasPrefix("cell-") ? String(field.dropFirst(5)) : field) }
+
+        /// Whose cells a form has, and for which work.
+        func owners(in reader: FormReader) -> [(pupil: UUID, place: Int)] {
+            reader.rows(of: cell).compactMap { row in
+                if let pupil = UUID(uuidString: row) { return (pupil, LessonWork.first) }
+                guard let place = Int(row.prefix(1)), LessonWork.places.contains(place), row.dropFirst().hasPrefix("-"),
+                    let pupil = UUID(uuidString: String(row.dropFirst(2)))
+                else { return nil }
+                return (pupil, place)
+            }
+        }
+
+        /// Whether a field was sent otherwise than the page showed it. What stayed is nobody's wish: meanwhile another may have written there.
+        func isChanged<Value>(_ input: Input<Value>, in reader: FormReader) -> Bool {
+            reader.sentText(of: input).map { $0 != reader.sentText(of: was(input.name)) } ?? false
+        }
+    }
+
+    /// One work of the lesson; the fields of the first have the plain names.
+    struct Work: Inputs {
+        let place: Int
+        let title: Input<String?>
+        /// In tenths.
+        let weight: Input<Int?>
+
+        init(place: Int) {
+            let ending = place == LessonWork.first ? "" : "-\(place)"
+            let error = Phrase.tr("A weight from 0 to 10, such as 1.5; 0 is outside the average.")
+            self.place = place
+            title = Input.line("work\(ending)", .tr("What the marks are for"), maximumLength: 200).assisted(suggestions: "kinds").optional
+            weight =
+                Input.line("weight\(ending)", .tr("Weight"), maximumLength: 4).assisted(inputMode: "decimal").explained(error)
+                .converted(error, read: { LessonWork.tenths($0) }, written: { LessonWork(tenths: $0).weightText }).optional
+        }
+
+        /// What it is in a lesson. Every lesson has the first, even before it is written down.
+        func stored(in lesson: WrittenLesson?) -> LessonWork? { lesson?.works[place] ?? (place == LessonWork.first ? LessonWork() : nil) }
+
+        func fields(_ lesson: WrittenLesson?, _ form: FormRenderer) -> [Field] {
+            let work = stored(in: lesson)
+            return [form.field(title, work?.title), form.field(weight, work?.tenths)]
+        }
+    }
+
+    static let dueError = Phrase.tr("A day after the lesson, or nothing: then it is due in the next one.")
+
+    /// By which a refused form finds its gradebook again.
+    let subject = Input.storedName("subject").optional
+    let topic = Input.line("topic", .tr("Topic"), maximumLength: 500).optional
+    let homework = Input.line("homework", .tr("Homework"), maximumLength: 500).optional
+    let due = Input.day("due", .tr("Due on")).explained(dueError).optional
+    let works = LessonWork.places.map { Work(place: $0) }
+    let cells = Cells()
+    /// Where he chooses between what he typed and what another wrote; the row is the field's name.
+    let choice = Input.choice("take-{row}", among: [("mine", true, nil), ("theirs", false, nil)]).many
+
+    /// The names of the fields about the lesson as a whole and about its works.
+    var names: [String] { [topic.name, homework.name, due.name] + works.flatMap { [$0.title.name, $0.weight.name] } }
+
+    /// What was sent for those fields and for the cells, letter by letter, by their names.
+    func sentTexts(_ reader: FormReader) -> [String: String] {
+        var texts: [String: String] = [:]
+        func add<Value>(_ input: Input<Value>) { texts[input.name] = reader.sentText(of: input) }
+        add(topic)
+        add(homework)
+        add(due)
+        for work in works {
+            add(work.title)
+            add(work.weight)
+        }
+        for (pupil, place) in cells.owners(in: reader) { add(cells.cell(pupil, place: place)) }
+        return texts
+    }
+
+    /// The fields about the lesson as a whole, with the works that are asked for.
+    func fields(_ lesson: WrittenLesson?, works places: ClosedRange<Int>, _ form: FormRenderer) -> [Field] {
+        [form.field(topic, lesson?.topic), form.field(homework, lesson?.homework), form.field(due, lesson?.due)]
+            + works.filter { places.contains($0.place) }.flatMap { $0.fields(lesson, form) }
+    }
+}

@@ -1,0 +1,50 @@
+import Foundation
+import Kernel
+import Web
+
+/// Holds the form of a lesson against what stands in the lesson now, for others may have written there since the page was made.
+struct LessonWishes {
+    private let inputs = GradebookForm.inputs
+    private let reader: FormReader
+    /// The fields in which both have written, and he has not chosen.
+    private(set) var undecided: Set<String> = []
+
+    /// - Parameter reader: of a form in which ``LessonEntries`` has found nothing wrong.
+    init(_ reader: FormReader) { self.reader = reader }
+
+    /// Whether what was typed into a field is to be written.
+    mutating func isWanted(_ field: String, now: String) -> Bool {
+        switch reader.form.wish(for: field, was: inputs.cells.was(field).name, choice: inputs.choice.row(field).name, now: now) {
+        case .nothing: return false
+        case .write: return true
+        case .decide:
+            undecided.insert(field)
+            return false
+        }
+    }
+
+    /// What is to stand in a field.
+    mutating func value<Value: Equatable>(of input: Input<Value?>, now: Value?) -> Value? {
+        let typed: Value? = reader[input]
+        return typed != now && isWanted(input.name, now: input.text(of: now, for: reader.visit)) ? typed : now
+    }
+
+    /// What the lesson's works are to be, by their places.
+    ///
+    /// A work that gets its name weighs what its kind does, unless somebody has said otherwise (MK-5).
+    mutating func works(of lesson: WrittenLesson?) -> [Int: LessonWork] {
+        var works: [Int: LessonWork] = [:]
+        for input in inputs.works {
+            let old = input.stored(in: lesson)
+            let (title, tenths) = (value(of: input.title, now: old?.title), value(of: input.weight, now: old?.tenths))
+            guard title != nil || old != nil else { continue }
+            var work = LessonWork(title: title)
+            let usual = work.kind?.tenths ?? 10
+            let isUntouched = reader.has(input.weight) && !inputs.cells.isChanged(input.weight, in: reader)
+            let isNamedNow = old?.title == nil && title != nil
+            work.tenths = isNamedNow && isUntouched ? usual : tenths ?? usual
+            works[input.place] = work
+        }
+        return works
+    }
+}

@@ -1,0 +1,43 @@
+import Foundation
+import Kernel
+import Web
+
+/// The fields of a section of the portfolio.
+struct PointsInputs: Inputs {
+    /// The longest name, in characters.
+    private static let longest = 60
+
+    /// Empty for a new one.
+    let section = Input.identifier("section").optional
+    let title = Input.line("title", .tr("Name of the section"), maximumLength: longest).ifEmpty(.tr("Write at least a word."))
+    let kind = Input.choice("kind", .tr("What is counted"), of: AchievementSection.Kind.allCases) { kind in
+        switch kind {
+        case .rounds: .tr("rounds with places: olympiads, contests, sport")
+        case .presence: .tr("attended and defended: clubs, courses")
+        }
+    }.optional
+    /// The name of a round, by its number.
+    let round = Input.line("round-{row}", .tr("Name"), maximumLength: longest).optional
+    private let points = Input.whole("points-{row}", in: 0...1000).optional
+    let forms = Input.line(
+        "forms", .tr("How one can take part"), maximumLength: 1000, hint: .tr("With commas between them; empty where it is not asked.")
+    ).converted(
+        .tr("Each of them may have up to %@ characters.", longest),
+        read: { text -> [String]? in
+            let forms = text.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
+            return forms.allSatisfy { $0.count <= PointsInputs.longest } ? forms : nil
+        },
+        written: { $0.joined(separator: ", ") }
+    ).or([])
+    let isOpen = Input.choice(
+        "open", .tr("New achievements"), among: [("yes", true, .tr("can be added")), ("no", false, .tr("are not added any more"))]
+    ).or(true)
+
+    /// What a place in a round counts: `points-2-1`.
+    func points(_ round: Int, _ place: AchievementResult) -> Input<Int?> {
+        points.row("\(round)-\(place == .part ? "part" : place.rawValue)")
+    }
+
+    /// Whether a form is that of a new section. One whose section cannot be read is not.
+    func isNew(_ reader: FormReader) -> Bool { reader.sentText(of: section)?.isEmpty ?? true }
+}
