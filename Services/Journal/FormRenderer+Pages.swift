@@ -1,0 +1,13 @@
+import Web
+
+extension FormRenderer {
+    /// What a refused form has sent, or else what the link says by which one came to the page.
+    func sentOrLinked<Value>(_ input: Input<Value>) -> Value? { reader?[input] ?? visit.query(input) }
+
+    /// The errors that none of these fields shows, for a notice above the form; nil when there are none.
+    func notice(besides fields: [Field]) -> String? {
+        let shown = Set(fields.map(\.name))
+        let others = errors.messages.filter { !shown.contains($0.key) }.sorted { $0.key < $1.key }.map(\.value)
+        return others.isEmpty ? nil : others.joined(separator: " ")
+    }
+}

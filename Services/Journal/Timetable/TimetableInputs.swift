@@ -1,0 +1,63 @@
+import Foundation
+import Kernel
+import Web
+
+// The kinds of input that name days, lessons and subjects of a timetable.
+
+extension Input<Day> {
+    /// A day at most 400 days from today: a slip of the finger moves nobody to another century.
+    static func nearDay(_ name: String, _ label: Phrase, hint: Phrase? = nil) -> Input {
+        day(name, label, hint: hint).within(days: -400...400).explained(.tr("A day of this school year or the next."))
+    }
+
+    /// The first day on which a changed timetable holds.
+    static var holdsFrom: Input { nearDay("from", .tr("Holds from"), hint: .tr("Days before stay as they were.")) }
+}
+
+extension Input<Int> {
+    /// Which lesson of the day.
+    static var numberOfLesson: Input { whole("number", .tr("Lesson"), in: 0...14).explained(.tr("A lesson from 0 to 14.")) }
+}
+
+extension Input<String> {
+    /// A subject that is typed into the timetable.
+    static var typedSubject: Input { line("subject", .tr("Subject"), maximumLength: 120).assisted(suggestions: Planner.subjects) }
+}
+
+extension Input<[UUID]> {
+    /// Those who teach a lesson together are one choice: their identifiers with commas between them.
+    static func teachersOfLesson(_ name: String, _ label: Phrase) -> Input {
+        Input<String>.line(name, label, maximumLength: 1000).converted(
+            .tr("Choose the teacher."),
+            read: { text -> [UUID]? in
+                let parts = text.split { ",; ".contains($0) }
+                let teachers = parts.compactMap { UUID(uuidString: String($0)) }
+                return teachers.count == parts.count ? teachers : nil
+            },
+            written: { $0.map(\.text).joined(separator: ",") }
+        ).or([])
+    }
+}
+
+extension Input<LessonChange.Place> {
+    /// A lesson by its day and number: `2026-11-20/3`.
+    static func dayAndNumber(_ name: String, _ label: Phrase) -> Input {
+        Input<String>.line(name, label, maximumLength: 20).ifEmpty(.tr("Choose one.")).converted(
+            .tr("Choose one."),
+            read: { text -> LessonChange.Place? in
+                let parts = text.split(separator: "/")
+                guard parts.count == 2, let day = Day(String(parts[0])), let number = Int(parts[1]) else { return nil }
+                return LessonChange.Place(day: day, number: number)
+            },
+            written: { "\($0.day)/\($0.number)" })
+    }
+}
+
+extension Input<Bool> {
+    /// A button or box that means yes by being sent, whatever its value: it is read with `FormReader.has`.
+    static func yesWhenSent(_ name: String, value: String = "yes") -> Input { choice(name, among: [(value, true, nil)]).or(false) }
+}
+
+extension LessonKey {
+    var dayAndNumber: LessonChange.Place { LessonChange.Place(day: day, number: number) }
+}
