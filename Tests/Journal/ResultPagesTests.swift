@@ -181,6 +181,8 @@ import Web
                 lesson.status == .unprocessableContent && lesson.body.contains("Этот период закрыт") && lesson.body.contains("value=\"5\""))
 
             #expect(try await director.post(opening, ["until": "2026-11-23"]).status == .unprocessableContent)
+            let unread = try await director.post(opening, ["until": "2026-11-23", "reason": "ошибка", "class": "7Б"])
+            #expect(unread.status == .unprocessableContent && unread.body.contains("id=\"class-7-wrong\""), "never all classes")
             #expect(
                 try await director.post(opening, ["until": "2026-11-23", "reason": "ошибка в журнале", "class": ""]).status == .seeOther)
             Self.isWhole(try await director.get("/journal/periods"))

@@ -30,7 +30,7 @@ struct EarlierMarksPage: Page {
 
 extension EarlierMarksPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let read = try await database.read { try Reading(visit, in: $0) }
         let child = read.child
         title = visit.tr("Marks from another school")
@@ -46,24 +46,15 @@ extension EarlierMarksPage {
                     ? "\(address)?subject=\(LessonsPage.encoded(one.subject))&day=\(one.day)" : nil)
         }
         isEmpty = rows.isEmpty
-        let asked = visit.query("subject")
-        let known = read.marks.first { $0.subject == asked && $0.day == visit.day("day") }
-        let subject = typed?["subject"] ?? asked
+        let inputs = EarlierMarksForm.inputs
+        let asked = visit.query(inputs.subject)
+        let known = read.marks.first { $0.subject == asked && $0.day == visit.query(inputs.day) }
+        let last = known ?? read.marks.last
         fields = [
-            .choice(
-                "subject", visit.tr("Subject"), read.subjects.map { .init($0, $0, isChosen: $0 == subject) }, wrong: wrong?["subject"]),
-            .text(
-                "marks", visit.tr("Marks"), value: typed?["marks"] ?? known?.text ?? "",
-                hint: visit.tr("One after the other, as 5 4 4 3. Empty takes them away."), wrong: wrong?["marks"], autocomplete: "off",
-                most: 200),
-            .text(
-                "school", visit.tr("School"), value: typed?["school"] ?? (known ?? read.marks.last)?.school ?? "", wrong: wrong?["school"],
-                autocomplete: "off", most: 200, isRequired: true),
-            .day(
-                "day", visit.tr("The last day there"), value: typed?["day"] ?? (known ?? read.marks.last)?.day.iso ?? "",
-                hint: visit.tr("The marks count in the period of this day."), wrong: wrong?["day"], isRequired: true),
+            form.field(inputs.subject, asked, among: read.subjects.map { ($0, $0) }), form.field(inputs.marks, known?.text),
+            form.field(inputs.school, last?.school), form.field(inputs.day, last?.day),
         ]
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     /// The pupil, what of his the reader teaches, and what he has brought this year.
@@ -91,45 +82,5 @@ extension EarlierMarksPage {
             subjects = plan.subjects.filter(may.allows(subject:))
             marks = try EarlierMarks.of([id], from: year.starts, to: year.ends, in: tx)
         }
-    }
-}
-
-/// Saves the marks of one subject, or takes them away.
-struct EarlierMarksForm {
-    let database: Database
-
-    func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let child = try visit.uuid("child")
-        func typed(_ name: String) -> String { (form[name] ?? "").trimmingCharacters(in: .whitespacesAndNewlines) }
-        let (subject, school, text, day) = (typed("subject"), typed("school"), typed("marks"), Day(typed("day")))
-        try await database.transaction { tx in
-            let read = try EarlierMarksPage.Reading(visit, in: tx)
-            let rules = try AssessmentRules.of(school: read.home.schoolID, in: tx)
-            let marks = EarlierMarks.read(text, by: rules)
-            var wrong = FieldErrors()
-            if !read.subjects.contains(subject) { wrong["subject"] = visit.tr("Choose a subject.") }
-            if school.isEmpty || school.count > 200 { wrong["school"] = visit.tr("Which school was it?") }
-            if marks == nil { wrong["marks"] = visit.tr("Marks from %@ to 5, with a space between them.", rules.givesOnes ? 1 : 2) }
-            if day.map({ $0 < read.year.starts || $0 > visit.today }) ?? true { wrong["day"] = visit.tr("A day of this school year.") }
-            if let day, try PeriodLock.of(read.home, day: day, read.plan.timetable.calendar, today: visit.today, in: tx).isShut {
-                wrong["day"] = visit.tr("This period is closed. The deputy head can open it again.")
-            }
-            try wrong.throwIfAny()
-            guard let day, let marks else { throw Problem.badRequest }
-            guard !marks.isEmpty else {
-                try tx.execute("delete from earlier_mark where person_id = \(child) and subject = \(subject) and day = \(day)")
-                return
-            }
-            let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
-            try tx.execute(
-                """
-                insert into earlier_mark (person_id, subject, day, school, marks, noted_by, noted_by_name, noted_at)
-                values (\(child), \(subject), \(day), \(school), \(marks), \(visit.viewer.personID), \(name), \(visit.now))
-                on conflict (person_id, subject, day) do update set school = excluded.school, marks = excluded.marks,
-                    noted_by = excluded.noted_by, noted_by_name = excluded.noted_by_name, noted_at = excluded.noted_at
-                """)
-        }
-        return .seeOther("/journal/children/\(child.text)/earlier-marks?saved=1")
     }
 }

@@ -6,43 +6,45 @@ import Web
 /// The room of results: how a pupil has done, from his marks to the report card.
 enum ResultRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+        let (child, period) = (RouteSubject.child(parameter: "child"), PeriodSwitch.input)
         book.get("/journal/results", .seeMarks, about: .oneself) { try await OwnChild.answer($0, .seeMarks, page: "results", database) }
-        book.page("/journal/children/{child}/results", .seeMarks, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/results", .seeMarks, about: child, inputs: period) {
             try await ReportCardPage(for: $0, database)
         }
-        book.get("/journal/children/{child}/results.xlsx", .seeMarks, about: .child(parameter: "child")) {
+        book.get("/journal/children/{child}/results.xlsx", .seeMarks, about: child, inputs: period) {
             try await ReportCardSheet.answer($0, database)
         }
-        book.page("/journal/children/{child}/results/homework", .seeMarks, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/results/homework", .seeMarks, about: child, inputs: period) {
             try await HomeworkPage(for: $0, database)
         }
-        book.page("/journal/children/{child}/results/missed", .seeAttendance, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/results/missed", .seeAttendance, about: child, inputs: period) {
             try await MissedLessonsPage(for: $0, database)
         }
-        book.page("/journal/children/{child}/results/control-works", .seeMarks, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/results/control-works", .seeMarks, about: child, inputs: period) {
             try await ControlWorksPage(for: $0, database)
         }
-        book.page("/journal/children/{child}/results/all-years", .seeMarks, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/results/all-years", .seeMarks, about: child) {
             try await AllYearsPage(for: $0, database)
         }
-        book.page("/journal/children/{child}/results/words", .seeDiary, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/results/words", .seeDiary, about: child, inputs: period) {
             try await TeachersWordsPage(for: $0, database)
         }
-        book.page("/journal/children/{child}/results/remarks", .seeRemarks, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/results/remarks", .seeRemarks, about: child, inputs: period) {
             try await TeachersWordsPage(for: $0, database, tab: .remarks)
         }
-        book.page("/journal/children/{child}/marks", .seeMarks, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/marks", .seeMarks, about: child, inputs: MarkHistoryPage.query) {
             try await MarkHistoryPage(for: $0, database)
         }
-        book.page("/journal/children/{child}/written-marks", .enterLessons, about: .child(parameter: "child")) {
+        book.page("/journal/children/{child}/written-marks", .enterLessons, about: child, inputs: MarkHistoryPage.query) {
             try await MarkHistoryPage(for: $0, database, isTeacher: true)
         }
         let earlier = EarlierMarksForm(database: database)
-        book.page("/journal/children/{child}/earlier-marks", .enterLessons, about: .child(parameter: "child")) {
+        let corrected = EarlierMarksForm.inputs.subject.and(EarlierMarksForm.inputs.day)
+        book.page("/journal/children/{child}/earlier-marks", .enterLessons, about: child, inputs: corrected.and(Input.saved)) {
             try await EarlierMarksPage(for: $0, database)
         }
         book.form(
-            "/journal/children/{child}/earlier-marks", .enterLessons, about: .child(parameter: "child"),
+            "/journal/children/{child}/earlier-marks", .enterLessons, about: child, inputs: EarlierMarksForm.inputs,
             again: { try await EarlierMarksPage(for: $0, database, wrong: $1) }
         ) { try await earlier.save($0) }
         addControlWorks(to: &book, database)
@@ -53,11 +55,13 @@ enum ResultRoutes {
 
     private static func addControlWorks(to book: inout RouteBook, _ database: Database) {
         let plans = ControlWorkForms(database: database)
-        book.page("/journal/classes/{class}/control-works", .enterLessons, about: .schoolClass(parameter: "class")) {
+        let query = ControlWorkForms.inputs.subject.and(PeriodSwitch.input).and(Input.saved)
+        book.page("/journal/classes/{class}/control-works", .enterLessons, about: .schoolClass(parameter: "class"), inputs: query) {
             try await ClassControlWorksPage(for: $0, database)
         }
         book.form(
             "/journal/classes/{class}/control-works", .enterLessons, about: .schoolClass(parameter: "class"),
+            inputs: ControlWorkForms.inputs,
             again: { try await ClassControlWorksPage(for: $0, database, wrong: $1) }
         ) { try await plans.plan($0) }
         book.post("/journal/classes/{class}/control-works/{work}/withdrawal", .enterLessons, about: .schoolClass(parameter: "class")) {
@@ -65,11 +69,11 @@ enum ResultRoutes {
         }
         // Whoever teaches a part of the class plans for it.
         let group = RouteSubject.group(parameter: "group")
-        book.page("/journal/groups/{group}/control-works", .enterLessons, about: group) {
+        book.page("/journal/groups/{group}/control-works", .enterLessons, about: group, inputs: query) {
             try await ClassControlWorksPage(for: $0, database)
         }
         book.form(
-            "/journal/groups/{group}/control-works", .enterLessons, about: group,
+            "/journal/groups/{group}/control-works", .enterLessons, about: group, inputs: ControlWorkForms.inputs,
             again: { try await ClassControlWorksPage(for: $0, database, wrong: $1) }
         ) { try await plans.plan($0) }
         book.post("/journal/groups/{group}/control-works/{work}/withdrawal", .enterLessons, about: group) { try await plans.withdraw($0) }
@@ -77,52 +81,60 @@ enum ResultRoutes {
 
     private static func addPeriodMarks(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let results = SubjectResultForm(database: database, outbox: outbox)
-        book.page("/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class")) {
+        let query = SubjectResultForm.inputs.choice.and(Input.saved)
+        book.page("/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class"), inputs: query) {
             try await SubjectResultsPage(for: $0, database)
         }
         book.form(
-            "/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class"),
+            "/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class"), inputs: SubjectResultForm.inputs,
             again: { try await SubjectResultsPage(for: $0, database, wrong: $1) }
         ) { try await results.save($0) }
-        book.page("/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group")) {
+        book.page("/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"), inputs: query) {
             try await SubjectResultsPage(for: $0, database)
         }
         book.form(
-            "/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"),
+            "/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"), inputs: SubjectResultForm.inputs,
             again: { try await SubjectResultsPage(for: $0, database, wrong: $1) }
         ) { try await results.save($0) }
         let periods = PeriodForms(database: database)
-        book.page("/journal/periods", .closePeriods, about: .anySchool) { try await PeriodsPage(for: $0, database) }
+        book.page("/journal/periods", .closePeriods, about: .anySchool, inputs: PeriodsPage.query.and(Input.saved)) {
+            try await PeriodsPage(for: $0, database)
+        }
         book.post("/journal/schools/{school}/closings", .closePeriods, about: .school(parameter: "school")) { try await periods.close($0) }
         book.form(
-            "/journal/schools/{school}/openings", .closePeriods, about: .school(parameter: "school"),
+            "/journal/schools/{school}/openings", .closePeriods, about: .school(parameter: "school"), inputs: PeriodForms.opening,
             again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), wrong: $1) }
         ) { try await periods.open($0) }
         book.form(
-            "/journal/schools/{school}/assessment-rules", .closePeriods, about: .school(parameter: "school"),
+            "/journal/schools/{school}/assessment-rules", .closePeriods, about: .school(parameter: "school"), inputs: PeriodForms.rules,
             again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), wrong: $1) }
         ) { try await periods.rule($0) }
     }
 
     private static func addDebts(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let debts = DebtForm(database: database, outbox: outbox)
-        book.page("/journal/schools/{school}/debts", .closePeriods, about: .school(parameter: "school")) {
+        book.page("/journal/schools/{school}/debts", .closePeriods, about: .school(parameter: "school"), inputs: Input.saved) {
             try await DebtsPage(for: $0, database)
         }
         book.form(
-            "/journal/schools/{school}/debts/{result}", .closePeriods, about: .school(parameter: "school"),
+            "/journal/schools/{school}/debts/{result}", .closePeriods, about: .school(parameter: "school"), inputs: DebtForm.inputs,
             again: { try await DebtsPage(for: $0, database, wrong: $1) }
         ) { try await debts.save($0) }
     }
 
     private static func addReports(to book: inout RouteBook, _ database: Database) {
-        book.page("/journal/classes/{class}/report", .seeMarks, about: .schoolClass(parameter: "class")) {
+        let schoolClass = RouteSubject.schoolClass(parameter: "class")
+        book.page("/journal/classes/{class}/report", .seeMarks, about: schoolClass, inputs: ClassReportPage.query) {
             try await ClassReportPage(for: $0, database)
         }
-        book.get("/journal/classes/{class}/report.xlsx", .seeMarks, about: .schoolClass(parameter: "class")) {
+        book.get("/journal/classes/{class}/report.xlsx", .seeMarks, about: schoolClass, inputs: ClassReportPage.query) {
             try await ClassReportSheet.answer($0, database)
         }
-        book.page("/journal/report", .enterLessons, about: .anySchool) { try await TeacherReportPage(for: $0, database) }
-        book.get("/journal/report.xlsx", .enterLessons, about: .anySchool) { try await TeacherReportPage.sheet($0, database) }
+        book.page("/journal/report", .enterLessons, about: .anySchool, inputs: PeriodSwitch.input) {
+            try await TeacherReportPage(for: $0, database)
+        }
+        book.get("/journal/report.xlsx", .enterLessons, about: .anySchool, inputs: PeriodSwitch.input) {
+            try await TeacherReportPage.sheet($0, database)
+        }
     }
 }

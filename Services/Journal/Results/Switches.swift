@@ -80,6 +80,9 @@ struct ResultTabs: Sendable {
 
 /// From one period to the next, at the top of every page of results.
 enum PeriodSwitch {
+    /// The key of a period: `2026-2`, or `2026` for the year.
+    static let input = Input.line("period", maximumLength: 10)
+
     static func pager(_ periods: StudyPeriods, _ period: StudyPeriods.Period, _ visit: Visit, also query: String = "") -> Pager {
         let at = periods.all.firstIndex(of: period) ?? 0
         func address(_ index: Int) -> String? {

@@ -7,6 +7,12 @@ import Web
 /// Whether a lesson can still be written in. In a closed period its teacher writes no more, and what is corrected is corrected with a
 /// reason; where the school wants it, a lesson closes by itself after some days.
 struct LessonLock: Sendable {
+    /// Why marks of a closed period are corrected.
+    static let correction = Input.line(
+        "reason", .tr("Why it is corrected"), maximumLength: ResultEntry.longestReason, hint: .tr("Families and the pupil read it.")
+    ).ifEmpty(.tr("Families know these marks: say why they are corrected."))
+
+    private let visit: Visit
     private let period: PeriodLock
     /// After how many days it has closed by itself; nil while it has not.
     private let closedAfter: Int?
@@ -14,6 +20,7 @@ struct LessonLock: Sendable {
 
     init(_ visit: Visit, _ schoolClass: ClassRecord, _ calendar: SchoolCalendar, _ day: Day, in tx: borrowing Transaction) throws {
         let period = try PeriodLock.of(schoolClass, day: day, calendar, today: visit.today, in: tx)
+        self.visit = visit
         self.period = period
         let days = try AssessmentRules.of(school: schoolClass.schoolID, in: tx).lessonDays
         let isOld =
@@ -35,23 +42,21 @@ struct LessonLock: Sendable {
         guard mayWrite else {
             return FieldErrors(["lesson": visit.tr("This part is closed. Nothing was saved; what you typed is still here.")])
         }
-        guard period.isCorrected else { return nil }
-        guard let reason = reason(form), reason.count <= ResultEntry.longestReason else {
-            return FieldErrors(["reason": visit.tr("Families know these marks: say why they are corrected.")])
+        let reader = FormReader(form, for: visit)
+        var errors = FieldErrors()
+        if period.isCorrected {
+            _ = reader.read(Self.correction, noting: &errors)
+        } else {
+            _ = reader.read(Self.correction.optional, noting: &errors)
         }
-        return nil
+        return errors.messages.isEmpty ? nil : errors
     }
 
-    func reason(_ form: Form) -> String? {
-        let reason = (form["reason"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        return reason.isEmpty ? nil : reason
-    }
+    func reason(_ form: Form) -> String? { FormReader(form, for: visit)[Self.correction] }
 
     func field(_ typed: Form?, _ wrong: FieldErrors, _ visit: Visit) -> Field? {
-        guard period.isCorrected, mayWrite else { return nil }
-        return .text(
-            "reason", visit.tr("Why it is corrected"), value: typed?["reason"] ?? "", hint: visit.tr("Families and the pupil read it."),
-            wrong: wrong["reason"], autocomplete: "off", most: ResultEntry.longestReason, isRequired: true)
+        guard period.isCorrected || wrong[Self.correction] != nil, mayWrite else { return nil }
+        return FormRenderer(for: visit, typed: typed, errors: wrong).field(Self.correction)
     }
 
     func words(_ visit: Visit) -> String? {

@@ -7,6 +7,8 @@ import Web
 
 /// The deputy head closes a part of a year for a parallel, opens it again, and says by what the school assesses.
 struct PeriodForms {
+    static let opening = OpeningInputs()
+    static let rules = AssessmentRuleInputs()
     let database: Database
 
     private struct Part {
@@ -14,19 +16,18 @@ struct PeriodForms {
         let year: Int
         let part: ResultPart
         let grade: Int
-        /// What the page showed: the oldest have other parts than the others.
         let shown: String
 
         init(_ visit: Visit) throws {
             school = try visit.uuid("school")
-            guard let year = visit.query("year").flatMap({ Int($0) }), let part = visit.query("part").flatMap({ ResultPart($0) }),
-                let grade = visit.query("grade").flatMap({ Int($0) }), !part.isForHeads, (0...13).contains(grade),
-                (2000...2100).contains(year)
+            let query = PeriodsPage.query
+            guard let year = visit.query(query.chosen.year), let part = visit.query(query.chosen.part), !part.isForHeads,
+                let grade = visit.query(query.grade)
             else { throw Problem.badRequest }
             self.year = year
             self.part = part
             self.grade = grade
-            shown = visit.query("shown").flatMap { ResultPart($0) }?.key ?? part.key
+            shown = (visit.query(query.shown) ?? part).key
         }
 
         var answer: Answer {
@@ -58,17 +59,7 @@ struct PeriodForms {
 
     func open(_ visit: Visit) async throws -> Answer {
         let one = try Part(visit)
-        let form = try await visit.form()
-        let reason = (form["reason"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        var wrong = FieldErrors()
-        if reason.isEmpty || reason.count > 300 { wrong["reason"] = visit.tr("Write up to %@ characters.", 300) }
-        let until = form["until"].flatMap { Day($0) }
-        if until.map({ $0 < visit.today || visit.today.days(until: $0) > 60 }) ?? true {
-            wrong["until"] = visit.tr("A day within the next two months.")
-        }
-        try wrong.throwIfAny()
-        guard let until else { throw Problem.badRequest }
-        let chosen = form["class"].flatMap { $0.isEmpty ? nil : UUID(uuidString: $0) }
+        let (chosen, until, reason) = try await visit.formReader().read(Self.opening.schoolClass, Self.opening.until, Self.opening.reason)
         try await database.transaction { tx in
             if let chosen {
                 guard try Directory.schoolClass(chosen, in: tx)?.schoolID == one.school else { throw Problem.badRequest }
@@ -96,51 +87,22 @@ struct PeriodForms {
 
     func rule(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let form = try await visit.form()
-        var wrong = FieldErrors()
-        /// `4,5` as 450.
-        func hundredths(_ name: String) -> Int {
-            let number = Double((form[name] ?? "").trimmingCharacters(in: .whitespaces).replacing(",", with: "."))
-            guard let number, (2...5).contains(number) else {
-                wrong[name] = visit.tr("An average from 2 to 5.")
-                return 0
-            }
-            return Int((number * 100).rounded())
-        }
-        func number(_ name: String, _ range: ClosedRange<Int>) -> Int {
-            guard let number = Int((form[name] ?? "").trimmingCharacters(in: .whitespaces)), range.contains(number) else {
-                wrong[name] = visit.tr("A number from %@ to %@.", range.lowerBound, range.upperBound)
-                return 0
-            }
-            return number
-        }
-        /// Nil for a field that the form does not have, and within that for an empty one.
-        func days(_ name: String, _ range: ClosedRange<Int>) -> Int?? {
-            guard let text = form[name]?.trimmingCharacters(in: .whitespaces) else { return nil }
-            return .some(text.isEmpty ? nil : number(name, range))
-        }
-        let (lessonDays, before, after) = (days("lessonDays", 1...365), days("resultsBefore", 0...90), days("resultsAfter", 0...90))
-        let rules = AssessmentRules(
-            five: hundredths("five"), four: hundredths("four"), three: hundredths("three"), fewestMarks: number("fewestMarks", 0...20),
-            mostMissed: number("mostMissed", 1...100))
-        if wrong.messages.isEmpty, !(rules.three < rules.four && rules.four < rules.five) {
-            wrong["four"] = visit.tr("A 4 begins above a 3 and below a 5.")
-        }
-        try wrong.throwIfAny()
-        let behaviour = form["behaviour"].flatMap(Behaviour.init)
-        let retakes = form["retakes"].flatMap(AssessmentRules.Retakes.init)
-        let (countsOwed, givesOnes) = (form["countsOwed"], form["givesOnes"])
+        let (reader, inputs) = (try await visit.formReader(), Self.rules)
+        let (five, four, three, fewestMarks, mostMissed, lessonDays, before, after) = try reader.read(
+            inputs.five, inputs.four, inputs.three, inputs.fewestMarks, inputs.mostMissed, inputs.lessonDays, inputs.resultsBefore,
+            inputs.resultsAfter)
+        guard three < four, four < five else { throw FieldErrors(inputs.four, visit.tr("A 4 begins above a 3 and below a 5.")) }
         try await database.transaction { tx in
             // What a form does not ask about stays.
-            let old = try AssessmentRules.of(school: school, in: tx)
-            var rules = rules
-            rules.retakes = retakes ?? old.retakes
-            rules.behaviour = behaviour ?? old.behaviour
-            rules.countsOwed = countsOwed.map { $0 == "yes" } ?? old.countsOwed
-            rules.givesOnes = givesOnes.map { $0 == "yes" } ?? old.givesOnes
-            rules.lessonDays = lessonDays ?? old.lessonDays
-            rules.resultsBefore = before ?? old.resultsBefore
-            rules.resultsAfter = after ?? old.resultsAfter
+            var rules = try AssessmentRules.of(school: school, in: tx)
+            (rules.five, rules.four, rules.three, rules.fewestMarks, rules.mostMissed) = (five, four, three, fewestMarks, mostMissed)
+            rules.retakes = reader[inputs.retakes] ?? rules.retakes
+            rules.behaviour = reader[inputs.behaviour] ?? rules.behaviour
+            if reader.has(inputs.countsOwed) { rules.countsOwed = reader[inputs.countsOwed] ?? false }
+            if reader.has(inputs.givesOnes) { rules.givesOnes = reader[inputs.givesOnes] ?? false }
+            if reader.has(inputs.lessonDays) { rules.lessonDays = lessonDays }
+            if reader.has(inputs.resultsBefore) { rules.resultsBefore = before }
+            if reader.has(inputs.resultsAfter) { rules.resultsAfter = after }
             try rules.save(school: school, in: tx)
         }
         return .seeOther("/journal/periods?school=\(school.text)&saved=1")

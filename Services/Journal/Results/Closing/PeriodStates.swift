@@ -41,7 +41,7 @@ struct PeriodStates: Sendable {
     let parallels: [Parallel]
     let rules: AssessmentRules
 
-    init(_ asked: UUID?, year: Int?, part key: String?, _ visit: Visit, in tx: borrowing Transaction) throws {
+    init(_ asked: UUID?, year: Int?, part askedPart: ResultPart?, _ visit: Visit, in tx: borrowing Transaction) throws {
         schools = try Directory.schools(of: visit.viewer, .closePeriods, in: tx)
         guard let school = schools.first(where: { $0.id == asked }) ?? schools.first else { throw Problem.notFound }
         self.school = school
@@ -52,8 +52,7 @@ struct PeriodStates: Sendable {
         let chosenYear = year.flatMap { years.contains($0) ? $0 : nil } ?? now.year
         let parts = ResultParts(periods, year: chosenYear, grade: 0)
         self.parts = parts
-        let part =
-            key.flatMap { ResultPart($0) }.flatMap { parts.all.contains($0) ? $0 : nil } ?? (now.isYear ? .year : .period(now.number))
+        let part = askedPart.flatMap { parts.all.contains($0) ? $0 : nil } ?? (now.isYear ? .year : .period(now.number))
         self.part = part
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: 0).all.map { (year: year, part: $0) } }
         rules = try AssessmentRules.of(school: school.id, in: tx)

@@ -47,12 +47,14 @@ struct PeriodsPage: Page {
 }
 
 extension PeriodsPage {
+    static let query = PeriodQuery()
+
     init(for visit: Visit, _ database: Database, school given: UUID? = nil, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let asked = given ?? visit.query("school").flatMap { UUID(uuidString: $0) }
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let asked = given ?? visit.query(Self.query.school)
+        let askedPart = visit.query(Self.query.shown) ?? visit.query(Self.query.chosen.part)
         let read = try await database.read { tx in
-            try PeriodStates(
-                asked, year: visit.query("year").flatMap { Int($0) }, part: visit.query("shown") ?? visit.query("part"), visit, in: tx)
+            try PeriodStates(asked, year: visit.query(Self.query.chosen.year), part: askedPart, visit, in: tx)
         }
         title = visit.tr("Periods")
         part = read.parts.title(read.part, visit)
@@ -74,7 +76,7 @@ extension PeriodsPage {
         let year = read.parts.year.year
         let home = "/journal/schools/\(read.school.id.text)"
         parallels = read.parallels.map { parallel in
-            let isTyped = typed != nil && visit.query("grade") == "\(parallel.grade)"
+            let isTyped = form.typed != nil && visit.query(Self.query.grade) == parallel.grade
             let count = parallel.missing.reduce(0) { $0 + $1.count }
             let missing = count == 0 ? nil : visit.trn(count, "%d mark is missing", "%d marks are missing")
             let name = visit.tr("Grade %@", parallel.grade)
@@ -96,16 +98,15 @@ extension PeriodsPage {
                         ].compactMap(\.self).joined(separator: " "), action: "\(home)/closings\(own)",
                         decision: visit.tr("Close the period")) : nil,
                 openingAddress: "\(home)/openings\(own)",
-                opening: Self.opening(parallel, isTyped ? typed : nil, isTyped ? wrong : nil, visit), isOpened: isTyped)
+                opening: Self.opening(parallel, form.ifSent(isTyped)), isOpened: isTyped)
         }
         isEmpty = parallels.isEmpty
         debts = "\(home)/debts"
         points = "\(home)/portfolio-points"
         rulesAddress = "\(home)/assessment-rules"
-        let isRules = typed?["five"] != nil
-        rules = Self.rules(read.rules, isRules ? typed : nil, isRules ? wrong : nil, visit)
-        areRulesOpen = isRules
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        areRulesOpen = form.typed != nil && visit.path.hasSuffix("/assessment-rules")
+        rules = Self.rules(read.rules, form.ifSent(areRulesOpen))
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     private static func state(_ parallel: PeriodStates.Parallel, _ visit: Visit) -> String {
@@ -119,75 +120,26 @@ extension PeriodsPage {
         return ([since] + openings).joined(separator: " ")
     }
 
-    private static func opening(_ parallel: PeriodStates.Parallel, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> [Field] {
-        let classes = parallel.classes.map { Field.Choice($0.id.text, $0.name.description, isChosen: typed?["class"] == $0.id.text) }
+    private static func opening(_ parallel: PeriodStates.Parallel, _ form: FormRenderer) -> [Field] {
+        let (inputs, visit) = (PeriodForms.opening, form.visit)
         return [
-            .choice(
-                "class", visit.tr("For whom"), [.init("", visit.tr("all classes"), isChosen: typed?["class"]?.isEmpty ?? true)] + classes,
+            form.field(
+                inputs.schoolClass, among: parallel.classes.map { ($0.id, $0.name.description) }, blank: visit.tr("all classes"),
                 id: "class-\(parallel.grade)"),
-            .day(
-                "until", visit.tr("Until which day"), value: typed?["until"] ?? (visit.today + 3).iso, wrong: wrong?["until"],
-                isRequired: true,
-                id: "until-\(parallel.grade)"),
-            .text(
-                "reason", visit.tr("Why it is opened"), value: typed?["reason"] ?? "", wrong: wrong?["reason"], autocomplete: "off",
-                most: 300,
-                isRequired: true, id: "reason-\(parallel.grade)"),
+            form.field(inputs.until, visit.today + 3, id: "until-\(parallel.grade)"),
+            form.field(inputs.reason, id: "reason-\(parallel.grade)"),
         ]
     }
 
-    private static func title(_ retakes: AssessmentRules.Retakes, _ visit: Visit) -> String {
-        switch retakes {
-        case .newer: visit.tr("the newer mark counts")
-        case .better: visit.tr("the better mark counts")
-        case .both: visit.tr("both marks count")
-        case .mean: visit.tr("the mean of both counts")
-        }
-    }
-
-    private static func rules(_ rules: AssessmentRules, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> [Field] {
-        func average(_ name: String, _ label: String, _ value: Int) -> Field {
-            .text(
-                name, label, value: typed?[name] ?? Average.text(hundredths: value, visit.language), wrong: wrong?[name],
-                autocomplete: "off",
-                inputMode: "decimal", most: 4, isRequired: true)
-        }
-        func number(_ name: String, _ label: String, _ value: Int) -> Field {
-            .text(
-                name, label, value: typed?[name] ?? "\(value)", wrong: wrong?[name], autocomplete: "off", inputMode: "numeric", most: 3,
-                isRequired: true)
-        }
-        func days(_ name: String, _ label: String, _ value: Int?, _ hint: String) -> Field {
-            .text(
-                name, label, value: typed?[name] ?? value.map(String.init) ?? "", hint: hint, wrong: wrong?[name], autocomplete: "off",
-                inputMode: "numeric", most: 3)
-        }
-        func choice(_ name: String, _ label: String, _ values: [(value: String, title: String)], _ now: String) -> Field {
-            let chosen = typed?[name] ?? now
-            return .choice(name, label, values.map { one in Field.Choice(one.value, one.title, isChosen: one.value == chosen) })
-        }
+    private static func rules(_ rules: AssessmentRules, _ form: FormRenderer) -> [Field] {
+        let inputs = AssessmentRuleInputs(form.visit.language)
         return [
-            average("five", visit.tr("A 5 is proposed from"), rules.five), average("four", visit.tr("A 4 is proposed from"), rules.four),
-            average("three", visit.tr("A 3 is proposed from"), rules.three),
-            number("fewestMarks", visit.tr("Not assessed with fewer marks than"), rules.fewestMarks),
-            number("mostMissed", visit.tr("Not assessed with more missed lessons than, %"), rules.mostMissed),
-            choice(
-                "retakes", visit.tr("After another attempt"), AssessmentRules.Retakes.allCases.map { ($0.rawValue, Self.title($0, visit)) },
-                rules.retakes.rawValue),
-            choice(
-                "behaviour", visit.tr("Behaviour"), Behaviour.allCases.map { ($0.rawValue, $0.values.joined(separator: ", ")) },
-                rules.behaviour.rawValue),
-            choice(
-                "countsOwed", visit.tr("A mark that has not come by its day"),
-                [("no", visit.tr("does not count")), ("yes", visit.tr("counts as the lowest mark"))], rules.countsOwed ? "yes" : "no"),
-            choice(
-                "givesOnes", visit.tr("The lowest mark"), [("no", "2"), ("yes", "1")], rules.givesOnes ? "yes" : "no"),
-            days("lessonDays", visit.tr("Lessons close after so many days"), rules.lessonDays, visit.tr("Empty: with their period.")),
-            days(
-                "resultsBefore", visit.tr("Marks of a period are set from so many days before its end"), rules.resultsBefore,
-                visit.tr("Empty: at any time.")),
-            days(
-                "resultsAfter", visit.tr("and until so many days after it"), rules.resultsAfter, visit.tr("Empty: until it is closed.")),
+            form.field(inputs.five, rules.five), form.field(inputs.four, rules.four), form.field(inputs.three, rules.three),
+            form.field(inputs.fewestMarks, rules.fewestMarks), form.field(inputs.mostMissed, rules.mostMissed),
+            form.field(inputs.retakes, rules.retakes), form.field(inputs.behaviour, rules.behaviour),
+            form.field(inputs.countsOwed, rules.countsOwed), form.field(inputs.givesOnes, rules.givesOnes),
+            form.field(inputs.lessonDays, rules.lessonDays), form.field(inputs.resultsBefore, rules.resultsBefore),
+            form.field(inputs.resultsAfter, rules.resultsAfter),
         ]
     }
 }

@@ -31,16 +31,18 @@ struct ClassControlWorksPage: Page {
     /// Whether there is a lesson left to plan for.
     let mayPlan: Bool
     let saved: String?
+    /// Why the form was refused, where no field can say it.
+    let alarm: String?
 }
 
 extension ClassControlWorksPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let subject = typed?["subject"] ?? visit.query("subject")
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let subject = form.sentOrLinked(ControlWorkForms.inputs.subject)
         // A form that comes again shows the period of the lesson that was chosen there.
-        let day = typed?["lesson"].flatMap { Day(String($0.prefix(10))) }
+        let day = form.reader?[ControlWorkForms.inputs.lesson]?.day
         let read = try await database.read { tx in
-            try ControlWorkPlan(subject: subject, period: visit.query("period"), on: day, visit, in: tx)
+            try ControlWorkPlan(subject: subject, period: visit.query(PeriodSwitch.input), on: day, visit, in: tx)
         }
         let path = try ControlWorkForms.home(visit)
         title = visit.tr("Control works")
@@ -73,30 +75,22 @@ extension ClassControlWorksPage {
         }
         isEmpty = works.isEmpty
         address = path
-        fields = Self.fields(read, typed, wrong, visit)
+        fields = Self.fields(read, form)
+        alarm = form.notice(besides: fields)
         mayPlan = !fields.isEmpty
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     /// Each lesson to choose says what speaks against it; none where no lesson is left.
-    private static func fields(_ read: ControlWorkPlan, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> [Field] {
+    private static func fields(_ read: ControlWorkPlan, _ form: FormRenderer) -> [Field] {
         guard !read.open.isEmpty else { return [] }
-        let norms = read.norms
-        let choices = read.open.map { key -> Field.Choice in
+        let (inputs, visit, norms) = (ControlWorkForms.inputs, form.visit, read.norms)
+        let lessons = read.open.map { key -> (LessonChange.Place, String) in
             let objections = norms.objections(to: read.subject, key).map { $0.short(visit) }.joined(separator: "; ")
             let day = "\(visit.format.date(key.day)), \(visit.format.weekday(key.day))"
-            let value = "\(key.day)/\(key.number)"
-            return Field.Choice(value, objections.isEmpty ? day : "\(day) — \(objections)", isChosen: typed?["lesson"] == value)
+            return (key.dayAndNumber, objections.isEmpty ? day : "\(day) — \(objections)")
         }
-        let lesson = Field.choice("lesson", visit.tr("Lesson"), choices, wrong: wrong?["lesson"])
-        let title = Field.text(
-            "title", visit.tr("What it is about"), value: typed?["title"] ?? "", wrong: wrong?["title"], autocomplete: "off",
-            placeholder: visit.tr("Control work: quadratic equations"), most: 200, isRequired: true)
-        guard read.mayPass else { return [lesson, title] }
-        let reason = Field.text(
-            "reason", visit.tr("Why against a norm"), value: typed?["reason"] ?? "",
-            hint: visit.tr("Only where something speaks against the day."), wrong: wrong?["reason"], autocomplete: "off", most: 300)
-        return [lesson, title, reason]
+        return [form.field(inputs.lesson, among: lessons), form.field(inputs.title)] + (read.mayPass ? [form.field(inputs.reason)] : [])
     }
 }
 

@@ -45,7 +45,7 @@ extension ControlWorksPage {
         let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
-            let period = periods.period(visit.query("period")) ?? periods.period(on: today)
+            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: today)
             var works: [ControlWork] = []
             if let schoolClass = record.classID {
                 let places = try PastPlaces.of(child, present: .init(schoolID: record.schoolID, classID: schoolClass), in: tx)

@@ -67,36 +67,42 @@ struct ControlWorkPlan: Sendable {
 
 /// A teacher plans a control work, or takes it back.
 struct ControlWorkForms {
+    struct Fields: Inputs {
+        /// Without it, the first that he teaches there.
+        let subject = Input.storedName("subject").or("")
+        let lesson = Input.dayAndNumber("lesson", .tr("Lesson"))
+        let title = Input.line("title", .tr("What it is about"), maximumLength: 200)
+            .assisted(placeholder: .tr("Control work: quadratic equations"))
+        let reason = Input.line(
+            "reason", .tr("Why against a norm"), maximumLength: 300, hint: .tr("Only where something speaks against the day.")
+        ).or("")
+    }
+
+    static let inputs = Fields()
     let database: Database
 
     func plan(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let title = (form["title"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        let reason = (form["reason"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        var wrong = FieldErrors()
-        if title.isEmpty || title.count > 200 { wrong["title"] = visit.tr("Write up to %@ characters.", 200) }
-        if reason.count > 300 { wrong["reason"] = visit.tr("Write up to %@ characters.", 300) }
-        try wrong.throwIfAny()
+        let inputs = Self.inputs
+        let (asked, lesson, title, reason) = try await visit.formReader().read(inputs.subject, inputs.lesson, inputs.title, inputs.reason)
         let (subject, period) = try await database.transaction { tx -> (String, String) in
             let learners = try Learners(visit, in: tx)
             let schoolClass = learners.classID
             // Two who plan for one day at once: the second sees the first one's.
             try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(schoolClass.text), 40))")
-            let parts = (form["lesson"] ?? "").split(separator: "/")
-            guard parts.count == 2, let day = Day(String(parts[0])), let number = Int(parts[1]) else { throw Problem.badRequest }
-            let plan = try ControlWorkPlan(subject: form["subject"], on: day, visit, in: tx)
+            let (day, number) = (lesson.day, lesson.number)
+            let plan = try ControlWorkPlan(subject: asked, on: day, visit, in: tx)
             let key = LessonKey(classID: schoolClass, day: day, number: number, groupID: learners.part)
             guard plan.open.contains(key) else {
-                throw FieldErrors(["lesson": visit.tr("There is no such lesson any more: choose another.")])
+                throw FieldErrors(inputs.lesson, visit.tr("There is no such lesson any more: choose another."))
             }
             let objections = plan.norms.objections(to: plan.subject, key).map { $0.short(visit) }
             if !objections.isEmpty, !plan.mayPass || reason.isEmpty {
                 let words = objections.joined(separator: "; ")
-                throw FieldErrors([
-                    "lesson": plan.mayPass
+                throw FieldErrors(
+                    inputs.lesson,
+                    plan.mayPass
                         ? visit.tr("%@. Choose another day or say why it has to be this one.", words)
-                        : visit.tr("%@. Choose another day; the deputy head may allow this one.", words)
-                ])
+                        : visit.tr("%@. Choose another day; the deputy head may allow this one.", words))
             }
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             try tx.execute(

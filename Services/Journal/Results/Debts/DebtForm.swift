@@ -7,13 +7,20 @@ import Web
 
 /// Saves when somebody tries again and how it went; a pass takes the place of the year's result, before the family's eyes (BY-14).
 struct DebtForm {
+    /// A row for each attempt.
+    struct Fields: Inputs {
+        let day = Input.day("day-{row}").optional
+        let mark = Input.line("value-{row}", .tr("Mark"), maximumLength: 20).or("")
+    }
+
+    static let inputs = Fields()
     let database: Database
     let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("result"))
         let rules = try await database.read { try AssessmentRules.of(school: school, in: $0) }
-        let attempts = try Self.read(try await visit.form(), by: rules, visit)
+        let attempts = try Self.read(try await visit.formReader(), by: rules, visit)
         try await database.transaction { [outbox] tx in
             try tx.execute("select id from result where id = \(id) for update")
             let pupils = try Directory.pupils(ofSchool: school, in: tx).map(\.id)
@@ -42,20 +49,20 @@ struct DebtForm {
         return .seeOther("/journal/schools/\(school.text)/debts?saved=1")
     }
 
-    private static func read(_ form: Form, by rules: AssessmentRules, _ visit: Visit) throws -> [Int: Debt.Attempt] {
+    private static func read(_ reader: FormReader, by rules: AssessmentRules, _ visit: Visit) throws -> [Int: Debt.Attempt] {
         var wrong = FieldErrors()
         var attempts: [Int: Debt.Attempt] = [:]
         for number in Debt.attempts {
-            let day = (form["day-\(number)"] ?? "").trimmingCharacters(in: .whitespaces)
-            let mark = (form["value-\(number)"] ?? "").trimmingCharacters(in: .whitespaces)
-            guard !day.isEmpty || !mark.isEmpty else { continue }
+            let (dayInput, markInput) = (inputs.day.row(number), inputs.mark.row(number))
+            let (day, mark) = (reader.read(dayInput, noting: &wrong), reader.read(markInput, noting: &wrong) ?? "")
+            guard day != nil || !mark.isEmpty else { continue }
             let entry = mark.isEmpty ? nil : try? ResultEntry(mark, by: rules)
             if !mark.isEmpty, entry?.value == nil || entry?.reason != nil {
-                wrong["value-\(number)"] =
+                wrong[markInput] =
                     rules.givesOnes ? visit.tr("5, 4, 3, 2, 1, н/а, зач or незач.") : visit.tr("5, 4, 3, 2, н/а, зач or незач.")
             }
-            guard let chosen = Day(day), attempts[number - 1].map({ $0.day < chosen }) ?? (number == 1) else {
-                wrong["day-\(number)"] = number == 1 ? visit.tr("On which day?") : visit.tr("A day after the first attempt.")
+            guard let chosen = day, attempts[number - 1].map({ $0.day < chosen }) ?? (number == 1) else {
+                wrong[dayInput] = number == 1 ? visit.tr("On which day?") : visit.tr("A day after the first attempt.")
                 continue
             }
             attempts[number] = Debt.Attempt(day: chosen, value: entry?.value)

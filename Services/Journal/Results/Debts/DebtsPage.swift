@@ -31,7 +31,7 @@ struct DebtsPage: Page {
 extension DebtsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let refused = wrong == nil ? nil : try visit.uuid("result")
         let (record, pupils, debts) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
@@ -47,27 +47,23 @@ extension DebtsPage {
             return Row(
                 id: "debt-\(debt.id.text)", name: "\(pupil.listedName), \(pupil.className?.description ?? "")",
                 detail: "\(debt.subject), " + visit.tr("Grade %@", debt.grade), mark: MarkCell(debt.value), isOpen: debt.isOpen,
-                isTyped: isTyped, fields: Self.fields(debt, isTyped ? typed : nil, isTyped ? wrong : nil, visit),
+                isTyped: isTyped, fields: Self.fields(debt, form.ifSent(isTyped)),
                 address: "/journal/schools/\(school.text)/debts/\(debt.id.text)")
         }
         // Those who have still to try come first; the list is in the order of their names.
         rows = found.filter(\.isOpen).sorted { $0.name < $1.name } + found.filter { !$0.isOpen }.sorted { $0.name < $1.name }
         isEmpty = rows.isEmpty
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
-    private static func fields(_ debt: Debt, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> [Field] {
+    private static func fields(_ debt: Debt, _ form: FormRenderer) -> [Field] {
         Debt.attempts.flatMap { number -> [Field] in
             let attempt = debt.attempts[number]
-            let (day, value) = ("day-\(number)", "value-\(number)")
+            let (day, mark) = (DebtForm.inputs.day.row(number), DebtForm.inputs.mark.row(number))
+            let label = number == 1 ? form.visit.tr("He tries again on") : form.visit.tr("A second time on")
             return [
-                .day(
-                    day, number == 1 ? visit.tr("He tries again on") : visit.tr("A second time on"),
-                    value: typed?[day] ?? attempt?.day.iso ?? "", wrong: wrong?[day], id: "\(day)-\(debt.id.text)"),
-                .text(
-                    value, visit.tr("Mark"), value: typed?[value] ?? attempt?.value ?? "", wrong: wrong?[value], autocomplete: "off",
-                    most: 6,
-                    id: "\(value)-\(debt.id.text)"),
+                form.field(day, attempt?.day, label: label, id: "\(day.name)-\(debt.id.text)"),
+                form.field(mark, attempt?.value, id: "\(mark.name)-\(debt.id.text)"),
             ]
         }
     }

@@ -32,7 +32,7 @@ extension HomeworkPage {
         let (record, periods, period, marks, siblings, tabs) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
-            let period = periods.period(visit.query("period")) ?? periods.period(on: today)
+            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: today)
             return (
                 record, periods, period, try WorkMark.of([child], from: period.starts, to: period.ends, today: today, in: tx),
                 viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),

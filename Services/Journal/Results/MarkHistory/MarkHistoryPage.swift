@@ -42,6 +42,14 @@ struct MarkHistoryPage: Page {
 }
 
 extension MarkHistoryPage {
+    struct Query: Inputs {
+        let period = PeriodSwitch.input
+        let subject = Input.storedName("subject")
+        let lesson = Input.identifier("lesson")
+    }
+
+    static let query = Query()
+
     /// - Parameter isTeacher: whether it is read from the gradebook: then it tells of what the reader may write there.
     init(for visit: Visit, _ database: Database, isTeacher: Bool = false) async throws {
         let child = try visit.uuid("child")
@@ -94,8 +102,9 @@ extension MarkHistoryPage {
             self.child = child
             periods = StudyPeriods(
                 try SchoolCalendar.of(school: child.schoolID, in: tx), grade: child.className?.grade, today: visit.today)
-            let lesson = visit.query("lesson").flatMap { UUID(uuidString: $0) }
-            var (day, subject) = (visit.today, visit.query("subject"))
+            let query = MarkHistoryPage.query
+            let lesson = visit.query(query.lesson)
+            var (day, subject) = (visit.today, visit.query(query.subject))
             if let lesson {
                 // Asked by way of his marks: of a lesson in which he has none the page knows nothing.
                 guard
@@ -108,7 +117,7 @@ extension MarkHistoryPage {
                 day = held.0
                 subject = held.1
             }
-            let period = lesson == nil ? periods.period(visit.query("period")) ?? periods.period(on: day) : periods.period(on: day)
+            let period = lesson == nil ? periods.period(visit.query(query.period)) ?? periods.period(on: day) : periods.period(on: day)
             let powers = try isTeacher ? Directory.groupPowers(of: visit.viewer, on: visit.today, in: tx) : nil
             let all = try MarkStory.of(
                 id, subject: subject, from: lesson == nil ? period.starts : day, to: lesson == nil ? period.ends : day, in: tx)

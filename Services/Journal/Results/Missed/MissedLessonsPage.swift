@@ -47,7 +47,7 @@ extension MissedLessonsPage {
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let periods = StudyPeriods(
                 try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: visit.today)
-            let period = periods.period(visit.query("period")) ?? periods.period(on: visit.today)
+            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: visit.today)
             return (
                 record, periods, period, try MissedTopics.of(record, from: period.starts, to: period.ends, in: tx),
                 viewer.isPupil ? [] : try Directory.children(of: viewer, .seeAttendance, at: visit.now, in: tx),

@@ -33,6 +33,16 @@ enum ResultPart: Sendable, Hashable, Comparable {
     var isForHeads: Bool { self == .exam || self == .final }
 }
 
+/// Which part of which school year a page shows.
+struct ResultPartInputs: Inputs {
+    let year = Input.whole("year", in: 2000...2100)
+    let part = ResultPartInputs.key("part")
+
+    static func key(_ name: String) -> Input<ResultPart> {
+        Input.line(name, maximumLength: 5).converted(.tr("Choose one."), read: { ResultPart($0) }, written: \.key)
+    }
+}
+
 /// The parts of one school year for a parallel.
 struct ResultParts: Sendable {
     /// The school's periods of the year; without one for a year that it has not named.

@@ -7,21 +7,42 @@ import Web
 
 /// Saving the results of a class in a subject: all that is typed, or nothing.
 struct SubjectResultForm {
+    /// Which results are meant, in the form and in the address of its page.
+    struct Choice: Inputs {
+        let subject = Input.storedName("subject")
+        let chosen = ResultPartInputs()
+
+        func results(_ reader: FormReader, in tx: borrowing Transaction) throws -> SubjectResults {
+            try SubjectResults(
+                subject: reader.soughtName(subject), year: reader[chosen.year], part: reader[chosen.part], reader.visit, in: tx)
+        }
+    }
+
+    struct Fields: Inputs {
+        let choice = Choice()
+        /// By pupil: a mark, and after it a reason. It is compared with what is stored, so the spaces within it stay.
+        let cell = Input.text("cell-{row}", maximumLength: 1000).or("")
+        /// What the cell said when the page was made.
+        let was = Input.text("was-cell-{row}", maximumLength: 1000).or("")
+        /// What is proposed is set where nothing stands.
+        let fill = Input.yesWhenSent("fill", value: "1")
+    }
+
+    static let inputs = Fields()
     let database: Database
     let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in
             // One after the other: the second sees what the first has written, be it in another group of the class.
             let home = try Learners(visit, in: tx).classID
             try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(home.text), 41))")
-            let read = try SubjectResults(
-                subject: form["subject"], year: form["year"].flatMap { Int($0) }, part: form["part"], visit, in: tx)
+            let read = try Self.inputs.choice.results(reader, in: tx)
             guard read.mayWrite else {
                 throw FieldErrors(["form": visit.tr("This part is closed. Nothing was saved; what you typed is still here.")])
             }
-            let cells = try Self.cells(form, read, visit)
+            let cells = try Self.cells(reader, read, visit)
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             try SetResults(
                 school: read.record.schoolID, grade: read.record.name.grade, year: read.year, part: read.part,
@@ -34,16 +55,16 @@ struct SubjectResultForm {
     }
 
     /// What is to stand in the cells that were changed.
-    private static func cells(_ form: Form, _ read: SubjectResults, _ visit: Visit) throws -> [SetResults.Cell] {
+    private static func cells(_ reader: FormReader, _ read: SubjectResults, _ visit: Visit) throws -> [SetResults.Cell] {
         var wrong = FieldErrors()
         var cells: [SetResults.Cell] = []
         for pupil in read.pupils {
-            let field = SubjectResultsPage.field(pupil.id)
+            let field = inputs.cell.row(pupil.id.text)
             let known = read.results[pupil.id]?[read.part]
-            let (now, was) = (known?.entry.text ?? "", form["was-\(field)"] ?? "")
-            let typed = (form[field] ?? was).trimmingCharacters(in: .whitespaces)
+            let (now, was) = (known?.entry.text ?? "", reader[inputs.was.row(pupil.id.text)] ?? "")
+            guard let typed = reader.has(field) ? reader.read(field, noting: &wrong) : was else { continue }
             let proposal = read.standings[pupil.id]?.proposal
-            if form["fill"] != nil, typed.isEmpty, now.isEmpty, !read.lock.isCorrected, let proposal {
+            if reader.has(inputs.fill), typed.isEmpty, now.isEmpty, !read.lock.isCorrected, let proposal {
                 cells.append(.init(person: pupil.id, entry: ResultEntry(value: proposal, reason: nil), proposal: proposal))
                 continue
             }

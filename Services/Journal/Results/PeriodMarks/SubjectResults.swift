@@ -47,7 +47,7 @@ struct SubjectResults: Sendable {
     var year: Int { parts.year.year }
 
     /// Of those whom the path names by `{class}` or `{group}`.
-    init(subject: String?, year: Int?, part: String?, _ visit: Visit, in tx: borrowing Transaction) throws {
+    init(subject: String?, year: Int?, part: ResultPart?, _ visit: Visit, in tx: borrowing Transaction) throws {
         let learners = try Learners(visit, in: tx)
         let record = learners.home
         self.record = record
@@ -68,8 +68,7 @@ struct SubjectResults: Sendable {
         let parts = ResultParts(periods, year: chosenYear, grade: grade)
         self.parts = parts
         let present: ResultPart = now.isYear ? .year : .period(now.number)
-        let chosenPart =
-            part.flatMap { ResultPart($0) }.flatMap { parts.all.contains($0) ? $0 : nil } ?? (chosenYear == now.year ? present : .year)
+        let chosenPart = part.flatMap { parts.all.contains($0) ? $0 : nil } ?? (chosenYear == now.year ? present : .year)
         self.part = chosenPart
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: grade).all.map { (year: year, part: $0) } }
         lock = try PeriodLock.of(record, year: chosenYear, chosenPart.isForHeads ? .year : chosenPart, today: visit.today, in: tx)

@@ -52,12 +52,9 @@ struct SubjectResultsPage: Page {
 
 extension SubjectResultsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        @Sendable func asked(_ name: String) -> String? { typed?[name] ?? visit.query(name) }
-        let read = try await database.read { tx in
-            try SubjectResults(
-                subject: asked("subject"), year: asked("year").flatMap { Int($0) }, part: asked("part"), visit, in: tx)
-        }
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let inputs = SubjectResultForm.inputs
+        let read = try await database.read { try inputs.choice.results(form.reader ?? visit.queryReader, in: $0) }
         title = visit.tr("Results")
         className = read.title
         subject = read.subject
@@ -79,8 +76,8 @@ extension SubjectResultsPage {
         rows = read.pupils.enumerated().map { index, pupil in
             let standing = read.standings[pupil.id]
             let now = read.results[pupil.id]?[read.part]?.entry.text ?? ""
-            let field = Self.field(pupil.id)
-            let value = typed?[field] ?? now
+            let cell = inputs.cell.row(pupil.id.text)
+            let value = form.text(cell, now)
             return Row(
                 number: index + 1, name: pupil.name?.listed ?? pupil.pupilCode,
                 others: others.map { part in
@@ -88,21 +85,19 @@ extension SubjectResultsPage {
                     return MarkCell(result?.value ?? "", previous: result?.previous)
                 }, average: standing?.average.text(visit.language) ?? "", count: "\(standing?.average.count ?? 0)",
                 missed: standing.map { $0.missed == 0 ? "" : visit.tr("%@ of %@", $0.missed, read.held) } ?? "",
-                proposal: standing?.proposal ?? "", field: field, wasField: "was-\(field)", was: now, value: value, error: wrong?[field],
-                isLong: value.count > 3)
+                proposal: standing?.proposal ?? "", field: cell.name, wasField: inputs.was.row(pupil.id.text).name, was: now, value: value,
+                error: form.errors[cell], isLong: value.count > 3)
         }
         mayWrite = read.mayWrite
         mayFill = read.mayWrite && !read.lock.isCorrected && rows.contains { $0.was.isEmpty && !$0.proposal.isEmpty }
         lock = Self.words(read, visit)
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = wrong.map { $0["form"] ?? visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.") }
         gradebook = read.behaviour == nil ? LessonsPage.address(read.record.id, read.subject, nil, nil, group: read.group) : nil
         behaviour =
             read.setsBehaviour && read.behaviour == nil ? Self.address(read.record.id, Behaviour.subject, read.year, read.part) : nil
-        isTyped = typed != nil
+        isTyped = form.typed != nil
     }
-
-    static func field(_ pupil: UUID) -> String { "cell-\(pupil.text)" }
 
     /// Where the results of a class are set, or of a part of it.
     static func home(_ schoolClass: UUID, group: UUID?) -> String {

@@ -60,7 +60,7 @@ extension ReportCardPage {
         let (child, viewer) = (try visit.uuid("child"), visit.viewer)
         let (card, siblings, tabs) = try await database.read { tx in
             (
-                try ReportCard(of: child, period: visit.query("period"), today: visit.today, in: tx),
+                try ReportCard(of: child, period: visit.query(PeriodSwitch.input), today: visit.today, in: tx),
                 viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
                 try ResultTabs(of: child, for: visit, in: tx)
             )

@@ -10,7 +10,9 @@ import Web
 enum ReportCardSheet {
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let child = try visit.uuid("child")
-        let card = try await database.read { try ReportCard(of: child, period: visit.query("period"), today: visit.today, in: $0) }
+        let card = try await database.read {
+            try ReportCard(of: child, period: visit.query(PeriodSwitch.input), today: visit.today, in: $0)
+        }
         return .bytes(try Spreadsheet.xlsx([subjects(card, visit), marks(card, visit)]), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"report-card-\(card.period.key).xlsx\"")
     }

@@ -33,7 +33,7 @@ struct ClassReport: Sendable {
 
     func figures(of subject: String) -> Figures { Figures(rows.compactMap { $0.values[subject] }) }
 
-    init(_ schoolClass: UUID, year: Int?, part key: String?, today: Day, in tx: borrowing Transaction) throws {
+    init(_ schoolClass: UUID, year: Int?, part askedPart: ResultPart?, today: Day, in tx: borrowing Transaction) throws {
         guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
         self.record = record
         let grade = record.name.grade
@@ -42,8 +42,7 @@ struct ClassReport: Sendable {
         let years = Set(periods.all.map(\.year)).sorted()
         let chosenYear = year.flatMap { years.contains($0) ? $0 : nil } ?? now.year
         let parts = ResultParts(periods, year: chosenYear, grade: grade)
-        let part =
-            key.flatMap { ResultPart($0) }.flatMap { parts.all.contains($0) ? $0 : nil } ?? (now.isYear ? .year : .period(now.number))
+        let part = askedPart.flatMap { parts.all.contains($0) ? $0 : nil } ?? (now.isYear ? .year : .period(now.number))
         self.parts = parts
         self.part = part
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: grade).all.map { (year: year, part: $0) } }

@@ -41,12 +41,12 @@ struct ClassReportPage: Page {
 }
 
 extension ClassReportPage {
+    static let query = ResultPartInputs()
+
     init(for visit: Visit, _ database: Database) async throws {
         let schoolClass = try visit.uuid("class")
-        let report = try await database.read { tx in
-            try ClassReport(
-                schoolClass, year: visit.query("year").flatMap { Int($0) }, part: visit.query("part"), today: visit.today, in: tx)
-        }
+        let (year, askedPart) = (visit.query(Self.query.year), visit.query(Self.query.part))
+        let report = try await database.read { try ClassReport(schoolClass, year: year, part: askedPart, today: visit.today, in: $0) }
         let path = "/journal/classes/\(schoolClass.text)/report"
         title = visit.tr("Report of the class")
         className = report.record.name.description

@@ -10,10 +10,8 @@ import Web
 enum ClassReportSheet {
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
-        let report = try await database.read { tx in
-            try ClassReport(
-                schoolClass, year: visit.query("year").flatMap { Int($0) }, part: visit.query("part"), today: visit.today, in: tx)
-        }
+        let (year, askedPart) = (visit.query(ClassReportPage.query.year), visit.query(ClassReportPage.query.part))
+        let report = try await database.read { try ClassReport(schoolClass, year: year, part: askedPart, today: visit.today, in: $0) }
         let name = "class-\(report.parts.year.year)-\(report.part.key).xlsx"
         return .bytes(
             try Spreadsheet.xlsx([pupils(report, visit), subjects(report, visit), standings(report, visit)]), type: Spreadsheet.type

@@ -32,7 +32,7 @@ struct TeacherReport: Sendable {
         for school in powers.schools(for: .enterLessons).sorted(by: { $0.text < $1.text }) {
             let timetable = try SchoolTimetable.of(school: school, in: tx)
             let periods = StudyPeriods(timetable.calendar, grade: nil, today: visit.today)
-            let period = periods.period(visit.query("period")) ?? periods.period(on: visit.today)
+            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: visit.today)
             shown = shown ?? (periods, period)
             if try AssessmentRules.of(school: school, in: tx).givesOnes { givesOnes = true }
             for schoolClass in try Directory.classes(ofSchool: school, in: tx) {

@@ -38,7 +38,7 @@ extension TeachersWordsPage {
         let (record, periods, period, words, siblings, tabs) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
-            let period = periods.period(visit.query("period")) ?? periods.period(on: today)
+            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: today)
             let tabs = try ResultTabs(of: child, for: visit, in: tx)
             let all = try Remark.of([child], from: period.starts, to: period.ends, withRemarks: tabs.may(.seeRemarks), in: tx)
             let permission: Permission = tab == .words ? .seeDiary : .seeRemarks

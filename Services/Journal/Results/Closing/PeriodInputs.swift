@@ -1,0 +1,78 @@
+import Foundation
+import Kernel
+import Web
+
+/// What stands behind the question mark of the page of periods, and of the forms that close and open one.
+struct PeriodQuery: Inputs {
+    let school = Input.identifier("school")
+    let chosen = ResultPartInputs()
+    let grade = Input.whole("grade", in: 0...13)
+    /// What the page showed: the oldest have other parts than the others.
+    let shown = ResultPartInputs.key("shown")
+}
+
+/// For whom, how long and why a closed period is opened again.
+struct OpeningInputs: Inputs {
+    /// Empty for all classes of the grade.
+    let schoolClass = Input.identifier("class", .tr("For whom")).optional
+    let until = Input.day("until", .tr("Until which day")).within(days: 0...60).explained(.tr("A day within the next two months."))
+    let reason = Input.line("reason", .tr("Why it is opened"), maximumLength: 300)
+}
+
+/// By what a school assesses.
+struct AssessmentRuleInputs: Inputs {
+    /// Averages, in hundredths.
+    let five: Input<Int>
+    let four: Input<Int>
+    let three: Input<Int>
+    let fewestMarks = Input.whole("fewestMarks", .tr("Not assessed with fewer marks than"), in: 0...20)
+    let mostMissed = Input.whole("mostMissed", .tr("Not assessed with more missed lessons than, %"), in: 1...100)
+    let retakes = Input.choice("retakes", .tr("After another attempt"), of: AssessmentRules.Retakes.allCases, title: { $0.title }).optional
+    let behaviour = Input.choice(
+        "behaviour", .tr("Behaviour"), of: Behaviour.allCases, title: { .verbatim($0.values.joined(separator: ", ")) }
+    ).optional
+    let countsOwed = Input<Bool>.choice(
+        "countsOwed", .tr("A mark that has not come by its day"),
+        among: [("no", false, .tr("does not count")), ("yes", true, .tr("counts as the lowest mark"))]
+    ).or(false)
+    let givesOnes = Input<Bool>.choice(
+        "givesOnes", .tr("The lowest mark"), among: [("no", false, .verbatim("2")), ("yes", true, .verbatim("1"))]
+    ).or(false)
+    let lessonDays = Input.whole(
+        "lessonDays", .tr("Lessons close after so many days"), in: 1...365, hint: .tr("Empty: with their period.")
+    ).optional
+    let resultsBefore = Input.whole(
+        "resultsBefore", .tr("Marks of a period are set from so many days before its end"), in: 0...90, hint: .tr("Empty: at any time.")
+    ).optional
+    let resultsAfter = Input.whole(
+        "resultsAfter", .tr("and until so many days after it"), in: 0...90, hint: .tr("Empty: until it is closed.")
+    ).optional
+
+    /// - Parameter language: in which averages are shown; both a comma and a point are read.
+    init(_ language: Language = .russian) {
+        func average(_ name: String, _ label: Phrase) -> Input<Int> {
+            let error = Phrase.tr("An average from 2 to 5.")
+            return Input.line(name, label, maximumLength: 10).assisted(inputMode: "decimal").explained(error).converted(
+                error,
+                read: { text -> Int? in
+                    guard let number = Double(text.replacing(",", with: ".")), (2...5).contains(number) else { return nil }
+                    return Int((number * 100).rounded())
+                },
+                written: { Average.text(hundredths: $0, language) })
+        }
+        five = average("five", .tr("A 5 is proposed from"))
+        four = average("four", .tr("A 4 is proposed from"))
+        three = average("three", .tr("A 3 is proposed from"))
+    }
+}
+
+extension AssessmentRules.Retakes {
+    fileprivate var title: Phrase {
+        switch self {
+        case .newer: .tr("the newer mark counts")
+        case .better: .tr("the better mark counts")
+        case .both: .tr("both marks count")
+        case .mean: .tr("the mean of both counts")
+        }
+    }
+}
