@@ -131,6 +131,34 @@ import Web
         }
     }
 
+    @Test("what cannot be kept whole is refused, and an unreadable pupil never means everybody") func refusals() async throws {
+        try await school.story { [self] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let quiz = try await make(teacher)
+            let long = String(repeating: "я", count: 301)
+            let question = try await teacher.post(
+                "\(quiz)/questions", ["kind": "choice", "text": "Где?", "option-0": "тут", "option-3": long, "right": "0"])
+            #expect(question.status == .unprocessableContent && question.body.contains("id=\"option-3-wrong\">Напишите не больше 300"))
+            #expect(question.body.contains("value=\"\(long)\"") && question.body.contains("value=\"0\" checked"))
+            let forOne = [
+                "group": school.schoolClass.text, "subject": "Биология", "from": "2026-11-20", "from-time": "8:00", "until": "2026-11-20",
+                "until-time": "18:00", "pupil": "Маша",
+            ]
+            #expect(try await teacher.post("\(quiz)/groups", forOne).status == .badRequest)
+
+            let assigned = try await give(quiz, teacher)
+            let masha = try await school.reader(school.masha, client, isPupil: true)
+            let attempt = try #require(try await masha.post("/journal/tests/\(assigned.text)/attempts").location)
+            let essay = try #require(
+                try await school.database.rows("select id from quiz_question where kind = 'essay'", as: UUID.self).first)
+            for (count, status) in [(4000, HTTPResponse.Status.noContent), (4001, .unprocessableContent)] {
+                let form = ["shown": essay.text, "answer-\(essay.text)": String(repeating: "я", count: count)]
+                #expect(try await masha.post("\(attempt)/answers", form, accept: "application/json").status == status)
+            }
+            #expect(try await school.database.rows("select count(*) from quiz_answer", as: Int.self) == [1])
+        }
+    }
+
     @Test("TS-02: only whom it was given to, and only while it is open; who comes too late hears so in plain words")
     func periods() async throws {
         try await school.story { [self] client in

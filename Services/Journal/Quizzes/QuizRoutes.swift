@@ -16,29 +16,34 @@ enum QuizRoutes {
         let assigning = AssignQuiz(database: database)
         let (all, one) = ("/journal/quizzes", "/journal/quizzes/{quiz}")
         book.page(all, .enterLessons, about: .anySchool) { try await QuizzesPage(for: $0, database) }
-        book.form(all, .enterLessons, about: .anySchool, again: { try await QuizzesPage(for: $0, database, wrong: $1) }) {
-            try await forms.make($0)
-        }
-        book.page(one, .enterLessons, about: Quiz.own) { try await QuizPage(for: $0, database) }
-        book.form(one, .enterLessons, about: Quiz.own, again: { try await QuizPage(for: $0, database, wrong: $1) }) {
-            try await forms.change($0)
-        }
+        book.form(
+            all, .enterLessons, about: .anySchool, inputs: QuizForms.quiz.title,
+            again: { try await QuizzesPage(for: $0, database, wrong: $1) }
+        ) { try await forms.make($0) }
+        book.page(one, .enterLessons, about: Quiz.own, inputs: QuizPage.given.and(Input.saved)) { try await QuizPage(for: $0, database) }
+        book.form(
+            one, .enterLessons, about: Quiz.own, inputs: QuizForms.quiz, again: { try await QuizPage(for: $0, database, wrong: $1) }
+        ) { try await forms.change($0) }
         for path in ["\(one)/questions", "\(one)/questions/{question}"] {
             book.page(path, .enterLessons, about: Quiz.own) { try await QuestionPage(for: $0, database) }
-            book.form(path, .enterLessons, about: Quiz.own, again: { try await QuestionPage(for: $0, database, wrong: $1) }) {
-                try await forms.saveQuestion($0)
-            }
+            book.form(
+                path, .enterLessons, about: Quiz.own, inputs: QuizForms.question,
+                again: { try await QuestionPage(for: $0, database, wrong: $1) }
+            ) { try await forms.saveQuestion($0) }
         }
         book.post("\(one)/questions/{question}/withdrawal", .enterLessons, about: Quiz.own) { try await forms.removeQuestion($0) }
         book.page("\(one)/list", .enterLessons, about: Quiz.own) { try await QuestionListPage(for: $0, database) }
         book.form(
-            "\(one)/list", .enterLessons, about: Quiz.own, most: QuizForms.mostOfList,
+            "\(one)/list", .enterLessons, about: Quiz.own, most: QuizForms.mostOfList, inputs: QuizForms.list,
             again: { try await QuestionListPage(for: $0, database, wrong: $1) }
         ) { try await forms.bring($0) }
-        book.page("\(one)/groups", .enterLessons, about: Quiz.own) { try await AssignPage(for: $0, database) }
-        book.form("\(one)/groups", .enterLessons, about: Quiz.own, again: { try await AssignPage(for: $0, database, wrong: $1) }) {
-            try await assigning.assign($0)
+        book.page("\(one)/groups", .enterLessons, about: Quiz.own, inputs: AssignQuiz.inputs.group.and(AssignQuiz.inputs.subject)) {
+            try await AssignPage(for: $0, database)
         }
+        book.form(
+            "\(one)/groups", .enterLessons, about: Quiz.own, inputs: AssignQuiz.inputs.and(AssignForm.inputs),
+            again: { try await AssignPage(for: $0, database, wrong: $1) }
+        ) { try await assigning.assign($0) }
     }
 
     private static func addResults(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
@@ -46,29 +51,33 @@ enum QuizRoutes {
             AssignQuiz(database: database), GiveMarks(database: database, outbox: outbox), CheckAnswers(database: database)
         )
         let one = "/journal/quiz-results/{assigned}"
-        book.page(one, .enterLessons, about: AssignedQuiz.own) { try await QuizResultsPage(for: $0, database) }
-        func form(_ path: String, _ act: @escaping @Sendable (Visit) async throws -> Answer) {
-            book.form(path, .enterLessons, about: AssignedQuiz.own, again: { try await QuizResultsPage(for: $0, database, wrong: $1) }, act)
+        book.page(one, .enterLessons, about: AssignedQuiz.own, inputs: Input.saved) { try await QuizResultsPage(for: $0, database) }
+        let results = { @Sendable (visit: Visit, wrong: FieldErrors) in try await QuizResultsPage(for: visit, database, wrong: wrong) }
+        book.form(one, .enterLessons, about: AssignedQuiz.own, inputs: AssignForm.inputs, again: results) { try await assigning.change($0) }
+        book.form("\(one)/marks", .enterLessons, about: AssignedQuiz.own, inputs: GiveMarks.inputs, again: results) {
+            try await marks.save($0)
         }
-        form(one) { try await assigning.change($0) }
-        form("\(one)/marks") { try await marks.save($0) }
         book.post("\(one)/withdrawal", .enterLessons, about: AssignedQuiz.own) { try await assigning.withdraw($0) }
-        book.page("\(one)/answers", .enterLessons, about: AssignedQuiz.own) { try await CheckAnswersPage(for: $0, database) }
+        book.page("\(one)/answers", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswersPage.pupil) {
+            try await CheckAnswersPage(for: $0, database)
+        }
+        let checking = { @Sendable (visit: Visit, wrong: FieldErrors) in try await CheckAnswersPage(for: visit, database, wrong: wrong) }
         book.form(
-            "\(one)/answers", .enterLessons, about: AssignedQuiz.own, again: { try await CheckAnswersPage(for: $0, database, wrong: $1) }
+            "\(one)/answers", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswers.points().and(CheckAnswers.person.optional),
+            again: checking
         ) { try await answers.save($0) }
         book.form(
-            "\(one)/attempts", .enterLessons, about: AssignedQuiz.own, again: { try await CheckAnswersPage(for: $0, database, wrong: $1) }
+            "\(one)/attempts", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswers.person.and(CheckAnswers.reason), again: checking
         ) { try await answers.allowMore($0) }
     }
 
     private static func addTests(to book: inout RouteBook, _ database: Database) {
         let taking = TakeQuiz(database: database)
         book.page("/journal/tests", .takeTests, about: .oneself) { try await TestsPage(for: $0, database) }
-        book.post("/journal/tests/{assigned}/attempts", .takeTests, about: .oneself) { try await taking.begin($0) }
+        book.post("/journal/tests/{assigned}/attempts", .takeTests, about: .oneself, inputs: TakeQuiz.number) { try await taking.begin($0) }
         let attempt = "/journal/attempts/{attempt}"
-        book.page(attempt, .takeTests, about: .oneself) { try await AttemptPage(for: $0, database) }
-        book.post(attempt, .takeTests, about: .oneself) { try await taking.handIn($0) }
-        book.post("\(attempt)/answers", .takeTests, about: .oneself) { try await taking.save($0) }
+        book.page(attempt, .takeTests, about: .oneself, inputs: AttemptPage.missing) { try await AttemptPage(for: $0, database) }
+        book.post(attempt, .takeTests, about: .oneself, inputs: TakeQuiz.inputs.and(TakeQuiz.sure)) { try await taking.handIn($0) }
+        book.post("\(attempt)/answers", .takeTests, about: .oneself, inputs: TakeQuiz.inputs) { try await taking.save($0) }
     }
 }

@@ -38,14 +38,14 @@ struct AssignPage: Page {
 
 extension AssignPage {
     /// A group that the reader teaches the subject; nil for any other.
-    static func group(_ id: String?, _ subject: String?, _ visit: Visit, in tx: borrowing Transaction) throws -> TaughtGroup? {
-        guard let id = id.flatMap({ UUID(uuidString: $0) }) else { return nil }
+    static func group(_ id: UUID?, _ subject: String?, _ visit: Visit, in tx: borrowing Transaction) throws -> TaughtGroup? {
+        guard let id else { return nil }
         return try TaughtGroup.of(visit.viewer, on: visit.today, in: tx).first { $0.id == id && $0.subject == subject }
     }
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let (id, subject) = (typed?["group"] ?? visit.query("group"), typed?["subject"] ?? visit.query("subject"))
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let (id, subject) = (form.sentOrLinked(AssignQuiz.inputs.group), form.sentOrLinked(AssignQuiz.inputs.subject))
         let (quiz, all, chosen, pupils) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let chosen = try Self.group(id, subject, visit, in: tx)
@@ -67,9 +67,9 @@ extension AssignPage {
         self.chosen = chosen.map { "\($0.title), \($0.subject)" } ?? ""
         group = chosen?.id.text ?? ""
         self.subject = chosen?.subject ?? ""
-        fields = AssignForm.fields(typed, nil, wrong, visit)
-        let ticked = Set(typed?.all("pupil") ?? [])
-        boxes = pupils.map { Box(id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.listedName, isChosen: ticked.contains($0.id.text)) }
+        fields = AssignForm.fields(form, nil)
+        let ticked = Set(form.reader?[AssignQuiz.inputs.pupils] ?? [])
+        boxes = pupils.map { Box(id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.listedName, isChosen: ticked.contains($0.id)) }
         isForSome = !ticked.isEmpty
     }
 }

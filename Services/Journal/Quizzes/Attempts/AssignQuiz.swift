@@ -6,17 +6,28 @@ import Web
 
 /// A teacher gives a test to a group or to some of its pupils, changes its days, and takes back what nobody has begun.
 struct AssignQuiz {
+    /// Whom it is given.
+    struct Fields: Inputs {
+        let group = Input.identifier("group")
+        let subject = Input.storedName("subject")
+        /// None for the whole group.
+        let pupils = Input.identifier("pupil").many
+    }
+
+    static let inputs = Fields()
     let database: Database
 
     func assign(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let period = try AssignForm(form, visit)
+        let reader = try await visit.formReader()
+        let period = try AssignForm(reader)
         let address = try await database.transaction { tx -> String in
             let quiz = try Quiz.named(visit, in: tx)
-            guard let group = try AssignPage.group(form["group"], form["subject"], visit, in: tx) else { throw Problem.notFound }
+            guard let group = try AssignPage.group(reader[Self.inputs.group], reader[Self.inputs.subject], visit, in: tx) else {
+                throw Problem.notFound
+            }
             guard try !QuizQuestion.of(quiz.id, in: tx).isEmpty else { throw TakeQuiz.noQuestions }
             let members = try Directory.members(of: group.id, on: visit.today, in: tx).map(\.id)
-            let chosen = Set(form.all("pupil").compactMap { UUID(uuidString: $0) })
+            guard let chosen = reader[Self.inputs.pupils].map({ Set($0) }) else { throw Problem.badRequest }
             // People who do not learn there are nobody's.
             let pupils = members.filter(chosen.contains)
             guard chosen.isEmpty || !pupils.isEmpty else { throw Problem.badRequest }
@@ -24,7 +35,8 @@ struct AssignQuiz {
             // The same form sent twice gives it once; to others, chosen after Back, it is given, too; with other days it moves.
             let whom = [group.id.text] + pupils.map(\.text).sorted()
             let id =
-                form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: quiz.id, "assigned \(whom) \($0)") } ?? .v7(at: visit.now)
+                reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: quiz.id, "assigned \(whom) \($0)") }
+                ?? .v7(at: visit.now)
             let given = try tx.execute(
                 """
                 insert into assigned_quiz
@@ -43,7 +55,7 @@ struct AssignQuiz {
     }
 
     func change(_ visit: Visit) async throws -> Answer {
-        let period = try AssignForm(try await visit.form(), visit)
+        let period = try AssignForm(try await visit.formReader())
         let address = try await database.transaction { tx -> String in
             let assigned = try AssignedQuiz.named(visit, in: tx)
             try Self.move(assigned.id, of: assigned.quiz, to: period, at: visit.now, in: tx)

@@ -25,6 +25,7 @@ struct AttemptPage: Page {
         let isMany: Bool
         let isLong: Bool
         let isShort: Bool
+        let maximumLength: Int
         /// What was typed.
         let words: String
         /// Afterwards: what he answered, what is right, what he got.
@@ -53,6 +54,9 @@ struct AttemptPage: Page {
 }
 
 extension AttemptPage {
+    /// He wanted to hand in with questions left out.
+    static let missing = Input.tick("missing", value: "1")
+
     init(for visit: Visit, _ database: Database) async throws {
         let (attempt, assigned, questions, answers, mark) = try await database.read { tx in
             let attempt = try TakeQuiz.own(visit, in: tx)
@@ -87,7 +91,7 @@ extension AttemptPage {
             : visit.tr("Handed in: the result is with the teacher.")
         said = isOpen ? nil : [over, assigned.answersToCome(visit)].compactMap(\.self).joined(separator: " ")
         self.mark = isOpen ? nil : mark.map { MarkCell($0) }
-        let missing = isOpen && visit.query("missing") != nil ? attempt.missing(answers) : []
+        let missing = isOpen && visit.isAsked(Self.missing) ? attempt.missing(answers) : []
         unsure =
             missing.isEmpty ? nil : visit.tr("Not answered: %@. Hand in all the same?", missing.map(String.init).joined(separator: ", "))
     }
@@ -101,7 +105,7 @@ extension AttemptPage {
         return Question(
             id: id, number: number, text: question.text,
             worth: question.points == 1 ? nil : visit.trn(question.points, "%d point", "%d points"),
-            name: "answer-\(id)",
+            name: TakeQuiz.inputs.answer.row(id).name,
             options: isShown
                 ? []
                 : options.map {
@@ -109,6 +113,7 @@ extension AttemptPage {
                 },
             isChoice: question.kind == .choice, isMany: question.hasSeveralRight, isLong: question.kind == .essay,
             isShort: question.kind == .typed,
+            maximumLength: question.kind == .essay ? QuizQuestion.longestAnswer : QuizQuestion.longestOption,
             words: answer?.words ?? "", answer: isShown ? question.said(answer) ?? visit.tr("no answer") : nil,
             right: isShown && question.kind != .essay ? question.rightWords : nil,
             points: isShown ? reached.map { visit.tr("%@ of %@", $0, question.points) } ?? visit.tr("the teacher reads it") : nil)

@@ -30,11 +30,12 @@ struct CheckAnswersPage: Page {
 }
 
 extension CheckAnswersPage {
-    static func field(_ attempt: UUID, _ question: UUID) -> String { "points-\(attempt.text)-\(question.text)" }
+    /// Whose answers are read; without it, all that wait.
+    static let pupil = Input.identifier("pupil")
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let chosen = (typed?["person"] ?? visit.query("pupil")).flatMap { UUID(uuidString: $0) }
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let chosen = form.reader?[CheckAnswers.person] ?? visit.query(Self.pupil)
         let results = try await database.read { tx in
             try QuizResults(try AssignedQuiz.named(visit, in: tx), on: visit.today, at: visit.now, in: tx)
         }
@@ -51,84 +52,16 @@ extension CheckAnswersPage {
                 // Without a pupil only what nobody has read.
                 guard chosen != nil || points == nil else { return nil }
                 let answer = results.answers[score.attempt]?[question.id]
-                let field = Self.field(score.attempt, question.id)
+                let input = CheckAnswers.points(for: question, in: score.attempt)
                 return Row(
                     pupil: line.pupil.listedName, question: question.text, answer: question.said(answer) ?? visit.tr("no answer"),
                     right: question.kind == .essay ? nil : question.rightWords,
-                    points: .text(
-                        field, visit.tr("Points of %@", question.points), value: typed?[field] ?? points.map { "\($0)" } ?? "",
-                        wrong: wrong?[field],
-                        autocomplete: "off", inputMode: "numeric", most: 3))
+                    points: form.field(input, points, label: visit.tr("Points of %@", question.points)))
             }
         }
         isEmpty = rows.isEmpty
         extra = chosen == nil ? nil : "\(assigned.address)/attempts"
         person = chosen?.text ?? ""
-        reason = .text(
-            "reason", visit.tr("Why one more attempt"), value: typed?["reason"] ?? "", wrong: wrong?["reason"], autocomplete: "off",
-            placeholder: visit.tr("The connection was lost"), most: 300, isRequired: true)
-    }
-}
-
-/// The points that a teacher gives for answers, and one more attempt for whoever needs it.
-struct CheckAnswers {
-    let database: Database
-
-    func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let address = try await database.transaction { tx -> String in
-            let results = try QuizResults(try AssignedQuiz.named(visit, in: tx), on: visit.today, at: visit.now, in: tx)
-            var wrong = FieldErrors()
-            var given: [(score: QuizScore, pupil: UUID, question: UUID, points: Int)] = []
-            for line in results.lines {
-                guard let score = line.best else { continue }
-                for question in results.questions {
-                    let field = CheckAnswersPage.field(score.attempt, question.id)
-                    guard let known = score.points[question.id], let typed = form[field]?.trimmingCharacters(in: .whitespaces),
-                        !typed.isEmpty
-                    else { continue }
-                    guard let points = Int(typed), (0...question.points).contains(points) else {
-                        wrong[field] = visit.tr("A whole number from 0 to %@.", question.points)
-                        continue
-                    }
-                    // What the system counts by itself stays so.
-                    if known != points { given.append((score, line.pupil.id, question.id, points)) }
-                }
-            }
-            try wrong.throwIfAny()
-            for one in given {
-                try tx.execute(
-                    """
-                    insert into quiz_answer (attempt_id, question_id, person_id, saved_at, points, checked_by)
-                    values (\(one.score.attempt), \(one.question), \(one.pupil), \(visit.now), \(one.points), \(visit.viewer.personID))
-                    on conflict (attempt_id, question_id) do update set points = excluded.points, checked_by = excluded.checked_by
-                    """)
-            }
-            return results.assigned.address
-        }
-        return .seeOther(address + "?saved=1")
-    }
-
-    /// BY-18: whoever lost his connection or was ill tries again, and why is remembered.
-    func allowMore(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let reason = (form["reason"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        guard !reason.isEmpty, reason.count <= 300 else { throw FieldErrors(["reason": visit.tr("Write up to %@ characters.", 300)]) }
-        let address = try await database.transaction { tx -> String in
-            let assigned = try AssignedQuiz.named(visit, in: tx)
-            guard let pupil = try assigned.pupils(on: visit.today, in: tx).first(where: { $0.id.text == form["person"]?.lowercased() })
-            else {
-                throw Problem.notFound
-            }
-            let id =
-                form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: assigned.id, "more \(pupil.id) \($0)") } ?? .v7(at: visit.now)
-            try tx.execute(
-                """
-                insert into quiz_extra_attempt (id, assigned_id, person_id, reason, given_by, given_at)
-                values (\(id), \(assigned.id), \(pupil.id), \(reason), \(visit.viewer.personID), \(visit.now)) on conflict (id) do nothing
-                """)
-            return assigned.address
-        }
-        return .seeOther(address + "?saved=1")
+        reason = form.field(CheckAnswers.reason)
     }
 }

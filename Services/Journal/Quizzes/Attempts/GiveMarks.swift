@@ -8,40 +8,49 @@ import Web
 
 /// A teacher gives the marks for a test, and puts them into the gradebook as a control work: once, however often he presses (TS-04, TS-05).
 struct GiveMarks {
+    struct Fields: Inputs {
+        /// By pupil; an empty one is no mark.
+        let mark = Input.line("mark-{row}", maximumLength: 20).or("")
+        let toGradebook = Input<Bool>.choice("to", among: [("gradebook", true, nil)]).or(false)
+        let lesson = Input.dayAndNumber("lesson", .tr("In which lesson it was written"))
+        /// Marks can be saved without it, as long as they stay out of the gradebook.
+        let reason = LessonLock.correction.optional
+    }
+
+    static let inputs = Fields()
     let database: Database
     let outbox: Outbox
 
-    static func field(_ pupil: UUID) -> String { "mark-\(pupil.text)" }
-
     /// One form with two buttons.
     func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        return form["to"] == "gradebook" ? try await write(form, visit) : try await give(form, visit)
+        let reader = try await visit.formReader()
+        return reader[Self.inputs.toGradebook] == true ? try await write(reader, visit) : try await give(reader, visit)
     }
 
-    private func give(_ form: Form, _ visit: Visit) async throws -> Answer {
+    private func give(_ reader: FormReader, _ visit: Visit) async throws -> Answer {
         let address = try await database.transaction { tx -> String in
             let assigned = try Self.lock(visit, in: tx)
-            try Self.save(form, assigned, try assigned.pupils(on: visit.today, in: tx), visit, in: tx)
+            try Self.save(reader, assigned, try assigned.pupils(on: visit.today, in: tx), visit, in: tx)
             return assigned.address
         }
         return .seeOther(address + "?saved=1")
     }
 
-    private func write(_ form: Form, _ visit: Visit) async throws -> Answer {
+    private func write(_ reader: FormReader, _ visit: Visit) async throws -> Answer {
         let address = try await database.transaction { [outbox] tx -> String in
             let assigned = try Self.lock(visit, in: tx)
             let results = try QuizResults(assigned, on: visit.today, at: visit.now, in: tx)
-            try Self.save(form, assigned, results.lines.map(\.pupil), visit, in: tx)
+            try Self.save(reader, assigned, results.lines.map(\.pupil), visit, in: tx)
             guard let places = try LessonForMarks(assigned, visit, in: tx) else {
-                throw FieldErrors(["lesson": visit.tr("This group has no gradebook of a class: write the marks into its own journal.")])
+                throw FieldErrors(
+                    Self.inputs.lesson, visit.tr("This group has no gradebook of a class: write the marks into its own journal."))
             }
             guard places.home.name.grade != 1 else {
-                throw FieldErrors(["lesson": visit.tr("The first grade has no marks: write a comment instead.")])
+                throw FieldErrors(Self.inputs.lesson, visit.tr("The first grade has no marks: write a comment instead."))
             }
-            let key = try Self.lesson(form, assigned, places, visit, in: tx)
+            let key = try Self.lesson(reader, assigned, places, visit, in: tx)
             let lock = try LessonLock(visit, places.home, places.calendar, key.day, in: tx)
-            if let wrong = lock.refusal(form, visit) { throw wrong }
+            if let wrong = lock.refusal(reader.form, visit) { throw wrong }
             try key.lock(in: tx)
             let written = try WrittenLesson.find(key.lessonID, in: tx)
             let place = try assigned.workPlace ?? Self.freePlace(written, visit)
@@ -63,7 +72,7 @@ struct GiveMarks {
                 slot: key, school: assigned.schoolID, subject: assigned.subject, topic: written?.topic, homework: written?.homework,
                 due: written?.due,
                 works: [LessonWork.first: .init(work: written?.work ?? LessonWork()), place: .init(work: work, cells: cells)],
-                teacher: visit.viewer.personID, teacherName: try Self.name(visit, in: tx), reason: lock.reason(form)
+                teacher: visit.viewer.personID, teacherName: try Self.name(visit, in: tx), reason: lock.reason(reader.form)
             ).run(at: visit.now, in: tx, outbox: outbox)
             try tx.execute(
                 "update quiz_mark set written = value where assigned_id = \(assigned.id) and person_id = any(\(Array(cells.keys)))")
@@ -85,15 +94,15 @@ struct GiveMarks {
 
     /// The marks as they stand in the form. An empty field is no mark.
     private static func save(
-        _ form: Form, _ assigned: AssignedQuiz, _ pupils: [ChildRecord], _ visit: Visit, in transaction: borrowing Transaction
+        _ reader: FormReader, _ assigned: AssignedQuiz, _ pupils: [ChildRecord], _ visit: Visit, in transaction: borrowing Transaction
     ) throws {
         var wrong = FieldErrors()
         var marks: [(UUID, String)] = []
         let rules = try AssessmentRules.of(school: assigned.schoolID, in: transaction)
         let known = try QuizMark.all(assigned.id, in: transaction)
         for pupil in pupils {
-            let field = Self.field(pupil.id)
-            guard let typed = form[field]?.trimmingCharacters(in: .whitespaces) else { continue }
+            let field = inputs.mark.row(pupil.id.text)
+            guard reader.has(field), let typed = reader.read(field, noting: &wrong) else { continue }
             if typed.isEmpty {
                 marks.append((pupil.id, ""))
             } else if let mark = CellMarks.value(typed), rules.gives(mark) || known[pupil.id]?.value == mark {
@@ -121,15 +130,15 @@ struct GiveMarks {
 
     /// Where the marks stand already, or the lesson that was chosen.
     private static func lesson(
-        _ form: Form, _ assigned: AssignedQuiz, _ places: LessonForMarks, _ visit: Visit, in transaction: borrowing Transaction
+        _ reader: FormReader, _ assigned: AssignedQuiz, _ places: LessonForMarks, _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> LessonKey {
         if let id = assigned.lessonID, let written = try WrittenLesson.find(id, in: transaction) {
             var key = LessonKey(classID: places.home.id, day: written.day, number: written.number, groupID: written.groupID)
             if key.lessonID != id { key.ownID = id }
             return key
         }
-        guard let key = places.lessons.first(where: { LessonForMarks.name($0) == form["lesson"] }) else {
-            throw FieldErrors(["lesson": visit.tr("Choose the lesson in which it was written.")])
+        guard let key = places.lessons.first(where: { $0.dayAndNumber == reader[inputs.lesson] }) else {
+            throw FieldErrors(Self.inputs.lesson, visit.tr("Choose the lesson in which it was written."))
         }
         return key
     }
@@ -137,7 +146,7 @@ struct GiveMarks {
     /// A column of its own: what was marked in the lesson itself stays as it is.
     private static func freePlace(_ written: WrittenLesson?, _ visit: Visit) throws -> Int {
         guard let free = LessonWork.places.first(where: { $0 != LessonWork.first && written?.works[$0] == nil }) else {
-            throw FieldErrors(["lesson": visit.tr("This lesson has as many works as it can: choose another.")])
+            throw FieldErrors(Self.inputs.lesson, visit.tr("This lesson has as many works as it can: choose another."))
         }
         return free
     }

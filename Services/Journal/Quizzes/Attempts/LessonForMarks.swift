@@ -37,6 +37,4 @@ struct LessonForMarks: Sendable {
         calendar = timetable.calendar
         self.lessons = lessons
     }
-
-    static func name(_ key: LessonKey) -> String { "\(key.day)/\(key.number)" }
 }

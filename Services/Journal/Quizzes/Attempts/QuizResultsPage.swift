@@ -68,7 +68,7 @@ extension QuizResultsPage {
     private static let bad = 50
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (results, group, places, lesson) = try await database.read { tx in
             let assigned = try AssignedQuiz.named(visit, in: tx)
             return (
@@ -91,15 +91,16 @@ extension QuizResultsPage {
                 isBad: share.map { $0.percent < Self.bad } ?? false)
         }
         hasQuestions = !questions.isEmpty
+        let inputs = GiveMarks.inputs
         rows = results.lines.enumerated().map { index, line in
-            let field = GiveMarks.field(line.pupil.id)
+            let input = inputs.mark.row(line.pupil.id.text)
             // The first grade has no marks.
             let proposal = line.pupil.className?.grade == 1 ? nil : line.best?.proposal
             return Row(
                 number: index + 1, name: line.pupil.listedName, address: "\(assigned.address)/answers?pupil=\(line.pupil.id.text)",
                 hasAttempt: line.best != nil, cells: results.questions.map { Self.cell($0, line.best) }, sum: line.best?.text ?? "",
-                state: Self.state(line, visit), field: field, value: typed?[field] ?? line.mark?.value ?? proposal ?? "",
-                error: wrong?[field], isWrong: wrong?[field] != nil)
+                state: Self.state(line, visit), field: input.name, value: form.text(input, line.mark?.value ?? proposal),
+                error: form.errors[input], isWrong: form.errors[input] != nil)
         }
         unread =
             results.unread == 0
@@ -107,21 +108,13 @@ extension QuizResultsPage {
         reading = "\(assigned.address)/answers"
         scale = WorkPoints.steps.map { visit.tr("%@ from %@", $0.mark, "\($0.from)\u{A0}%") }.joined(separator: ", ")
         let choices = (places?.lessons ?? []).map { key in
-            Field.Choice(
-                LessonForMarks.name(key),
-                "\(visit.format.date(key.day)), \(visit.format.weekday(key.day)), \(visit.tr("lesson")) \(key.number)",
-                isChosen: typed?["lesson"] == LessonForMarks.name(key))
+            (key.dayAndNumber, "\(visit.format.date(key.day)), \(visit.format.weekday(key.day)), \(visit.tr("lesson")) \(key.number)")
         }
-        reasonField = wrong?["reason"].map {
-            Field.text("reason", visit.tr("Why it is corrected"), value: typed?["reason"] ?? "", wrong: $0, autocomplete: "off", most: 300)
-        }
-        lessonField =
-            assigned.lessonID != nil || choices.isEmpty
-            ? nil : .choice("lesson", visit.tr("In which lesson it was written"), choices, wrong: wrong?["lesson"])
+        reasonField = form.errors[inputs.reason] == nil ? nil : form.field(inputs.reason)
+        lessonField = assigned.lessonID != nil || choices.isEmpty ? nil : form.field(inputs.lesson, among: choices)
         mayWrite = assigned.lessonID != nil || !choices.isEmpty
         written = lesson.map { visit.tr("The marks stand in the gradebook on %@.", visit.format.date($0.day)) }
-        let isChanging = wrong.map { errors in AssignForm.names.contains { errors[$0] != nil } } ?? false
-        fields = AssignForm.fields(isChanging ? typed : nil, assigned, isChanging ? wrong : nil, visit)
+        fields = AssignForm.fields(form, assigned)
         withdrawal =
             results.lines.contains { !$0.attempts.isEmpty }
             ? nil
@@ -129,12 +122,11 @@ extension QuizResultsPage {
                 id: "withdraw", button: visit.tr("Take back"), heading: visit.tr("Take this test back?"),
                 sentence: visit.tr("Nobody has begun it. It leaves the pupils' pages; the questions stay."),
                 action: "\(assigned.address)/withdrawal", decision: visit.tr("Take back"))
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
-        let isCellWrong = wrong.map { $0.messages.keys.contains { $0.hasPrefix("mark-") } } ?? false
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm =
-            isCellWrong
+            rows.contains(where: \.isWrong)
             ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
-            : assigned.lessonID != nil || choices.isEmpty ? wrong?["lesson"] : nil
+            : lessonField == nil ? form.errors[inputs.lesson] : nil
     }
 
     private static func cell(_ question: QuizQuestion, _ score: QuizScore?) -> Cell {

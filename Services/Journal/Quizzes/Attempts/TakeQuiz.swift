@@ -7,6 +7,23 @@ import Web
 
 /// A pupil takes a test: he begins, each answer is kept as it comes, and he hands in. The clock is the school's.
 struct TakeQuiz {
+    /// Answers, as a page sends them.
+    struct Fields: Inputs {
+        /// The questions of which the form speaks.
+        let shown = Input.identifier("shown").many
+        /// By question: the options that are chosen, or the words.
+        let answer = Input.text("answer-{row}", maximumLength: QuizQuestion.longestAnswer).many
+        let device = Input.line("device", maximumLength: 200).optional
+        /// Grows with every request of a device.
+        let step = Input.whole("step", in: 0...Int.max).optional
+    }
+
+    static let inputs = Fields()
+    /// Which attempt the page offered.
+    static let number = Input.whole("number", in: 1...1000).optional
+    /// He hands in although questions are left out.
+    static let sure = Input.yesWhenSent("sure", value: "1")
+
     let database: Database
 
     static let ended = Problem(.conflict, "This test is over: what you answered in time is with the teacher")
@@ -16,7 +33,7 @@ struct TakeQuiz {
     /// Begins an attempt, or goes on with the one that is open. Pressed twice, or on a page that is old, it is one attempt.
     func begin(_ visit: Visit) async throws -> Answer {
         let (id, pupil) = (try visit.uuid("assigned"), visit.viewer.personID)
-        let asked = Int(try await visit.form()["number"] ?? "")
+        let asked = try await visit.formReader()[Self.number]
         let attempt = try await database.transaction { tx -> UUID in
             guard let assigned = try AssignedQuiz.of(pupil, on: visit.today, at: visit.now, in: tx).first(where: { $0.id == id }) else {
                 throw Problem.notFound
@@ -54,26 +71,26 @@ struct TakeQuiz {
 
     /// Keeps some answers, as the page sends them one by one.
     func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         try await database.transaction { tx in
             let attempt = try Self.lock(visit, in: tx)
             guard !attempt.isOver(at: visit.now) else { throw Self.ended }
-            try Self.keep(form, of: attempt, visit, in: tx)
+            try Self.keep(reader, of: attempt, in: tx)
         }
         return .noContent
     }
 
     /// Keeps what is on the page, and hands in; with questions left out he is asked once more.
     func handIn(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let isDone = try await database.transaction { tx -> Bool in
             let attempt = try Self.lock(visit, in: tx)
             // Pressed twice it is handed in once.
             if attempt.handedIn != nil { return true }
             guard !attempt.isOver(at: visit.now) else { throw Self.ended }
-            try Self.keep(form, of: attempt, visit, in: tx)
+            try Self.keep(reader, of: attempt, in: tx)
             let answers = try QuizAttempt.answers([attempt.id], in: tx)[attempt.id] ?? [:]
-            guard attempt.missing(answers).isEmpty || form["sure"] != nil else { return false }
+            guard attempt.missing(answers).isEmpty || reader.has(Self.sure) else { return false }
             try tx.execute("update quiz_attempt set handed_in_at = \(visit.now) where id = \(attempt.id)")
             return true
         }
@@ -88,16 +105,19 @@ struct TakeQuiz {
     }
 
     /// Writes down the answers to the questions that a form shows. A late repeat of what a device sent before changes nothing.
-    private static func keep(_ form: Form, of attempt: QuizAttempt, _ visit: Visit, in transaction: borrowing Transaction) throws {
-        let shown = Set(form.all("shown").compactMap { UUID(uuidString: $0) })
-        let (device, step) = (form["device"].map { String($0.prefix(40)) }, form["step"].flatMap { Int64($0) })
-        for question in try QuizQuestion.all(attempt.questions.filter(shown.contains), in: transaction) {
-            let typed = form.all("answer-\(question.id.text)")
+    private static func keep(_ reader: FormReader, of attempt: QuizAttempt, in transaction: borrowing Transaction) throws {
+        let (shown, device) = try reader.read(inputs.shown, inputs.device)
+        let (visit, step) = (reader.visit, reader[inputs.step].map { Int64($0) })
+        for question in try QuizQuestion.all(attempt.questions.filter(Set(shown).contains), in: transaction) {
+            let answer = inputs.answer.row(question.id.text)
+            let typed = try reader.read(answer)
             let ids = Set(question.options.map(\.id))
             var chosen = question.kind == .choice ? Set(typed.compactMap { Int($0) }).intersection(ids).sorted() : []
             // Where one is right one can be chosen.
             if !question.hasSeveralRight { chosen = Array(chosen.prefix(1)) }
-            let words = question.kind == .choice ? "" : String((typed.first ?? "").prefix(QuizQuestion.longestAnswer))
+            // Words are kept as they stand in the field, with the spaces around them while there is room: he is still writing.
+            let written = reader.sentText(of: answer) ?? ""
+            let words = question.kind == .choice ? "" : written.count <= QuizQuestion.longestAnswer ? written : typed.first ?? ""
             try transaction.execute(
                 """
                 insert into quiz_answer as known (attempt_id, question_id, person_id, chosen, words, device, step, saved_at)

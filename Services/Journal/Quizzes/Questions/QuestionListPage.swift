@@ -16,12 +16,12 @@ struct QuestionListPage: Page {
 
 extension QuestionListPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let quiz = try await database.read { try Quiz.named(visit, in: $0) }
         title = quiz.title
         self.quiz = quiz.address
         address = "\(quiz.address)/list"
-        text = .area("text", visit.tr("Questions"), value: typed?["text"] ?? "", wrong: wrong?["text"])
-        file = .file("file", visit.tr("Or a file"), accept: ".txt,.gift,.csv,.xlsx,.xls,.ods", wrong: wrong?["file"])
+        text = form.field(QuizForms.list.text)
+        file = form.field(QuizForms.list.file)
     }
 }

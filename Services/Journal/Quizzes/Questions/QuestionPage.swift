@@ -11,6 +11,7 @@ struct QuestionPage: Page {
         let option: String
         let value: String
         let isRight: Bool
+        let input: Field
     }
 
     static let template = "quizzes/question"
@@ -23,13 +24,14 @@ struct QuestionPage: Page {
     let text: Field
     let points: Field
     let answers: [Answer]
+    /// The first error among the answers.
     let wrongAnswers: String?
     let removal: Confirmation?
 }
 
 extension QuestionPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (quiz, question) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             return (quiz, try Self.question(of: quiz, visit, in: tx))
@@ -38,30 +40,19 @@ extension QuestionPage {
         name = quiz.title
         self.quiz = quiz.address
         address = question.map { "\(quiz.address)/questions/\($0.id.text)" } ?? "\(quiz.address)/questions"
-        let chosen = typed?["kind"] ?? question?.kind.rawValue
-        kind = .choice(
-            "kind", visit.tr("How it is answered"),
-            [
-                .init("choice", visit.tr("The pupil chooses among answers"), isChosen: chosen == "choice"),
-                .init("typed", visit.tr("The pupil types a word or a number"), isChosen: chosen == "typed"),
-                .init("essay", visit.tr("The pupil writes freely, the teacher reads it"), isChosen: chosen == "essay"),
-            ])
-        text = .area(
-            "text", visit.tr("Question"), value: typed?["text"] ?? question?.text ?? "", wrong: wrong?["text"],
-            most: QuizQuestion.longestText,
-            isRequired: true)
-        points = .text(
-            "points", visit.tr("Points"), value: typed?["points"] ?? "\(question?.points ?? 1)", wrong: wrong?["points"],
-            autocomplete: "off",
-            inputMode: "numeric", most: 3, isRequired: true)
-        let ticked = Set(typed?.all("right") ?? [])
+        let inputs = QuizForms.question
+        kind = form.field(inputs.kind, question?.kind)
+        text = form.field(inputs.text, question?.text)
+        points = form.field(inputs.points, question?.points)
+        let ticked = form.reader.map { Set($0[inputs.right] ?? []) }
         answers = (0..<QuizQuestion.mostOptions).map { row in
             let known = question.flatMap { $0.options.indices.contains(row) ? $0.options[row] : nil }
+            let input = form.field(inputs.option.row(row), known?.text, label: "\(visit.tr("Answer")) \(row + 1)")
             return Answer(
-                number: row + 1, row: row, option: known.map { "\($0.id)" } ?? "", value: typed?["option-\(row)"] ?? known?.text ?? "",
-                isRight: typed == nil ? known?.isRight ?? false : ticked.contains("\(row)"))
+                number: row + 1, row: row, option: known.map { "\($0.id)" } ?? "", value: input.value,
+                isRight: ticked?.contains(row) ?? known?.isRight ?? false, input: input)
         }
-        wrongAnswers = wrong?["option-0"]
+        wrongAnswers = answers.compactMap(\.input.wrong).first
         removal = question.map {
             Confirmation(
                 id: "remove", button: visit.tr("Take out"), heading: visit.tr("Take this question out?"),

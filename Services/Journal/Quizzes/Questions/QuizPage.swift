@@ -28,8 +28,10 @@ struct QuizPage: Page {
 }
 
 extension QuizPage {
+    static let given = Input.tick("given", value: "1")
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (quiz, questions, given, groups) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let given = try AssignedQuiz.found("quiz_id = \(quiz.id)", in: tx)
@@ -52,27 +54,13 @@ extension QuizPage {
                 state: assigned.isOpen(at: visit.now) ? visit.tr("open now") : nil)
         }
         hasGiven = !given.isEmpty
-        fields = Self.fields(quiz, typed, wrong, visit)
-        saved =
-            visit.query("given") != nil
-            ? visit.tr("The test is given. Pupils find it in their section «Tests».")
-            : visit.query("saved") == nil ? nil : visit.tr("Saved")
-    }
-
-    private static func fields(_ quiz: Quiz, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> [Field] {
-        func number(_ name: String, _ label: String, _ value: Int?, _ hint: String?) -> Field {
-            .text(
-                name, label, value: typed?[name] ?? value.map { "\($0)" } ?? "", hint: hint, wrong: wrong?[name], autocomplete: "off",
-                inputMode: "numeric", most: 3)
-        }
-        return [
-            .text(
-                "title", visit.tr("What the test is called"), value: typed?["title"] ?? quiz.title, wrong: wrong?["title"],
-                autocomplete: "off",
-                most: Quiz.longestTitle, isRequired: true),
-            number("asked", visit.tr("Questions for each pupil"), quiz.asked, visit.tr("Empty: all of them. Otherwise each gets others.")),
-            number("attempts", visit.tr("Attempts"), quiz.attempts, visit.tr("The best one counts.")),
-            number("minutes", visit.tr("Minutes for an attempt"), quiz.minutes, visit.tr("Empty: as long as the test is open.")),
+        let inputs = QuizForms.quiz
+        fields = [
+            form.field(inputs.title, quiz.title), form.field(inputs.asked, quiz.asked), form.field(inputs.attempts, quiz.attempts),
+            form.field(inputs.minutes, quiz.minutes),
         ]
+        saved =
+            visit.isAsked(Self.given)
+            ? visit.tr("The test is given. Pupils find it in their section «Tests».") : visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 }

@@ -19,10 +19,12 @@ struct QuizQuestion: Sendable, Equatable {
         /// What is accepted is right, too, where the answer is typed.
         var isRight: Bool
 
+        static let ids = 1...999_999
+
         static func newID(besides taken: some Sequence<Int>) -> Int {
             let taken = Set(taken)
             while true {
-                let id = Int.random(in: 1...999_999)
+                let id = Int.random(in: ids)
                 if !taken.contains(id) { return id }
             }
         }

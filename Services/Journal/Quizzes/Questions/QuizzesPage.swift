@@ -29,7 +29,7 @@ extension QuizzesPage {
     private static let most = 30
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let person = visit.viewer.personID
         let (quizzes, given, counts, groups, done) = try await database.read { tx in
             let quizzes = try Quiz.of(person, in: tx)
@@ -63,8 +63,6 @@ extension QuizzesPage {
             Row(title: $0.title, detail: $0.rules(questions: counts[$0.id] ?? 0, visit), address: $0.address, state: nil)
         }
         isEmpty = quizzes.isEmpty
-        titleField = .text(
-            "title", visit.tr("What the test is called"), value: typed?["title"] ?? "", wrong: wrong?["title"], autocomplete: "off",
-            placeholder: visit.tr("Photosynthesis"), most: Quiz.longestTitle, isRequired: true)
+        titleField = form.field(QuizForms.quiz.title.assisted(placeholder: .tr("Photosynthesis")))
     }
 }

@@ -1,0 +1,73 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The points that a teacher gives for answers, and one more attempt for whoever needs it.
+struct CheckAnswers {
+    static let person = Input.identifier("person")
+    static let reason = Input.line("reason", .tr("Why one more attempt"), maximumLength: 300)
+        .assisted(placeholder: .tr("The connection was lost"))
+
+    let database: Database
+
+    /// The points of an answer; its row is the attempt and the question.
+    static func points(upTo maximum: Int = QuizQuestion.mostPoints) -> Input<Int?> { Input.whole("points-{row}", in: 0...maximum).optional }
+
+    static func points(for question: QuizQuestion, in attempt: UUID) -> Input<Int?> {
+        points(upTo: question.points).row("\(attempt.text)-\(question.id.text)")
+    }
+
+    func save(_ visit: Visit) async throws -> Answer {
+        let reader = try await visit.formReader()
+        let address = try await database.transaction { tx -> String in
+            let results = try QuizResults(try AssignedQuiz.named(visit, in: tx), on: visit.today, at: visit.now, in: tx)
+            var wrong = FieldErrors()
+            var given: [(score: QuizScore, pupil: UUID, question: UUID, points: Int)] = []
+            for line in results.lines {
+                guard let score = line.best else { continue }
+                for question in results.questions {
+                    guard let known = score.points[question.id],
+                        let points = reader.read(Self.points(for: question, in: score.attempt), noting: &wrong)
+                    else { continue }
+                    // What the system counts by itself stays so.
+                    if known != points { given.append((score, line.pupil.id, question.id, points)) }
+                }
+            }
+            try wrong.throwIfAny()
+            for one in given {
+                try tx.execute(
+                    """
+                    insert into quiz_answer (attempt_id, question_id, person_id, saved_at, points, checked_by)
+                    values (\(one.score.attempt), \(one.question), \(one.pupil), \(visit.now), \(one.points), \(visit.viewer.personID))
+                    on conflict (attempt_id, question_id) do update set points = excluded.points, checked_by = excluded.checked_by
+                    """)
+            }
+            return results.assigned.address
+        }
+        return .seeOther(address + "?saved=1")
+    }
+
+    /// BY-18: whoever lost his connection or was ill tries again, and why is remembered.
+    func allowMore(_ visit: Visit) async throws -> Answer {
+        let reader = try await visit.formReader()
+        let (reason, person) = (try reader.read(Self.reason), reader[Self.person])
+        let address = try await database.transaction { tx -> String in
+            let assigned = try AssignedQuiz.named(visit, in: tx)
+            guard let pupil = try assigned.pupils(on: visit.today, in: tx).first(where: { $0.id == person }) else {
+                throw Problem.notFound
+            }
+            let id =
+                reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: assigned.id, "more \(pupil.id) \($0)") }
+                ?? .v7(at: visit.now)
+            try tx.execute(
+                """
+                insert into quiz_extra_attempt (id, assigned_id, person_id, reason, given_by, given_at)
+                values (\(id), \(assigned.id), \(pupil.id), \(reason), \(visit.viewer.personID), \(visit.now)) on conflict (id) do nothing
+                """)
+            return assigned.address
+        }
+        return .seeOther(address + "?saved=1")
+    }
+}
