@@ -172,6 +172,19 @@ import Web
         }
     }
 
+    @Test("a price is read with its unit; a search line that is too long says so")
+    func typing() async throws {
+        try await school.story { [self] client in
+            let director = try await school.reader(school.director, client)
+            #expect(try await director.post("\(root)/new-programme", Self.chess.merging(["price": "1 200 руб"]) { $1 }).status == .seeOther)
+            let made = try await school.database.read { [school] in try Programme.of(school.school, in: $0) }
+            #expect(made.map(\.price) == [Money(roubles: 1200)])
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let search = try await mother.get("/journal/programmes?q=\(String(repeating: "a", count: 201))")
+            #expect(search.status == .ok && search.body.contains("id=\"q-wrong\">Напишите не больше 200 знаков."))
+        }
+    }
+
     @Test("teachers write no programmes, pupils see no prices, and nobody writes for another's child")
     func strangers() async throws {
         try await school.story { [self] client in

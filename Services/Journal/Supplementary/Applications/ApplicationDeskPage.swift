@@ -43,7 +43,7 @@ struct ApplicationDeskPage: Page {
 extension ApplicationDeskPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (record, applications, groups, active) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
             let applications = try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx)
@@ -69,34 +69,19 @@ extension ApplicationDeskPage {
                 group: "\(group.programme), \(group.title)", filed: visit.format.date(group.today(at: one.filedAt)),
                 inactive: active.contains(one.childID) ? nil : .wait(visit.tr("certificate not activated")),
                 confirmation: "\(here)/\(one.id.text)/confirmation", rejection: "\(here)/\(one.id.text)/rejection",
-                reason: .text(
-                    "reason", visit.tr("Why not"), value: isWrong ? typed?["reason"] ?? "" : "", wrong: isWrong ? wrong?["reason"] : nil,
-                    autocomplete: "off", most: StudyApplication.longest, isRequired: true, id: "reason-\(one.id.text)"), isOpen: isWrong)
+                reason: form.ifSent(isWrong).field(DecideApplications.reason, label: visit.tr("Why not"), id: "reason-\(one.id.text)"),
+                isOpen: isWrong)
         }
         hasRows = !rows.isEmpty
         address = "\(here)/enrolment"
         let open = groups.filter { $0.isPublished && $0.isOpen && $0.hasTimes && $0.ends >= $0.today(at: visit.now) }
-        let enrolling = rejected == nil ? typed : nil
-        func value(_ name: String) -> String { enrolling?[name] ?? "" }
-        func trouble(_ name: String) -> String? { rejected == nil ? wrong?[name] : nil }
-        group =
-            open.isEmpty
-            ? nil
-            : .choice(
-                "group", visit.tr("Group"),
-                open.map { Field.Choice($0.id.text, "\($0.programme), \($0.title)", isChosen: $0.id.text == enrolling?["group"]) },
-                wrong: trouble("group"))
+        let (inputs, enrolling) = (DecideApplications.enrolment, form.ifSent(rejected == nil))
+        group = open.isEmpty ? nil : enrolling.field(inputs.group, among: open.map { ($0.id, "\($0.programme), \($0.title)") })
         hasGroup = !open.isEmpty
         fields = [
-            .text(
-                "certificate", visit.tr("Number of the certificate"), value: value("certificate"), wrong: trouble("certificate"),
-                autocomplete: "off", inputMode: "numeric", most: 20, isRequired: true),
-            .text(
-                "name", visit.tr("The child's full name"), value: value("name"), wrong: trouble("name"), autocomplete: "off",
-                most: GivenChild.longestName, isRequired: true),
-            .text(
-                "word", visit.tr("Code word"), hint: visit.tr("If the parent has one: he says it here and now."), wrong: trouble("word"),
-                autocomplete: "off", most: CodeWord.length.upperBound),
+            enrolling.field(inputs.certificate), enrolling.field(inputs.name),
+            // It is never shown again.
+            FormRenderer(for: visit, typed: nil, errors: enrolling.errors).field(inputs.word),
         ]
     }
 }

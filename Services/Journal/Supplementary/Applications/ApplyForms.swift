@@ -6,31 +6,38 @@ import Web
 
 /// What a family does about applications: it files them and withdraws them.
 struct ApplyForms {
+    /// For whom and where, in the form and in the address of its page.
+    struct Fields: Inputs {
+        let child = Input.identifier("child")
+        let group = Input.identifier("group", .tr("Group"))
+    }
+
+    static let inputs = Fields()
     let database: Database
 
     func apply(_ visit: Visit) async throws -> Answer {
         let programme = try visit.uuid("programme")
-        let form = try await visit.form()
-        let given = try GivenChild(form, visit)
+        let reader = try await visit.formReader()
+        let given = try GivenChild(reader)
         try await database.transaction { tx in
             let children = try Directory.children(of: visit.viewer, .representChild, at: visit.now, in: tx)
             let groups = try AppliedGroup.found("p.id = \(programme)", in: tx).filter(\.isPublished)
-            guard let child = children.first(where: { $0.id.text == form["child"]?.lowercased() && !$0.hasLeft }), !groups.isEmpty else {
+            guard let child = children.first(where: { $0.id == reader[Self.inputs.child] && !$0.hasLeft }), !groups.isEmpty else {
                 throw Problem.notFound
             }
-            guard let group = groups.first(where: { $0.id.text == form["group"]?.lowercased() }) else {
-                throw FieldErrors(["group": visit.tr("Choose a group.")])
+            guard let group = groups.first(where: { $0.id == reader[Self.inputs.group] }) else {
+                throw FieldErrors(Self.inputs.group, visit.tr("Choose a group."))
             }
             let today = group.today(at: visit.now)
             if let refusal = group.refusal(born: given.born, on: today) { throw Self.errors(refusal, group, visit) }
             let contracts = try StudyContract.found(
                 "c.group_id = \(group.id) and c.person_id = \(child.id) and c.closed_on is null", in: tx)
             if contracts.contains(where: { $0.term.ends >= group.firstDay(on: today) }) {
-                throw FieldErrors(["group": visit.tr("The child has a contract with this group already.")])
+                throw FieldErrors(Self.inputs.group, visit.tr("The child has a contract with this group already."))
             }
             // Sent twice it is one application; so is a second wish while the first one waits.
-            let wished = form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: child.id, "application \(group.id.text) \($0)") }
-            let id = wished ?? .v7(at: visit.now)
+            let once = reader.form["once"].flatMap { $0.isEmpty ? nil : $0 }
+            let id = once.map { UUID.derived(from: child.id, "application \(group.id.text) \($0)") } ?? .v7(at: visit.now)
             try tx.execute(
                 """
                 insert into study_application (id, group_id, organisation_id, person_id, certificate, full_name, born_on, by_organisation,
@@ -60,15 +67,15 @@ struct ApplyForms {
 
     static func errors(_ refusal: AppliedGroup.Refusal, _ group: AppliedGroup, _ visit: Visit) -> FieldErrors {
         switch refusal {
-        case .closed: FieldErrors(["group": visit.tr("This group takes nobody at the moment.")])
-        case .over: FieldErrors(["group": visit.tr("The period of this group is over.")])
-        case .noTimes: FieldErrors(["group": visit.tr("This group has no timetable yet.")])
+        case .closed: FieldErrors(Self.inputs.group, visit.tr("This group takes nobody at the moment."))
+        case .over: FieldErrors(Self.inputs.group, visit.tr("The period of this group is over."))
+        case .noTimes: FieldErrors(Self.inputs.group, visit.tr("This group has no timetable yet."))
         case .age(let age):
-            FieldErrors([
-                "born": visit.tr(
+            FieldErrors(
+                GivenChild.inputs.born,
+                visit.tr(
                     "The programme is for children of %@ to %@ years; on the first day of study the child will be %@.",
-                    group.ages.lowerBound, group.ages.upperBound, age)
-            ])
+                    group.ages.lowerBound, group.ages.upperBound, age))
         }
     }
 }

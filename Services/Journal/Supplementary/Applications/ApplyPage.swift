@@ -42,12 +42,13 @@ extension ApplyPage {
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let programme = try visit.uuid("programme")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let asked = typed?["child"] ?? visit.query("child")
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let inputs = ApplyForms.inputs
+        let asked = form.sentOrLinked(inputs.child)
         let read = try await database.read { tx -> Reading in
             let groups = try AppliedGroup.found("p.id = \(programme)", in: tx).filter(\.isPublished)
             let children = try Directory.children(of: visit.viewer, .representChild, at: visit.now, in: tx).filter { !$0.hasLeft }
-            guard !groups.isEmpty, let child = children.first(where: { $0.id.text == asked?.lowercased() }) ?? children.first else {
+            guard !groups.isEmpty, let child = children.first(where: { $0.id == asked }) ?? children.first else {
                 throw Problem.notFound
             }
             return Reading(
@@ -56,13 +57,13 @@ extension ApplyPage {
                 born: try NavigatorChild.born(child.id, in: tx), mean: try MeanRating.of(programme, visit, in: tx))
         }
         let first = read.groups[0]
-        let chosen = typed?["group"] ?? visit.query("group")
+        let chosen = form.sentOrLinked(inputs.group)
         let here = "/journal/programmes/\(programme.text)/apply"
         title = visit.tr("Application for a programme")
         self.programme = first.programme
         description = "/journal/programmes/\(programme.text)"
         organisation = first.organisation
-        let sameGroup = chosen.flatMap { UUID(uuidString: $0) }.map { "&group=\($0.text)" } ?? ""
+        let sameGroup = chosen.map { "&group=\($0.text)" } ?? ""
         func link(_ child: ChildRecord) -> LinkRow.Link {
             LinkRow.Link(
                 child.name?.given ?? child.pupilCode, "\(here)?child=\(child.id.text)\(sameGroup)", isCurrent: child.id == read.child.id,
@@ -74,24 +75,18 @@ extension ApplyPage {
         accent = read.child.accent.rawValue
         address = here
         let open = read.groups.filter { $0.isOpen && $0.hasTimes && $0.ends >= $0.today(at: visit.now) }
-        func choice(_ group: AppliedGroup) -> Field.Choice {
+        func choice(_ group: AppliedGroup) -> (UUID, String) {
             let free = max(0, group.places - (read.taken[group.id] ?? 0))
             let places = free == 0 ? visit.tr("no free place now") : visit.trn(free, "%d free place", "%d free places")
-            return Field.Choice(
-                group.id.text, "\(group.title), \(ContractWords.days(group.starts, group.ends, visit)), \(places)",
-                isChosen: group.id.text == chosen?.lowercased())
+            return (group.id, "\(group.title), \(ContractWords.days(group.starts, group.ends, visit)), \(places)")
         }
-        group =
-            open.isEmpty
-            ? nil
-            : .choice(
-                "group", visit.tr("Group"), open.map(choice), hint: visit.tr("Where no place is free, the application waits for one."),
-                wrong: wrong?["group"])
+        let hint = visit.tr("Where no place is free, the application waits for one.")
+        group = open.isEmpty ? nil : form.field(inputs.group, chosen, among: open.map(choice), hint: hint)
         hasGroup = !open.isEmpty
         fields = GivenChild.fields(
             .init(
                 certificate: read.certificate?.number, fullName: read.certificate?.fullName ?? read.child.name?.full,
-                born: read.certificate?.born ?? read.born), typed: typed, wrong: wrong, visit)
+                born: read.certificate?.born ?? read.born), form)
         activation = read.certificate == nil ? "/journal/children/\(read.child.id.text)/certificate" : nil
         mean = read.mean
     }

@@ -45,12 +45,6 @@ struct ChildCertificate: Sendable, Equatable {
         return try found("number = \(number)", in: transaction).first { said($0.fullName) == asked }
     }
 
-    /// The ten digits of a number that was typed with spaces or signs; nil for anything else.
-    static func number(_ typed: String) -> String? {
-        let digits = typed.filter { !$0.isWhitespace && !"№-–".contains($0) }
-        return digits.count == 10 && digits.allSatisfy { "0123456789".contains($0) } ? digits : nil
-    }
-
     /// A name or word as it sounds: without difference of case, of spaces, of е and ё.
     static func said(_ text: String) -> String {
         text.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ").replacing("ё", with: "е")

@@ -35,7 +35,7 @@ struct ChildCertificatePage: Page {
 extension ChildCertificatePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (record, known, born, siblings) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             return (
@@ -51,23 +51,22 @@ extension ChildCertificatePage {
         address = "/journal/children/\(child.text)/certificate"
         isActive = known != nil
         fields = GivenChild.fields(
-            .init(certificate: known?.number, fullName: known?.fullName ?? record.name?.full, born: known?.born ?? born), typed: typed,
-            wrong: wrong, visit)
-        let chosen = typed?["presence"] ?? known?.presence.rawValue
+            .init(certificate: known?.number, fullName: known?.fullName ?? record.name?.full, born: known?.born ?? born), form)
+        let inputs = SettleCertificate.inputs
+        let chosen = form.text(inputs.presence, known?.presence)
         choices = PresenceCheck.allCases.map { check in
             let (title, sentence) = Self.words(check)
             return Choice(
                 id: "presence-\(check.rawValue)", value: check.rawValue, title: visit.tr(title), sentence: visit.tr(sentence),
                 isChosen: check.rawValue == chosen)
         }
-        wrongChoice = wrong?["presence"]
+        wrongChoice = form.errors[inputs.presence]
         // It is never shown again.
-        codeWord = .text(
-            "word", visit.tr("Code word"),
+        codeWord = FormRenderer(for: visit, typed: nil, errors: wrong).field(
+            inputs.word,
             hint: known?.codeWordHash == nil
                 ? visit.tr("Only where it is asked for. You say it to the organisation.")
-                : visit.tr("Leave it empty to keep the present one. Change it from time to time."),
-            wrong: wrong?["word"], autocomplete: "off", most: CodeWord.length.upperBound)
+                : visit.tr("Leave it empty to keep the present one. Change it from time to time."))
     }
 
     private static func words(_ check: PresenceCheck) -> (String, String) {
@@ -80,40 +79,5 @@ extension ChildCertificatePage {
             )
         case .codeWord: ("Confirmation by code word", "You have to be there and say the word. Recommended.")
         }
-    }
-}
-
-/// A family activates a child's certificate, or changes what it has settled.
-struct SettleCertificate {
-    let database: Database
-
-    func save(_ visit: Visit) async throws -> Answer {
-        let child = try visit.uuid("child")
-        let form = try await visit.form()
-        var errors = FieldErrors()
-        let presence = form["presence"].flatMap(PresenceCheck.init(rawValue:))
-        if presence == nil { errors["presence"] = visit.tr("Choose one of the three.") }
-        let word = ChildCertificate.said(form["word"] ?? "")
-        let known = try await database.read { try ChildCertificate.of([child], in: $0)[child] }
-        if !word.isEmpty && !CodeWord.length.contains(word.count) || word.isEmpty && presence == .codeWord && known?.codeWordHash == nil {
-            errors["word"] = visit.tr("From %@ to %@ characters.", CodeWord.length.lowerBound, CodeWord.length.upperBound)
-        }
-        var given: GivenChild?
-        do { given = try GivenChild(form, visit) } catch let wrong as FieldErrors {
-            for (field, message) in wrong.messages { errors[field] = message }
-        }
-        try errors.throwIfAny()
-        guard let own = given, let check = presence else { throw Problem.badRequest }
-        let hash = try await word.isEmpty ? known?.codeWordHash : CodeWord.hash(word)
-        try await database.execute(
-            """
-            insert into child_certificate (person_id, number, full_name, born_on, presence, code_word_hash, set_by, set_at)
-            values (\(child), \(own.certificate), \(own.fullName), \(own.born), \(check.rawValue), \(hash),
-                \(visit.viewer.personID), \(visit.now))
-            on conflict (person_id) do update set number = excluded.number, full_name = excluded.full_name, born_on = excluded.born_on,
-                presence = excluded.presence, code_word_hash = excluded.code_word_hash, set_by = excluded.set_by,
-                set_at = excluded.set_at
-            """)
-        return .seeOther("/journal/children/\(child.text)/certificate?done=activated")
     }
 }

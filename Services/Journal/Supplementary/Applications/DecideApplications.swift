@@ -8,6 +8,21 @@ import Web
 /// What an organisation does about applications: it confirms them, rejects them, and enrols on its own initiative as far as the family
 /// allows (SE-01, SE-11).
 struct DecideApplications {
+    /// A child whose parent is there.
+    struct Enrolment: Inputs {
+        let group = ApplyForms.inputs.group
+        let certificate = GivenChild.inputs.certificate
+        let name = GivenChild.name
+        let word = Input.line(
+            "word", .tr("Code word"), maximumLength: CodeWord.length.upperBound,
+            hint: .tr("If the parent has one: he says it here and now.")
+        ).or("")
+    }
+
+    static let enrolment = Enrolment()
+    /// What a family reads about a refusal.
+    static let reason = Input.line("reason", maximumLength: StudyApplication.longest).ifEmpty(.tr("Write at least a word."))
+
     let database: Database
     let outbox: Outbox
 
@@ -40,7 +55,7 @@ struct DecideApplications {
 
     func reject(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("application"))
-        let reason = try Self.reason(try await visit.form(), visit)
+        let reason = try await visit.formReader().read(Self.reason)
         let done = try await database.transaction { [outbox] tx -> String in
             let application = try StudyApplication.locked(id, at: school, in: tx)
             guard application.state == .filed else { return "decided" }
@@ -51,44 +66,31 @@ struct DecideApplications {
         return Self.desk(school, done)
     }
 
-    /// What a family reads about a refusal.
-    static func reason(_ form: Form, _ visit: Visit) throws -> String {
-        let reason = (form["reason"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        if reason.isEmpty { throw FieldErrors(["reason": visit.tr("Write at least a word.")]) }
-        if reason.count > StudyApplication.longest {
-            throw FieldErrors(["reason": visit.tr("Write up to %@ characters.", StudyApplication.longest)])
-        }
-        return reason
-    }
-
     // MARK: - On the organisation's own initiative
 
     /// Nobody learns from the answer whether there is such a certificate, whose it is, or what the family has chosen.
     func enrol(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let form = try await visit.form()
-        guard let number = ChildCertificate.number(form["certificate"] ?? "") else {
-            throw FieldErrors(["certificate": visit.tr("The ten digits that stand on the certificate.")])
-        }
+        let (reader, inputs) = (try await visit.formReader(), Self.enrolment)
+        let (number, name, word) = try reader.read(inputs.certificate, inputs.name, inputs.word)
         // Counted even where everything after it fails.
         let wait = try await database.transaction { try PresenceTries.count(number, by: school, at: visit.now, in: $0) }
         if let wait {
             let moment = visit.format.moment(wait, now: visit.now)
-            throw FieldErrors(["certificate": visit.tr("Too many tries. The next one is possible %@.", moment)])
+            throw FieldErrors(inputs.certificate, visit.tr("Too many tries. The next one is possible %@.", moment))
         }
-        guard let certificate = try await allowed(number, form["name"] ?? "", word: form["word"] ?? "", at: school) else {
-            throw FieldErrors([
-                "certificate": visit.tr(
-                    "The child cannot be enrolled with this. Check number, name and code word, or let the family apply itself.")
-            ])
+        guard let certificate = try await allowed(number, name, word: word, at: school) else {
+            throw FieldErrors(
+                inputs.certificate,
+                visit.tr("The child cannot be enrolled with this. Check number, name and code word, or let the family apply itself."))
         }
         visit.looks(at: certificate.childID)
         let done = try await database.transaction { [outbox] tx -> String in
-            let found = try AppliedGroup.found("p.organisation_id = \(school)", in: tx).first { $0.id.text == form["group"]?.lowercased() }
-            guard let group = found else { throw FieldErrors(["group": visit.tr("Choose a group.")]) }
+            let found = try AppliedGroup.found("p.organisation_id = \(school)", in: tx).first { $0.id == reader[inputs.group] }
+            guard let group = found else { throw FieldErrors(inputs.group, visit.tr("Choose a group.")) }
             let today = group.today(at: visit.now)
             if let refusal = group.refusal(born: certificate.born, on: today) {
-                throw FieldErrors(["group": ApplyForms.errors(refusal, group, visit).messages.values.joined(separator: " ")])
+                throw FieldErrors(inputs.group, ApplyForms.errors(refusal, group, visit).messages.values.joined(separator: " "))
             }
             guard let term = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: today) else { return "ended" }
             // A wish of the family that waits already is what is confirmed here.
@@ -110,10 +112,11 @@ struct DecideApplications {
                 fullName: certificate.fullName, application: id, term: term, by: visit.viewer.personID)
             do { try enrolment.run(at: visit.now, in: tx) } catch let refused as EnrolChild.Refused {
                 // Nothing of it stays, the application neither.
-                throw FieldErrors([
-                    "group": refused == .full
+                throw FieldErrors(
+                    inputs.group,
+                    refused == .full
                         ? visit.tr("There is no free place in this group.") : visit.tr("The child has a contract with this group already.")
-                ])
+                )
             }
             try tx.execute(
                 """

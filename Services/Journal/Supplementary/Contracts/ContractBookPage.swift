@@ -44,12 +44,21 @@ struct ContractBookPage: Page {
 }
 
 extension ContractBookPage {
+    /// What came of the form before.
+    struct Query: Inputs {
+        let done = ContractWords.outcome
+        let prolonged = Input.whole("prolonged", in: 0...1_000_000)
+        /// For how many there was no place.
+        let full = Input.whole("full", in: 0...1_000_000)
+    }
+
+    static let query = Query()
     /// How long what is over stays on the page.
     private static let remembered = 31
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let oldest = visit.today - Self.remembered
         let (record, contracts, groups, taken) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
@@ -75,10 +84,9 @@ extension ContractBookPage {
                 days: ContractWords.days(term.starts, term.ends, visit), state: ContractWords.tag(term.state(on: today), visit),
                 reason: contract.reason, mayProlong: mayProlong,
                 ending: term.end(on: today) == nil ? nil : "\(here)/\(contract.id.text)/end",
-                why: .text(
-                    "reason", visit.tr("Why it ends"), value: isWrong ? typed?["reason"] ?? "" : "",
-                    wrong: isWrong ? wrong?["reason"] : nil, autocomplete: "off", most: StudyApplication.longest, isRequired: true,
-                    id: "reason-\(contract.id.text)"), isOpen: isWrong)
+                why: form.ifSent(isWrong).field(
+                    DecideApplications.reason, label: visit.tr("Why it ends"), id: "reason-\(contract.id.text)"),
+                isOpen: isWrong)
         }
         let byGroup = Dictionary(grouping: contracts, by: \.groupID)
         let inOrder = groups.values.sorted { ($0.programme, $0.title, $0.id.text) < ($1.programme, $1.title, $1.id.text) }
@@ -96,11 +104,11 @@ extension ContractBookPage {
 
     /// What came of a prolongation.
     private static func prolonged(_ visit: Visit) -> String? {
-        guard let count = visit.query("prolonged").flatMap({ Int($0) }) else { return nil }
+        guard let count = visit.query(query.prolonged) else { return nil }
         let said = visit.trn(
             count, "%d contract is prolonged. The family can refuse for seven days.",
             "%d contracts are prolonged. Families can refuse for seven days.")
-        guard let full = visit.query("full").flatMap({ Int($0) }), full > 0 else { return said }
+        guard let full = visit.query(query.full), full > 0 else { return said }
         return said + " " + visit.trn(full, "For %d there was no place.", "For %d there was no place.")
     }
 }

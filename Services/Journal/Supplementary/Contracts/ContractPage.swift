@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -112,24 +111,5 @@ extension ContractPage {
                 sentence: visit.tr("The place will be free for others. To come back you apply again."), action: "\(address)/refusal",
                 decision: visit.tr("Stop studying"))
         }
-    }
-}
-
-/// The family refuses a contract, or ends one that is in force (SE-18).
-struct RefuseContract {
-    let database: Database
-    let outbox: Outbox
-
-    func refuse(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
-        let done = try await database.transaction { [outbox] tx -> String in
-            guard let contract = try StudyContract.one(id, of: child, in: tx) else { throw Problem.notFound }
-            let today = try AppliedGroup.one(contract.groupID, in: tx).today(at: visit.now)
-            let closing = CloseContract(contract: contract, by: visit.viewer.personID, isByFamily: true)
-            guard try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
-            try EnrolmentStates.tell(in: tx, outbox: outbox)
-            return contract.term.end(on: today) == .terminated ? "terminated" : "refused"
-        }
-        return .seeOther("/journal/children/\(child.text)/contracts/\(id.text)?done=\(done)")
     }
 }

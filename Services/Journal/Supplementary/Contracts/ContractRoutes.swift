@@ -15,24 +15,29 @@ enum ContractRoutes {
         let (settling, rating) = (SettleCertificate(database: database), RateProgramme(database: database))
         let child = RouteSubject.child(parameter: "child")
         let apply = "/journal/programmes/{programme}/apply"
-        book.page(apply, .representChild, about: .oneself) { try await ApplyPage(for: $0, database) }
-        book.form(apply, .representChild, about: .oneself, again: { try await ApplyPage(for: $0, database, wrong: $1) }) {
-            try await applying.apply($0)
+        let done = ContractWords.outcome
+        book.page(apply, .representChild, about: .oneself, inputs: ApplyForms.inputs) { try await ApplyPage(for: $0, database) }
+        book.form(
+            apply, .representChild, about: .oneself, inputs: ApplyForms.inputs.and(GivenChild.inputs),
+            again: { try await ApplyPage(for: $0, database, wrong: $1) }
+        ) { try await applying.apply($0) }
+        book.page("/journal/contracts", .seeContracts, about: .oneself, inputs: ContractsPage.tab.and(done)) {
+            try await ContractsPage(for: $0, database)
         }
-        book.page("/journal/contracts", .seeContracts, about: .oneself) { try await ContractsPage(for: $0, database) }
         let application = "/journal/children/{child}/applications/{application}"
-        book.page(application, .seeContracts, about: child) { try await ApplicationPage(for: $0, database) }
+        book.page(application, .seeContracts, about: child, inputs: done) { try await ApplicationPage(for: $0, database) }
         book.post("\(application)/withdrawal", .representChild, about: child) { try await applying.withdraw($0) }
         let contract = "/journal/children/{child}/contracts/{contract}"
-        book.page(contract, .seeContracts, about: child) { try await ContractPage(for: $0, database) }
+        book.page(contract, .seeContracts, about: child, inputs: done) { try await ContractPage(for: $0, database) }
         book.post("\(contract)/refusal", .representChild, about: child) { try await refusing.refuse($0) }
         book.page("\(contract)/rating", .representChild, about: child) { try await RatePage(for: $0, database) }
-        book.post("\(contract)/rating", .representChild, about: child) { try await rating.save($0) }
+        book.post("\(contract)/rating", .representChild, about: child, inputs: RateProgramme.inputs) { try await rating.save($0) }
         let certificate = "/journal/children/{child}/certificate"
-        book.page(certificate, .representChild, about: child) { try await ChildCertificatePage(for: $0, database) }
-        book.form(certificate, .representChild, about: child, again: { try await ChildCertificatePage(for: $0, database, wrong: $1) }) {
-            try await settling.save($0)
-        }
+        book.page(certificate, .representChild, about: child, inputs: done) { try await ChildCertificatePage(for: $0, database) }
+        book.form(
+            certificate, .representChild, about: child, inputs: SettleCertificate.inputs,
+            again: { try await ChildCertificatePage(for: $0, database, wrong: $1) }
+        ) { try await settling.save($0) }
     }
 
     private static func addOrganisation(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
@@ -42,15 +47,23 @@ enum ContractRoutes {
         let school = RouteSubject.school(parameter: "school")
         let applications = "/journal/schools/{school}/applications"
         let desk = { @Sendable (visit: Visit, wrong: FieldErrors) in try await ApplicationDeskPage(for: visit, database, wrong: wrong) }
-        book.page(applications, .manageGroups, about: school) { try await ApplicationDeskPage(for: $0, database) }
+        book.page(applications, .manageGroups, about: school, inputs: ContractWords.outcome) {
+            try await ApplicationDeskPage(for: $0, database)
+        }
         book.post("\(applications)/{application}/confirmation", .manageGroups, about: school) { try await deciding.confirm($0) }
-        book.form("\(applications)/{application}/rejection", .manageGroups, about: school, again: desk) { try await deciding.reject($0) }
-        book.form("\(applications)/enrolment", .manageGroups, about: school, again: desk) { try await deciding.enrol($0) }
+        book.form("\(applications)/{application}/rejection", .manageGroups, about: school, inputs: DecideApplications.reason, again: desk) {
+            try await deciding.reject($0)
+        }
+        book.form("\(applications)/enrolment", .manageGroups, about: school, inputs: DecideApplications.enrolment, again: desk) {
+            try await deciding.enrol($0)
+        }
         let contracts = "/journal/schools/{school}/study-contracts"
-        book.page(contracts, .manageGroups, about: school) { try await ContractBookPage(for: $0, database) }
-        book.post("\(contracts)/prolongation", .manageGroups, about: school) { try await keeping.prolong($0) }
+        book.page(contracts, .manageGroups, about: school, inputs: ContractBookPage.query) { try await ContractBookPage(for: $0, database) }
+        book.post("\(contracts)/prolongation", .manageGroups, about: school, inputs: KeepContracts.contract) {
+            try await keeping.prolong($0)
+        }
         book.form(
-            "\(contracts)/{contract}/end", .manageGroups, about: school,
+            "\(contracts)/{contract}/end", .manageGroups, about: school, inputs: DecideApplications.reason,
             again: { try await ContractBookPage(for: $0, database, wrong: $1) }
         ) { try await keeping.end($0) }
     }

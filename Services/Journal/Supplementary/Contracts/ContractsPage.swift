@@ -60,6 +60,8 @@ struct ContractsPage: Page {
 }
 
 extension ContractsPage {
+    static let tab = Input.choice("tab", of: Tab.allCases)
+
     private struct Reading {
         let children: [ChildRecord]
         /// For whom he decides.
@@ -110,7 +112,7 @@ extension ContractsPage {
                     detail: [group.organisation, group.title, ContractWords.days(contract.term.starts, contract.term.ends, visit)]
                         .joined(separator: " · "), state: ContractWords.tag(state, visit)), Tab(state))
         }
-        let asked = visit.query("tab").flatMap(Tab.init(rawValue:))
+        let asked = visit.query(Self.tab)
         // Where something waits, it is seen first.
         let order: [Tab] = [.waiting, .active, .confirmed]
         let current = asked ?? order.first { rows[$0] != nil } ?? .active

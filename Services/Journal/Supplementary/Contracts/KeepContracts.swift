@@ -43,15 +43,18 @@ struct ProlongContracts {
 
 /// What an organisation does about its contracts: it prolongs them, and ends them with a reason.
 struct KeepContracts {
+    /// The one that is prolonged; all are when it is not sent.
+    static let contract = Input.identifier("contract").optional
+
     let database: Database
     let outbox: Outbox
 
     /// The contract that was named, or all.
     func prolong(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let asked = try await visit.form()["contract"]
-        let only = asked.flatMap { UUID(uuidString: $0) }
-        guard (asked == nil) == (only == nil) else { throw Problem.badRequest }
+        let reader = try await visit.formReader()
+        let only = reader[Self.contract]
+        guard only != nil || !reader.has(Self.contract) else { throw Problem.badRequest }
         let prolonging = ProlongContracts(organisation: school, only: only, by: visit.viewer.personID)
         let (count, full) = try await database.transaction { [outbox] tx -> (count: Int, full: Int) in
             let done = try prolonging.run(at: visit.now, in: tx)
@@ -63,7 +66,7 @@ struct KeepContracts {
 
     func end(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("contract"))
-        let reason = try DecideApplications.reason(try await visit.form(), visit)
+        let reason = try await visit.formReader().read(DecideApplications.reason)
         let done = try await database.transaction { [outbox] tx -> String in
             guard let contract = try StudyContract.found("c.id = \(id) and c.organisation_id = \(school)", in: tx).first else {
                 throw Problem.notFound

@@ -1,5 +1,6 @@
 import Foundation
 import Postgres
+import Web
 
 /// A point of the globe, in degrees: where lessons are, or where they suit a family (SE-10).
 struct Coordinates: Sendable, Equatable {
@@ -46,5 +47,13 @@ struct Coordinates: Sendable, Equatable {
                 power(sin(radians(o.latitude - \(latitude)::float8) / 2), 2) + cos(radians(\(latitude)::float8)) * cos(radians(o.latitude))
                 * power(sin(radians(o.longitude - \(longitude)::float8) / 2), 2)))) end)
             """
+    }
+}
+
+extension Input<Coordinates?> {
+    /// A place as a map gives it to be copied; nil where nothing is typed.
+    static func coordinates(_ label: Phrase, hint: Phrase) -> Input {
+        Input<String>.line("coordinates", label, maximumLength: 200, hint: hint).assisted(placeholder: .verbatim("55.7512, 37.6184"))
+            .converted(.tr("Two numbers are expected, as in 55.7512, 37.6184."), read: { Coordinates($0) }, written: \.text).optional
     }
 }

@@ -28,6 +28,11 @@ struct OrganisationsPage: Page {
 }
 
 extension OrganisationsPage {
+    static var query: any Inputs {
+        let search = SearchFields.inputs
+        return ChosenChild.input.and(search.words).and(search.direction).and(search.municipality).and(search.within)
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let (chosen, form, found, municipalities) = try await database.read { tx in
             let chosen = try ChosenChild(visit, page: "/journal/organisations", in: tx)
@@ -42,7 +47,7 @@ extension OrganisationsPage {
         child = chosen.id
         back = "/journal/programmes\(chosen.query)"
         settings = chosen.settings
-        line = .text("q", visit.tr("What to look for"), value: form.words, type: "search", autocomplete: "off", most: 200)
+        line = SearchFields.line(visit)
         var fields = [SearchFields.direction(form.direction, visit), SearchFields.municipality(form.municipality, municipalities, visit)]
         if chosen.address != nil { fields.append(SearchFields.within(form.within, visit)) }
         self.fields = fields

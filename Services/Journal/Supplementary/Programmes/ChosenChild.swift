@@ -7,6 +7,8 @@ import Web
 
 /// For whom a family looks: the child that was asked for, or the first; nobody, for the organisation's own people.
 struct ChosenChild: Sendable {
+    static let input = Input.identifier("child")
+
     let id: UUID?
     let name: String
     let accent: String?
@@ -24,7 +26,7 @@ struct ChosenChild: Sendable {
     init(_ visit: Visit, page: String, in transaction: borrowing Transaction) throws {
         let seen = try Self.open(.seeProgrammes, to: visit, in: transaction)
         let children = visit.viewer.children.filter { seen.contains($0.id) }
-        let asked = visit.query("child").flatMap { UUID(uuidString: $0) }
+        let asked = visit.query(Self.input)
         let chosen = children.first { $0.id == asked } ?? children.first
         id = chosen?.id
         name = chosen?.name ?? ""

@@ -26,7 +26,7 @@ struct EditGroupPage: Page {
 
 extension EditGroupPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let isNew = (try? visit.parameter("group")) == nil
         let (programme, known) = try await database.read { tx -> (Programme, ProgrammeGroup?) in
             let programme = try Programme.named(visit, in: tx)
@@ -37,42 +37,22 @@ extension EditGroupPage {
         back = programme.desk
         address = known.map { "\(programme.desk)/groups/\($0.id.text)" } ?? "\(programme.desk)/groups"
         people = known.map { "/journal/groups/\($0.id.text)" }
+        let inputs = ProgrammeForms.group
         fields = [
-            .text(
-                "title", visit.tr("What the group is called"), value: typed?["title"] ?? known?.title ?? "", wrong: wrong?["title"],
-                autocomplete: "off",
-                placeholder: visit.tr("Group 1, beginners"), most: Programme.longestTitle, isRequired: true),
-            .day(
-                "starts", visit.tr("First day"), value: typed?["starts"] ?? known?.starts.iso ?? "", wrong: wrong?["starts"],
-                isRequired: true),
-            .day("ends", visit.tr("Last day"), value: typed?["ends"] ?? known?.ends.iso ?? "", wrong: wrong?["ends"], isRequired: true),
-            .text(
-                "places", visit.tr("How many places"), value: typed?["places"] ?? known.map { "\($0.places)" } ?? "",
-                wrong: wrong?["places"],
-                autocomplete: "off", inputMode: "numeric", most: 4, isRequired: true),
+            form.field(inputs.title, known?.title), form.field(inputs.period.first, known?.starts),
+            form.field(inputs.period.last, known?.ends), form.field(inputs.places, known?.places),
         ]
         weekdays = (1...7).map { number -> Weekday in
             let time = known?.times.first { $0.weekday == number }
             let day = visit.format.weekday(ProgrammeWords.weekday(number))
-            let (from, until) = ("from-\(number)", "until-\(number)")
             return Weekday(
                 title: visit.format.weekdayTitle(ProgrammeWords.weekday(number)),
                 fields: [
-                    .text(
-                        from, "\(day): \(visit.tr("begins"))", value: typed?[from] ?? time?.starts.iso ?? "", wrong: wrong?[from],
-                        type: "time"),
-                    .text(
-                        until, "\(day): \(visit.tr("is over"))", value: typed?[until] ?? time?.ends.iso ?? "", wrong: wrong?[until],
-                        type: "time"),
+                    form.field(inputs.from.row(number), time?.starts, label: "\(day): \(visit.tr("begins"))"),
+                    form.field(inputs.until.row(number), time?.ends, label: "\(day): \(visit.tr("is over"))"),
                 ])
         }
-        let isOpen = typed.map { $0["open"] != "no" } ?? known?.isOpen ?? true
-        openField = .choice(
-            "open", visit.tr("Applications"),
-            [
-                Field.Choice("yes", visit.tr("families can apply"), isChosen: isOpen),
-                Field.Choice("no", visit.tr("nobody new is taken now"), isChosen: !isOpen),
-            ])
+        openField = form.field(inputs.isOpen, known?.isOpen)
     }
 }
 

@@ -45,8 +45,11 @@ struct NavigatorPage: Page {
 }
 
 extension NavigatorPage {
+    /// How many programmes the pages before have shown.
+    static let after = Input.whole("after", in: 0...10_000)
+
     init(for visit: Visit, _ database: Database) async throws {
-        let after = min(max(0, visit.query("after").flatMap { Int($0) } ?? 0), 10_000)
+        let after = visit.query(Self.after) ?? 0
         let (chosen, form, found, programmes, groups, names) = try await database.read { tx in
             let chosen = try ChosenChild(visit, page: "/journal/programmes", in: tx)
             let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
@@ -99,7 +102,7 @@ extension NavigatorPage {
     /// The same search, further on.
     private static func address(_ visit: Visit, after: Int) -> String {
         func encoded(_ text: String) -> String { text.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "" }
-        let kept = visit.queries.values.filter { $0.key != "after" }.sorted { $0.key < $1.key }
+        let kept = visit.queries.values.filter { $0.key != Self.after.name }.sorted { $0.key < $1.key }
             .compactMap { name, values in values.first.map { "\(encoded(name))=\(encoded($0))" } }
         return "/journal/programmes?" + (kept + ["after=\(after)"]).joined(separator: "&")
     }

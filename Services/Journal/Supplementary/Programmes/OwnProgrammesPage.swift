@@ -65,6 +65,6 @@ extension OwnProgrammesPage {
             return Row(title: programme.title, detail: detail.joined(separator: " · "), address: programme.desk, state: state)
         }
         hasProgrammes = !programmes.isEmpty
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 }

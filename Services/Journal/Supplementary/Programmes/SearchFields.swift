@@ -4,6 +4,21 @@ import Web
 
 /// The search line and the advanced search of the navigator (SE-08, DO-2): what stands behind the question mark, and its fields.
 struct SearchFields: Sendable {
+    struct Query: Inputs {
+        let words = Input.line("q", .tr("What to look for"), maximumLength: 200).assisted(type: "search").or("")
+        let direction = Input.choice("direction", .tr("Direction"), of: Programme.Direction.allCases)
+        let municipality = Input.storedName("municipality", .tr("Municipality"))
+        let within = Input<Int>.choice(
+            "within", .tr("From your convenient address"), among: SearchFields.distances.map { ("\($0)", $0, nil) })
+        let weekday = Input.whole("weekday", .tr("Weekday"), in: 1...7)
+        let from = Input.time("from", .tr("Not earlier than")).optional
+        let until = Input.time("until", .tr("Over by")).optional
+        let payment = Input.choice("payment", .tr("Payment"), of: Programme.Payment.allCases)
+        let hasFreePlaces = Input<Bool>.choice("places", .tr("Places"), among: [("free", true, nil)]).or(false)
+        let forSpecialNeeds = Input<Bool>.choice("needs", .tr("Special needs"), among: [("special", true, nil)]).or(false)
+    }
+
+    static let inputs = Query()
     /// How far a family looks, in kilometres.
     static let distances = [1, 3, 5, 10, 25]
 
@@ -17,81 +32,68 @@ struct SearchFields: Sendable {
     ///   - born: the chosen child's birthday, where it is known.
     ///   - municipalities: of the organisations that there are.
     init(_ visit: Visit, born: Day?, near: ConvenientAddress?, municipalities: [String]) {
-        func chosen(_ name: String) -> String? { visit.query(name).flatMap { $0.isEmpty ? nil : $0 } }
+        let inputs = Self.inputs
         var search = ProgrammeSearch()
-        search.words = String((visit.query("q") ?? "").prefix(200))
-        search.direction = chosen("direction").flatMap(Programme.Direction.init)
+        search.words = visit.query(inputs.words) ?? ""
+        search.direction = visit.query(inputs.direction)
         search.born = born
-        search.municipality = chosen("municipality")
+        search.municipality = visit.query(inputs.municipality)
         search.near = near?.place
-        search.within = near == nil ? nil : chosen("within").flatMap { Int($0) }.flatMap { Self.distances.contains($0) ? $0 : nil }
-        search.weekday = chosen("weekday").flatMap { Int($0) }.flatMap { (1...7).contains($0) ? $0 : nil }
-        search.from = chosen("from").flatMap { TimeOfDay($0) }
-        search.until = chosen("until").flatMap { TimeOfDay($0) }
-        search.payment = chosen("payment").flatMap(Programme.Payment.init)
-        search.hasFreePlaces = chosen("places") == "free"
-        search.forSpecialNeeds = chosen("needs") == "special"
+        search.within = near == nil ? nil : visit.query(inputs.within)
+        search.weekday = visit.query(inputs.weekday)
+        search.from = visit.query(inputs.from)
+        search.until = visit.query(inputs.until)
+        search.payment = visit.query(inputs.payment)
+        search.hasFreePlaces = visit.isAsked(inputs.hasFreePlaces)
+        search.forSpecialNeeds = visit.isAsked(inputs.forSpecialNeeds)
         self.search = search
-        line = Self.line(search.words, visit)
+        line = Self.line(visit, placeholder: .tr("Chess, robots, dance"))
         var words = ProgrammeSearch()
         (words.words, words.born, words.near) = (search.words, search.born, search.near)
         isNarrowed = search != words
         var fields = [Self.direction(search.direction, visit), Self.municipality(search.municipality, municipalities, visit)]
         if near != nil { fields.append(Self.within(search.within, visit)) }
-        fields += Self.times(search, visit)
-        fields += Self.others(search, visit)
-        self.fields = fields
+        self.fields = fields + Self.others(search, visit)
     }
 
-    static func line(_ words: String, _ visit: Visit) -> Field {
-        .text(
-            "q", visit.tr("What to look for"), value: words, type: "search", autocomplete: "off",
-            placeholder: visit.tr("Chess, robots, dance"), most: 200)
+    /// The search line; it says when its words are too many to be looked for.
+    static func line(_ visit: Visit, placeholder: Phrase? = nil) -> Field {
+        let reader = visit.queryReader
+        var errors = FieldErrors()
+        _ = reader.read(inputs.words, noting: &errors)
+        return FormRenderer(for: visit, typed: reader.form, errors: errors).field(inputs.words.assisted(placeholder: placeholder))
     }
 
     static func direction(_ chosen: Programme.Direction?, _ visit: Visit) -> Field {
-        choice(
-            "direction", visit.tr("Direction"), all: visit.tr("Any direction"),
-            Programme.Direction.allCases.map { ($0.rawValue, visit.tr($0.english)) }, chosen?.rawValue)
+        FormRenderer(for: visit, typed: nil).field(
+            inputs.direction, chosen, among: Programme.Direction.allCases.map { ($0, visit.tr($0.english)) },
+            blank: visit.tr("Any direction"))
     }
 
     static func municipality(_ chosen: String?, _ all: [String], _ visit: Visit) -> Field {
-        choice("municipality", visit.tr("Municipality"), all: visit.tr("Any municipality"), all.map { ($0, $0) }, chosen)
+        FormRenderer(for: visit, typed: nil).field(
+            inputs.municipality, chosen, among: all.map { ($0, $0) }, blank: visit.tr("Any municipality"))
     }
 
     static func within(_ chosen: Int?, _ visit: Visit) -> Field {
-        choice(
-            "within", visit.tr("From your convenient address"), all: visit.tr("Any distance"),
-            distances.map { ("\($0)", visit.tr("up to %@ km", $0)) }, chosen.map { "\($0)" })
-    }
-
-    private static func times(_ search: ProgrammeSearch, _ visit: Visit) -> [Field] {
-        [
-            choice(
-                "weekday", visit.tr("Weekday"), all: visit.tr("Any day"),
-                (1...7).map { ("\($0)", visit.format.weekday(ProgrammeWords.weekday($0))) }, search.weekday.map { "\($0)" }),
-            .text("from", visit.tr("Not earlier than"), value: search.from?.iso ?? "", type: "time"),
-            .text("until", visit.tr("Over by"), value: search.until?.iso ?? "", type: "time"),
-        ]
+        FormRenderer(for: visit, typed: nil).field(
+            inputs.within, chosen, among: distances.map { ($0, visit.tr("up to %@ km", $0)) }, blank: visit.tr("Any distance"))
     }
 
     private static func others(_ search: ProgrammeSearch, _ visit: Visit) -> [Field] {
-        [
-            choice(
-                "payment", visit.tr("Payment"), all: visit.tr("Any payment"),
-                Programme.Payment.allCases.map { ($0.rawValue, visit.tr($0.english)) }, search.payment?.rawValue),
-            choice(
-                "places", visit.tr("Places"), all: visit.tr("Full groups too"), [("free", visit.tr("Only with free places"))],
-                search.hasFreePlaces ? "free" : nil),
-            choice(
-                "needs", visit.tr("Special needs"), all: visit.tr("All programmes"),
-                [("special", visit.tr("Only those for children with special needs"))],
-                search.forSpecialNeeds ? "special" : nil),
+        let form = FormRenderer(for: visit, typed: nil)
+        let weekdays = (1...7).map { ($0, visit.format.weekday(ProgrammeWords.weekday($0))) }
+        let payments = Programme.Payment.allCases.map { ($0, visit.tr($0.english)) }
+        return [
+            form.field(inputs.weekday, search.weekday, among: weekdays, blank: visit.tr("Any day")),
+            form.field(inputs.from, search.from), form.field(inputs.until, search.until),
+            form.field(inputs.payment, search.payment, among: payments, blank: visit.tr("Any payment")),
+            form.field(
+                inputs.hasFreePlaces, search.hasFreePlaces, among: [(true, visit.tr("Only with free places"))],
+                blank: visit.tr("Full groups too")),
+            form.field(
+                inputs.forSpecialNeeds, search.forSpecialNeeds, among: [(true, visit.tr("Only those for children with special needs"))],
+                blank: visit.tr("All programmes")),
         ]
-    }
-
-    private static func choice(_ name: String, _ label: String, all: String, _ values: [(String, String)], _ chosen: String?) -> Field {
-        let choices = values.map { Field.Choice($0.0, $0.1, isChosen: $0.0 == chosen) }
-        return .choice(name, label, [Field.Choice("", all, isChosen: chosen == nil)] + choices)
     }
 }

@@ -1,7 +1,6 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -43,34 +42,8 @@ extension RatePage {
         self.contract = "/journal/children/\(child.text)/contracts/\(id.text)"
         address = "\(self.contract)/rating"
         sliders = ProgrammeRating.Parameter.allCases.map {
-            Slider(name: $0.rawValue, label: visit.tr($0.text), value: given?.scores[$0] ?? 50)
+            Slider(name: RateProgramme.score($0).name, label: visit.tr($0.text), value: given?.scores[$0] ?? 50)
         }
         until = visit.format.date(last)
-    }
-}
-
-/// The family says how content it was, and may change it until the month is over (SE-19).
-struct RateProgramme {
-    let database: Database
-
-    func save(_ visit: Visit) async throws -> Answer {
-        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
-        let form = try await visit.form()
-        var scores: [ProgrammeRating.Parameter: Int] = [:]
-        for parameter in ProgrammeRating.Parameter.allCases {
-            // A browser sends whole numbers of the slider only.
-            guard let score = form[parameter.rawValue].flatMap({ Int($0) }), (0...100).contains(score) else { throw Problem.badRequest }
-            scores[parameter] = score
-        }
-        let rating = ProgrammeRating(scores: scores)
-        try await database.transaction { tx in
-            guard let contract = try StudyContract.one(id, of: child, in: tx) else { throw Problem.notFound }
-            let group = try AppliedGroup.one(contract.groupID, in: tx)
-            guard contract.term.mayRate(on: group.today(at: visit.now)) else {
-                throw Problem(.conflict, "The month for rating this programme is over")
-            }
-            try rating.save(contract, programme: group.programmeID, by: visit.viewer.personID, at: visit.now, in: tx)
-        }
-        return .seeOther("/journal/children/\(child.text)/contracts/\(id.text)?done=rated")
     }
 }

@@ -1,0 +1,25 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// The family refuses a contract, or ends one that is in force (SE-18).
+struct RefuseContract {
+    let database: Database
+    let outbox: Outbox
+
+    func refuse(_ visit: Visit) async throws -> Answer {
+        let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
+        let done = try await database.transaction { [outbox] tx -> String in
+            guard let contract = try StudyContract.one(id, of: child, in: tx) else { throw Problem.notFound }
+            let today = try AppliedGroup.one(contract.groupID, in: tx).today(at: visit.now)
+            let closing = CloseContract(contract: contract, by: visit.viewer.personID, isByFamily: true)
+            guard try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
+            try EnrolmentStates.tell(in: tx, outbox: outbox)
+            return contract.term.end(on: today) == .terminated ? "terminated" : "refused"
+        }
+        return .seeOther("/journal/children/\(child.text)/contracts/\(id.text)?done=\(done)")
+    }
+}

@@ -1,0 +1,45 @@
+import Kernel
+import Web
+
+/// What families read about a programme.
+struct ProgrammeInputs: Inputs {
+    let title = Input.line("title", .tr("What the programme is called"), maximumLength: Programme.longestTitle)
+        .ifEmpty(.tr("Write at least a word."))
+    let direction = Input.choice("direction", .tr("Direction"), of: Programme.Direction.allCases, title: { .tr($0.english) })
+    let about = Input.text("about", .tr("What is learned, and what it gives"), maximumLength: Programme.longestText).or("")
+    let fromAge = Input.whole("from-age", .tr("Youngest age"), in: Programme.youngest...Programme.oldest)
+    let untilAge = Input.whole(
+        "until-age", .tr("Oldest age"), in: Programme.youngest...Programme.oldest, hint: .tr("In whole years, on the first day of study."))
+    let payment = Input.choice("payment", .tr("Payment"), of: Programme.Payment.allCases, title: { .tr($0.english) })
+    let price = Input.sum(
+        "price", .tr("Price of the whole period"), in: Money.zero...Money(roubles: 1_000_000),
+        hint: .tr("Empty where it is free of charge.")
+    ).optional
+    let takesSpecialNeeds = Input<Bool>.choice(
+        "needs", .tr("Special needs"),
+        among: [
+            ("no", false, .tr("no conditions for children with special needs")), ("yes", true, .tr("for children with special needs too")),
+        ]
+    ).or(false)
+}
+
+/// A group of a programme: its period, its places, and a row for each day of the week.
+struct ProgrammeGroupInputs: Inputs {
+    /// How far from today a group begins and ends, in days: a slip of the finger is farther.
+    private static let farthest = 1200
+
+    let title = Input.line("title", .tr("What the group is called"), maximumLength: Programme.longestTitle)
+        .ifEmpty(.tr("Write at least a word.")).assisted(placeholder: .tr("Group 1, beginners"))
+    let period = PeriodInput(
+        day("starts", .tr("First day")), day("ends", .tr("Last day")), maximumDays: 2 * farthest, error: .tr("It ends before it begins."))
+    let places = Input.whole("places", .tr("How many places"), in: 1...ProgrammeGroup.mostPlaces)
+    let from = Input.time("from-{row}").optional
+    let until = Input.time("until-{row}").optional
+    let isOpen = Input<Bool>.choice(
+        "open", .tr("Applications"), among: [("yes", true, .tr("families can apply")), ("no", false, .tr("nobody new is taken now"))]
+    ).or(true)
+
+    private static func day(_ name: String, _ label: Phrase) -> Input<Day> {
+        Input.day(name, label).within(days: -farthest...farthest).explained(.tr("Write a day of these years."))
+    }
+}
