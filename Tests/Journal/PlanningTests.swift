@@ -90,7 +90,7 @@ import Web
             let refused = try await deputy.post(address, form)
             #expect(refused.status == .unprocessableContent && refused.body.contains("Укажите, какие это группы"))
             #expect(try await school.database.rows("select count(*) from timetable_line", as: Int.self) == before)
-            form[NameFields.name(.init(kind: .group, text: "7Б Английский язык: Продолжающие"))] = second.text
+            form[NameFields.input(.init(kind: .group, text: "7Б Английский язык: Продолжающие")).name] = second.text
             #expect(try await deputy.post(address, form).status == .seeOther)
             #expect(
                 try await school.database.rows("select group_id from timetable_line where weekday = 4", as: UUID.self) == [second])

@@ -143,10 +143,11 @@ extension School {
             let files = "/journal/schools/\(school.school.text)/timetable-files"
             var form = ["from": Self.monday.iso, "take": "yes"]
             for (reference, name) in ofClasses {
-                form[NameFields.name(.init(kind: .schoolClass, text: reference))] = classes[name]?.text
+                form[NameFields.input(.init(kind: .schoolClass, text: reference)).name] = classes[name]?.text
             }
             for (reference, number) in ofTeachers {
-                form[NameFields.name(.init(kind: .teacher, text: reference))] = UUID.derived(from: school.school, "staff \(number)").text
+                let teacher = UUID.derived(from: school.school, "staff \(number)")
+                form[NameFields.input(.init(kind: .teacher, text: reference)).name] = teacher.text
             }
             for round in 1...2 {
                 let brought = try await deputy.post(files, ["from": Self.monday.iso], file: "file", named: "school.xml", data)

@@ -8,7 +8,9 @@ import Web
 /// Where the timetable is looked at and changed.
 enum TimetableRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        book.page("/journal/timetable", .seeTimetable, about: .oneself) { try await TimetablePage(for: $0, database) }
+        book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs) {
+            try await TimetablePage(for: $0, database)
+        }
         addSubstitutions(to: &book, database, outbox)
         addFiles(to: &book, database, outbox)
         addLines(to: &book, database, outbox)
@@ -20,15 +22,29 @@ enum TimetableRoutes {
         let school = RouteSubject.school(parameter: "school")
         let year = "/journal/schools/{school}/school-year"
         let again = { @Sendable (visit: Visit, wrong: FieldErrors) in try await SchoolYearPage(for: visit, database, wrong: wrong) }
-        book.page(year, .manageTimetable, about: school) { try await SchoolYearPage(for: $0, database) }
-        book.form(year + "/terms", .manageTimetable, about: school, again: again) { try await forms.terms($0) }
-        book.form(year + "/days", .manageTimetable, about: school, again: again) { try await forms.addDay($0) }
+        book.page(year, .manageTimetable, about: school, inputs: SchoolYearForms.bell.plan.and(Input.saved)) {
+            try await SchoolYearPage(for: $0, database)
+        }
+        book.form(year + "/terms", .manageTimetable, about: school, inputs: SchoolYearForms.term, again: again) {
+            try await forms.terms($0)
+        }
+        book.form(year + "/days", .manageTimetable, about: school, inputs: SchoolYearForms.unusualDay, again: again) {
+            try await forms.addDay($0)
+        }
         book.post(year + "/days/{day}/end", .manageTimetable, about: school) { try await forms.endDay($0) }
-        book.form(year + "/short-days", .manageTimetable, about: school, again: again) { try await forms.addShortDay($0) }
+        book.form(year + "/short-days", .manageTimetable, about: school, inputs: SchoolYearForms.shortDay, again: again) {
+            try await forms.addShortDay($0)
+        }
         book.post(year + "/short-days/{day}/end", .manageTimetable, about: school) { try await forms.endShortDay($0) }
-        book.form(year + "/weeks", .manageTimetable, about: school, again: again) { try await forms.countWeeks($0) }
-        book.form(year + "/bells", .manageTimetable, about: school, again: again) { try await forms.bells($0) }
-        book.form(year + "/shifts", .manageTimetable, about: school, again: again) { try await forms.shifts($0) }
+        book.form(year + "/weeks", .manageTimetable, about: school, inputs: SchoolYearForms.weekCount, again: again) {
+            try await forms.countWeeks($0)
+        }
+        book.form(year + "/bells", .manageTimetable, about: school, inputs: SchoolYearForms.bell, again: again) {
+            try await forms.bells($0)
+        }
+        book.form(year + "/shifts", .manageTimetable, about: school, inputs: SchoolYearForms.late, again: again) {
+            try await forms.shifts($0)
+        }
     }
 
     private static func addLines(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
@@ -37,28 +53,34 @@ enum TimetableRoutes {
         let lines = "/journal/schools/{school}/timetable-lines"
         let line = lines + "/{line}"
         let lineAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await LinePage(for: visit, database, wrong: wrong) }
-        book.page(lines, .manageTimetable, about: school) { try await WeekLessonsPage(for: $0, database) }
+        let hour = LineWish.inputs.weekday.and(LineWish.inputs.number)
+        book.page(lines, .manageTimetable, about: school, inputs: hour.and(WeekLessonsPage.schoolClass).and(Input.saved)) {
+            try await WeekLessonsPage(for: $0, database)
+        }
         book.form(
-            lines, .manageTimetable, about: school,
+            lines, .manageTimetable, about: school, inputs: LineForms.added.and(LineWish.inputs),
             again: { visit, wrong in try await WeekLessonsPage(for: visit, database, wrong: wrong) }
         ) { try await forms.add($0) }
-        book.page(line, .manageTimetable, about: school) { try await LinePage(for: $0, database) }
-        book.form(line, .manageTimetable, about: school, again: lineAgain) { try await forms.change($0) }
-        book.form(line + "/end", .manageTimetable, about: school, again: lineAgain) { try await forms.end($0) }
+        book.page(line, .manageTimetable, about: school, inputs: hour) { try await LinePage(for: $0, database) }
+        book.form(line, .manageTimetable, about: school, inputs: LineWish.inputs, again: lineAgain) { try await forms.change($0) }
+        book.form(line + "/end", .manageTimetable, about: school, inputs: LineForms.last, again: lineAgain) { try await forms.end($0) }
     }
 
     private static func addFiles(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = TimetableFileForms(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         let files = "/journal/schools/{school}/timetable-files"
-        book.page(files, .manageTimetable, about: school) { try await BringTimetablePage(for: $0, database) }
+        book.page(files, .manageTimetable, about: school, inputs: BringTimetablePage.query) {
+            try await BringTimetablePage(for: $0, database)
+        }
         book.form(
-            files, .manageTimetable, about: school, most: 8 << 20,
+            files, .manageTimetable, about: school, most: 8 << 20, inputs: TimetableFileForms.file.and(TimetableFileForms.from),
             again: { visit, wrong in try await BringTimetablePage(for: visit, database, wrong: wrong) }
         ) { try await forms.bring($0) }
         book.page(files + "/{file}", .manageTimetable, about: school) { try await FilePage(for: $0, database) }
         book.form(
             files + "/{file}", .manageTimetable, about: school,
+            inputs: NameFields.meaning.and(TimetableFileForms.from).and(TimetableFileForms.take),
             again: { visit, wrong in try await FilePage(for: visit, database, wrong: wrong) }
         ) { try await forms.decide($0) }
     }
@@ -72,31 +94,42 @@ enum TimetableRoutes {
             return .seeOther("/journal/schools/\(first.id.text)/substitutions")
         }
         let dayAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await SubstitutionsPage(for: visit, database, wrong: wrong) }
-        book.page("/journal/schools/{school}/substitutions", .manageTimetable, about: school) {
+        book.page("/journal/schools/{school}/substitutions", .manageTimetable, about: school, inputs: SubstitutionsPage.query) {
             try await SubstitutionsPage(for: $0, database)
         }
-        book.form("/journal/schools/{school}/substitutions", .manageTimetable, about: school, again: dayAgain) { try await forms.add($0) }
-        book.form("/journal/schools/{school}/absent-teachers", .manageTimetable, about: school, again: dayAgain) {
-            try await forms.absent($0)
-        }
+        book.form(
+            "/journal/schools/{school}/substitutions", .manageTimetable, about: school,
+            inputs: SubstitutionForms.added.and(LessonWish.inputs), again: dayAgain
+        ) { try await forms.add($0) }
+        book.form(
+            "/journal/schools/{school}/absent-teachers", .manageTimetable, about: school, inputs: SubstitutionForms.absence, again: dayAgain
+        ) { try await forms.absent($0) }
         let absence = "/journal/schools/{school}/absent-teachers/{absence}"
         let absenceAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in
             try await AbsentTeacherPage(for: visit, database, wrong: wrong)
         }
-        book.page(absence, .manageTimetable, about: school) { try await AbsentTeacherPage(for: $0, database) }
-        book.form(absence, .manageTimetable, about: school, again: absenceAgain) { try await forms.decide($0) }
-        book.form(absence + "/return", .manageTimetable, about: school, again: absenceAgain) { try await forms.comeBack($0) }
-        book.page("/journal/schools/{school}/substitution-hours", .manageTimetable, about: school) {
+        book.page(absence, .manageTimetable, about: school, inputs: Input.saved) { try await AbsentTeacherPage(for: $0, database) }
+        book.form(absence, .manageTimetable, about: school, inputs: SubstitutionForms.decisions, again: absenceAgain) {
+            try await forms.decide($0)
+        }
+        book.form(absence + "/return", .manageTimetable, about: school, inputs: SubstitutionForms.firstDayBack, again: absenceAgain) {
+            try await forms.comeBack($0)
+        }
+        book.page("/journal/schools/{school}/substitution-hours", .manageTimetable, about: school, inputs: SubstitutionMonth.month) {
             try await SubstitutionHoursPage(for: $0, database)
         }
-        book.get("/journal/schools/{school}/substitution-hours.xlsx", .manageTimetable, about: school) {
+        book.get("/journal/schools/{school}/substitution-hours.xlsx", .manageTimetable, about: school, inputs: SubstitutionMonth.month) {
             try await SubstitutionMonth.sheet($0, database)
         }
 
         let lesson = "/journal/schools/{school}/substitutions/{day}/{lesson}"
         let lessonAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await LessonChangePage(for: visit, database, wrong: wrong) }
-        book.page(lesson, .manageTimetable, about: school) { try await LessonChangePage(for: $0, database) }
-        book.form(lesson, .manageTimetable, about: school, again: lessonAgain) { try await forms.edit($0) }
+        book.page(lesson, .manageTimetable, about: school, inputs: LessonWish.inputs.number.and(SubstitutionForms.changed.swap)) {
+            try await LessonChangePage(for: $0, database)
+        }
+        book.form(lesson, .manageTimetable, about: school, inputs: SubstitutionForms.changed, again: lessonAgain) {
+            try await forms.edit($0)
+        }
         book.form(lesson + "/cancellation", .manageTimetable, about: school, again: lessonAgain) { try await forms.cancel($0) }
         book.form(lesson + "/return", .manageTimetable, about: school, again: lessonAgain) { try await forms.restore($0) }
     }

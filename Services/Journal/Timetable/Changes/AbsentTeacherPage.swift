@@ -54,14 +54,11 @@ struct AbsentTeacherPage: Page {
 extension AbsentTeacherPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (planner, absence, days) = try await database.read { tx in try AbsentTeacherReading.read(id, school, in: tx) }
         title = planner.name(absence.person)
         address = "/journal/schools/\(school.text)/absent-teachers/\(id.text)"
-        returning = .day(
-            "back", visit.tr("At school again from"), value: typed?["back"] ?? (absence.until + 1).iso,
-            hint: visit.tr("From that day on the lessons are as in the timetable. The first day of absence takes all of it back."),
-            wrong: wrong?["back"], isRequired: true)
+        returning = form.field(SubstitutionForms.firstDayBack, absence.until + 1)
         back = "/journal/schools/\(school.text)/substitutions?day=\(max(absence.from, min(visit.today, absence.until)))"
         self.days = absence.from == absence.until ? visit.format.longDate(absence.from) : visit.format.days(absence.from, absence.until)
         parts = days.compactMap { day in
@@ -71,16 +68,16 @@ extension AbsentTeacherPage {
                 id: "day-\(day.day)", title: visit.format.longDate(day.day),
                 rows: lessons.map { meeting in
                     let lesson = meeting.id
-                    let field = "do-\(lesson.text)"
+                    let input = SubstitutionForms.decisions.decision.row(lesson.text)
                     let present = Decision(of: meeting, without: absence.person)
-                    let chosen = typed?[field] ?? present.text
+                    let chosen = form.text(input, present)
                     let usual = meeting.slot.change?.was ?? .init(subject: meeting.slot.subject, teachers: [], rooms: meeting.slot.rooms)
                     return Row(
                         number: meeting.slot.number, time: planner.time(meeting.hour, on: day.day), who: planner.who(meeting),
-                        what: ([usual.subject] + usual.rooms).joined(separator: ", "), field: field, wasField: "was-\(field)",
-                        was: present.text,
+                        what: ([usual.subject] + usual.rooms).joined(separator: ", "), field: input.name,
+                        wasField: SubstitutionForms.decisions.was.row(lesson.text).name, was: present.text,
                         first: Self.first(present, chosen, visit), shelves: Self.shelves(meeting, day, planner, present, chosen, visit),
-                        wrong: wrong?[field],
+                        wrong: form.errors[input],
                         address: "/journal/schools/\(school.text)/substitutions/\(day.day)/\(lesson.text)", isOpen: present == .none)
                 })
         }
@@ -89,7 +86,7 @@ extension AbsentTeacherPage {
         count = visit.trn(rows.count, "%d lesson", "%d lessons")
         let undecided = rows.count(where: \.isOpen)
         open = undecided == 0 ? nil : visit.trn(undecided, "%d to decide", "%d to decide")
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     private static func first(_ present: Decision, _ chosen: String, _ visit: Visit) -> [Field.Choice] {

@@ -35,7 +35,7 @@ extension LessonChangePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let (school, lesson) = (try visit.uuid("school"), try visit.uuid("lesson"))
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (planner, present) = try await database.read { tx in
             let planner = try Planner(school, in: tx)
             return (planner, try planner.day(day, in: tx))
@@ -48,7 +48,7 @@ extension LessonChangePage {
         note = ChangeNote(slot, on: day, visit)
         address = "/journal/schools/\(school.text)/substitutions/\(day)/\(lesson.text)"
         back = "/journal/schools/\(school.text)/substitutions?day=\(day)"
-        fields = LessonFieldsOfDay(planner, present, meeting, typed, wrong, visit).all
+        fields = LessonFieldsOfDay(planner, present, meeting, form).all
         subjects = planner.subjects(inYearWith: day)
         let isCancelled = slot.change?.isCancelled ?? false
         let hours = isCancelled ? (free: [], swaps: []) : present.otherHours(for: meeting)
@@ -65,9 +65,10 @@ extension LessonChangePage {
                     link(number, "\(number). \(Set(others.map(\.slot.subject)).sorted().joined(separator: ", "))", "&swap=yes")
                 })
         // Whatever there are marks in stays where it is.
-        clash = wrong?["clash"] ?? wrong?["marks"]
-        let (isClash, isAsked) = (wrong?["clash"] != nil, typed == nil ? visit.query("swap") != nil : typed?["swap"] != nil)
-        let isElsewhere = typed.map { $0["day"] != day.iso || $0["number"] != "\(slot.number)" } ?? false
+        clash = form.notice(besides: fields)
+        let inputs = SubstitutionForms.changed
+        let (isClash, isAsked) = (form.errors["clash"] != nil, (form.reader ?? visit.queryReader).has(inputs.swap))
+        let isElsewhere = form.reader.map { $0[inputs.wish.day] != day || $0[inputs.wish.number] != slot.number } ?? false
         (mayPass, isSwap) = (isClash, isAsked)
         maySwap = isAsked || isClash && isElsewhere
         cancelling =
@@ -94,55 +95,43 @@ struct LessonFieldsOfDay {
     let all: [Field]
 
     /// - Parameter meeting: nil for a lesson that is to be added.
-    init(
-        _ planner: Planner, _ day: SchoolDay, _ meeting: SchoolTimetable.Meeting?, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit
-    ) {
-        let slot = meeting?.slot
+    init(_ planner: Planner, _ day: SchoolDay, _ meeting: SchoolTimetable.Meeting?, _ form: FormRenderer) {
+        let (inputs, visit, slot) = (LessonWish.inputs, form.visit, meeting?.slot)
         // The form's own hour, or the one by whose link one came.
-        let asked = (typed?["number"] ?? visit.query("number")).flatMap { Int($0) }.flatMap { (0...14).contains($0) ? $0 : nil }
+        let asked = form.sentOrLinked(inputs.number)
         let number = asked ?? slot?.number ?? planner.timetable.bells.keys.filter { $0 > 0 }.min() ?? 1
-        let learners = (typed?["group"] ?? visit.query("class")).flatMap { UUID(uuidString: $0) }
+        let learners =
+            meeting != nil ? nil : form.reader?[SubstitutionForms.added.group] ?? visit.query(SubstitutionsPage.query.schoolClass)
         let hour = SchoolDay.Hour(number: number, classes: meeting?.classes ?? learners.map(planner.timetable.classes) ?? [])
         let own = Set((meeting?.lessons ?? []).map(\.key.lessonID))
-        func choice(_ name: String, _ label: String, _ present: String, _ choices: [(String, String)]) -> Field {
-            let chosen = typed?[name] ?? present
-            return .choice(name, label, choices.map { .init($0.0, $0.1, isChosen: $0.0 == chosen) }, wrong: wrong?[name])
-        }
-        let teachers = (slot?.teachers ?? []).map(\.text).joined(separator: ",")
+        let teachers = slot?.teachers ?? []
         // Who is busy is known where the hour is.
         let there = meeting == nil && asked == nil ? [] : day.held(at: hour, except: own)
-        let others = planner.staff.filter { $0.id.text != teachers }.map { person in
+        let others = planner.staff.filter { [$0.id] != teachers }.map { person in
             let busy = there.first { $0.slot.teachers.contains(person.id) }
             let note = day.absent.contains(person.id) ? visit.tr("absent that day") : busy.map { "\(planner.who($0)) \($0.slot.subject)" }
-            return (id: person.id.text, title: person.name.listed + (note.map { " (\($0))" } ?? ""), isFree: note == nil)
+            return (id: person.id, title: person.name.listed + (note.map { " (\($0))" } ?? ""), isFree: note == nil)
         }
-        let present = teachers.isEmpty ? [] : [(teachers, (slot?.teachers ?? []).map(planner.name).joined(separator: ", "))]
+        let present = teachers.isEmpty ? [] : [(teachers, teachers.map(planner.name).joined(separator: ", "))]
         let known = Set(planner.timetable.lines(inYearWith: day.day).flatMap(\.rooms)).sorted()
         let taken = Set(there.flatMap(\.slot.rooms))
         let room = slot?.rooms.joined(separator: ", ") ?? ""
         let rooms = known.filter { $0 != room }.map { ($0, taken.contains($0) ? visit.tr("%@ (taken)", $0) : $0) }
         let twins = meeting.map(day.twins) ?? []
-        let together = [("", visit.tr("no, by itself"))] + twins.map { ($0.lessons[0].key.lessonID.text, planner.words(group: $0)) }
-        let joining: [Field] =
-            twins.isEmpty ? [] : [choice("together", visit.tr("Together with a group"), slot?.change?.joined?.text ?? "", together)]
-        let usual: [Field] = [
-            choice(
-                "teacher", visit.tr("Teacher"), teachers,
-                present + [("", visit.tr("nobody"))] + (others.filter(\.isFree) + others.filter { !$0.isFree }).map { ($0.id, $0.title) }),
-            .text(
-                "subject", visit.tr("Subject"), value: typed?["subject"] ?? slot?.subject ?? "", wrong: wrong?["subject"],
-                autocomplete: "off", most: LessonWish.longestSubject, suggestions: Planner.subjects, isRequired: true),
-            choice("room", visit.tr("Room"), room, (room.isEmpty ? [] : [(room, room)]) + [("", visit.tr("none"))] + rooms),
-            .day("day", visit.tr("Day"), value: typed?["day"] ?? day.day.iso, wrong: wrong?["day"], isRequired: true),
-            choice(
-                "number", visit.tr("Lesson"), "\(number)",
-                Set(planner.timetable.bells.keys).union([number, slot?.number].compactMap(\.self)).sorted().map {
-                    ("\($0)", "\($0). \(planner.time(.init(number: $0, classes: hour.classes), on: day.day))")
-                }),
-            .text(
-                "remark", visit.tr("Note for everybody"), value: typed?["remark"] ?? slot?.change?.remark ?? "", wrong: wrong?["remark"],
-                autocomplete: "off", most: LessonWish.longestRemark),
+        let together = twins.map { twin -> (UUID?, String) in (twin.lessons[0].key.lessonID, planner.words(group: twin)) }
+        let joining = form.field(
+            SubstitutionForms.changed.together, slot?.change?.joined, among: together, blank: visit.tr("no, by itself"))
+        let nobody: [([UUID], String)] = [([], visit.tr("nobody"))]
+        let staff = (others.filter(\.isFree) + others.filter { !$0.isFree }).map { ([$0.id], $0.title) }
+        let roomChoices: [(String, String)] = (room.isEmpty ? [] : [(room, room)]) + [("", visit.tr("none"))] + rooms
+        let numbers = Set(planner.timetable.bells.keys).union([number, slot?.number].compactMap(\.self)).sorted().map {
+            ($0, "\($0). \(planner.time(.init(number: $0, classes: hour.classes), on: day.day))")
+        }
+        let usual = [
+            form.field(inputs.teachers, teachers, among: present + nobody + staff), form.field(inputs.subject, slot?.subject),
+            form.field(inputs.rooms, room, among: roomChoices), form.field(inputs.day, day.day),
+            form.field(inputs.number, number, among: numbers), form.field(inputs.remark, slot?.change?.remark),
         ]
-        all = joining + usual
+        all = (twins.isEmpty ? [] : [joining]) + usual
     }
 }

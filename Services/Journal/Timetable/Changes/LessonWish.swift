@@ -9,35 +9,34 @@ struct LessonWish: Sendable, Equatable {
     let place: LessonChange.Place
     let remark: String?
 
-    /// The longest name of a subject.
-    static let longestSubject = 120
-    /// The longest remark: it hangs in the hall, in one line.
-    static let longestRemark = 100
+    struct Fields: Inputs {
+        let teachers = Input.teachersOfLesson("teacher", .tr("Teacher"))
+        let subject = Input.typedSubject
+        /// Several with a comma.
+        let rooms = Input.line("room", .tr("Room"), maximumLength: 500).or("")
+        let day = Input.nearDay("day", .tr("Day"))
+        let number = Input.numberOfLesson
+        /// It hangs in the hall, in one line.
+        let remark = Input.line("remark", .tr("Note for everybody"), maximumLength: 100).optional
+        /// It is saved although something stands in the way.
+        let anyway = Input.yesWhenSent("anyway")
+    }
+
+    static let inputs = Fields()
 
     /// - Parameter present: who teaches the lesson already: he may stay in it, also when he has left the school.
-    init(_ form: Form, _ planner: Planner, keeping present: [UUID] = [], _ visit: Visit) throws(FieldErrors) {
-        var wrong = FieldErrors()
-        func line(_ name: String) -> String { (form[name] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ") }
-        let subject = line("subject")
-        if subject.isEmpty || subject.count > Self.longestSubject {
-            wrong["subject"] = visit.tr("Write up to %@ characters.", Self.longestSubject)
+    init(_ reader: FormReader, _ planner: Planner, keeping present: [UUID] = []) throws {
+        let inputs = Self.inputs
+        var errors = FieldErrors()
+        if reader[inputs.teachers]?.allSatisfy({ planner.mayTeach($0) || present.contains($0) }) == false {
+            errors[inputs.teachers] = reader.visit.tr("Choose the teacher.")
         }
-        // A lesson may have several teachers: they are one choice.
-        let teachers = line("teacher").split(separator: ",").map { UUID(uuidString: String($0)) }
-        func isKnown(_ person: UUID) -> Bool { planner.mayTeach(person) || present.contains(person) }
-        if teachers.contains(where: { $0.map(isKnown) != true }) { wrong["teacher"] = visit.tr("Choose the teacher.") }
-        let day = Day(form["day"] ?? "").flatMap { abs($0.days(until: visit.today)) <= 400 ? $0 : nil }
-        if day == nil { wrong["day"] = visit.tr("A day of this school year or the next.") }
-        let number = Int(form["number"] ?? "").flatMap { (0...14).contains($0) ? $0 : nil }
-        if number == nil { wrong["number"] = visit.tr("A lesson from 0 to 14.") }
-        let remark = line("remark")
-        if remark.count > Self.longestRemark { wrong["remark"] = visit.tr("Write up to %@ characters.", Self.longestRemark) }
-        try wrong.throwIfAny()
-        guard let day, let number else { throw wrong }
-        let rooms = line("room").split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
-        content = .init(subject: subject, teachers: teachers.compactMap(\.self), rooms: rooms)
+        let (teachers, subject, room, day, number, remark) = try reader.read(
+            inputs.teachers, inputs.subject, inputs.rooms, inputs.day, inputs.number, inputs.remark, besides: errors)
+        let rooms = room.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
+        content = .init(subject: subject, teachers: teachers, rooms: rooms)
         place = .init(day: day, number: number)
-        self.remark = remark.isEmpty ? nil : remark
+        self.remark = remark
     }
 
     func apply(to change: inout LessonChange) {

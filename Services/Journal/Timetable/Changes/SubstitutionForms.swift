@@ -8,6 +8,11 @@ import Web
 
 /// What the deputy head decides about single days. Every form may be sent twice: the second time changes nothing.
 struct SubstitutionForms {
+    static let absence = AbsentTeacherInputs()
+    static let decisions = DecisionInputs()
+    static let changed = ChangedLessonInputs()
+    static let added = AddedLessonInputs()
+
     let database: Database
     let outbox: Outbox
 
@@ -18,31 +23,18 @@ struct SubstitutionForms {
             .run(at: visit.now, in: transaction, outbox: outbox)
     }
 
-    private static func day(_ name: String, _ form: Form, _ visit: Visit) -> Day? {
-        // A slip of the finger moves nobody to another century.
-        Day(form[name] ?? "").flatMap { abs($0.days(until: visit.today)) <= 400 ? $0 : nil }
-    }
-
     // MARK: - A teacher does not come
 
     func absent(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let form = try await visit.form()
-        var wrong = FieldErrors()
-        let from = Self.day("from", form, visit)
-        // One day is the usual case, and needs one field.
-        let until = (form["until"] ?? "").isEmpty ? from : Self.day("until", form, visit)
-        if from == nil { wrong["from"] = visit.tr("A day of this school year or the next.") }
-        if until == nil || from.map({ ($0...($0 + AbsentTeacherReading.longest)).contains(until ?? $0) }) == false {
-            wrong["until"] = visit.tr("Not before the first day, and within two months.")
-        }
+        let (reader, inputs) = (try await visit.formReader(), Self.absence)
         let staff = try await database.read { try Directory.staff(ofSchool: school, roles: GroupForms.teachers, in: $0) }
-        let teacher = staff.first { $0.id.text == form["teacher"]?.lowercased() }
-        if teacher == nil { wrong["teacher"] = visit.tr("Choose the teacher.") }
-        try wrong.throwIfAny()
-        guard let from, let until, let teacher else { throw Problem.badRequest }
+        let chosen = reader[inputs.teacher]
+        let errors = staff.contains { $0.id == chosen } ? FieldErrors() : FieldErrors(inputs.teacher, visit.tr("Choose the teacher."))
+        let (teacher, days) = try reader.read(inputs.teacher, inputs.days, besides: errors)
         let id = try await database.transaction { tx in
-            try AbsentTeacher.note(teacher.id, from: from, until: until, school: school, by: visit.viewer.personID, at: visit.now, in: tx)
+            try AbsentTeacher.note(
+                teacher, from: days.lowerBound, until: days.upperBound, school: school, by: visit.viewer.personID, at: visit.now, in: tx)
         }
         return .seeOther("/journal/schools/\(school.text)/absent-teachers/\(id.text)")
     }
@@ -56,7 +48,7 @@ struct SubstitutionForms {
     /// What becomes of each of his lessons.
     func decide(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         try await database.transaction { tx in
             let (planner, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
             var wrong = FieldErrors()
@@ -65,9 +57,11 @@ struct SubstitutionForms {
             var taken: Set<Hour> = []
             for day in days {
                 for meeting in day.lessons(of: absence.person) {
-                    let field = "do-\(meeting.id.text)"
+                    let field = Self.decisions.decision.row(meeting.id.text)
                     // What stayed as the page showed it is nobody's wish: meanwhile another may have decided.
-                    guard let text = form[field], text != form["was-\(field)"] ?? "", let decision = Decision(text) else { continue }
+                    guard reader.has(field), let decision = reader.read(field, noting: &wrong),
+                        decision != reader[Self.decisions.was.row(meeting.id.text)]
+                    else { continue }
                     if case .teacher(let teacher) = decision {
                         let own = Set(meeting.lessons.map(\.key.lessonID))
                         if !planner.mayTeach(teacher) {
@@ -79,7 +73,7 @@ struct SubstitutionForms {
                         }
                     }
                     let decided = Self.changes(decision, meeting, day, without: absence.person)
-                    for change in decided { fields[change.lesson] = field }
+                    for change in decided { fields[change.lesson] = field.name }
                     changes += decided
                 }
             }
@@ -127,25 +121,25 @@ struct SubstitutionForms {
     }
 
     func edit(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let held = try await database.transaction { tx -> Day in
             let (planner, day, meeting) = try Self.named(visit, in: tx)
-            let wish = try LessonWish(form, planner, keeping: meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? []), visit)
+            let wish = try LessonWish(reader, planner, keeping: meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? []))
             let target = wish.place.day == day.day ? day : try planner.day(wish.place.day, in: tx)
             let own = Set(meeting.lessons.map(\.key.lessonID))
             let here = LessonChange.Place(day: day.day, number: meeting.slot.number)
-            if let together = try Self.together(form, meeting, day, wish, visit) {
+            if let together = try Self.together(reader, meeting, day, wish, visit) {
                 try keep(together, planner.school, visit, in: tx)
                 return day.day
             }
             var clashes = target.clashes(of: .init(meeting, at: wish.place.number, wish.content), except: own)
             var changes = meeting.changes(on: day.day) { wish.apply(to: &$0) }
-            if form["swap"] != nil, wish.place != here {
+            if reader.has(Self.changed.swap), wish.place != here {
                 let swap = Swap(meeting, of: day, to: wish.place.number, of: target, wish.content, own: own)
                 clashes = swap.clashes
                 changes += swap.others.flatMap { $0.changes(on: wish.place.day) { $0.held = here } }
             }
-            if !clashes.isEmpty, form["anyway"] == nil {
+            if !clashes.isEmpty, !reader.has(LessonWish.inputs.anyway) {
                 throw FieldErrors(["clash": clashes.map { planner.words($0, visit) }.joined(separator: " ")])
             }
             try keep(changes, planner.school, visit, in: tx)
@@ -156,17 +150,17 @@ struct SubstitutionForms {
 
     /// What the field of groups that learn together asks for; nil where it asks for nothing new.
     private static func together(
-        _ form: Form, _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, _ wish: LessonWish, _ visit: Visit
-    ) throws(FieldErrors) -> [LessonChange]? {
-        let present = meeting.slot.change?.joined
-        guard let text = form["together"], text != present?.text ?? "" else { return nil }
+        _ reader: FormReader, _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, _ wish: LessonWish, _ visit: Visit
+    ) throws -> [LessonChange]? {
+        let other = try reader.read(changed.together)
+        guard reader.has(changed.together), other != meeting.slot.change?.joined else { return nil }
         // Whoever is taken apart again has his own teacher and room, unless others were chosen with it.
-        if text.isEmpty, wish.content != meeting.content { return nil }
+        if other == nil, wish.content != meeting.content { return nil }
         guard wish.place == .init(day: day.day, number: meeting.slot.number) else {
-            throw FieldErrors(["together": visit.tr("Save this first, and the hour afterwards.")])
+            throw FieldErrors(changed.together, visit.tr("Save this first, and the hour afterwards."))
         }
-        let apart = text.isEmpty ? meeting.changes(on: day.day) { $0.restore() } : []
-        return (UUID(uuidString: text).map { joined(meeting, with: $0, on: day) } ?? apart).map { change in
+        let changes = other.map { joined(meeting, with: $0, on: day) } ?? meeting.changes(on: day.day) { $0.restore() }
+        return changes.map { change in
             var noted = change
             noted.remark = wish.remark
             return noted
@@ -188,22 +182,22 @@ struct SubstitutionForms {
 
     /// A lesson that no timetable has.
     func add(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let day = try await database.transaction { tx -> Day in
             let planner = try Planner(try visit.uuid("school"), in: tx)
-            let wish = try LessonWish(form, planner, visit)
-            guard let group = form["group"].flatMap({ UUID(uuidString: $0) }), let record = try Directory.group(group, in: tx),
-                planner.mayLearn(record)
-            else { throw FieldErrors(["group": visit.tr("Choose who learns.")]) }
+            let wish = try LessonWish(reader, planner)
+            guard let group = reader[Self.added.group], let record = try Directory.group(group, in: tx), planner.mayLearn(record) else {
+                throw FieldErrors(Self.added.group, visit.tr("Choose who learns."))
+            }
             let part =
                 record.kind == .wholeClass
                 ? nil
                 : SchoolTimetable.Part(id: group, title: record.title, classIDs: record.classIDs, isWhole: record.kind.takesWholeClasses)
             let asked = SchoolDay.Wish(classes: record.classIDs, part: part, number: wish.place.number, content: wish.content)
             // Sent again it is the same lesson; for other pupils, chosen after Back, it is another one.
-            let id = form.newID("lesson of \(group.text)", of: planner.school, at: visit.now)
+            let id = reader.form.newID("lesson of \(group.text)", of: planner.school, at: visit.now)
             let clashes = try planner.day(wish.place.day, in: tx).clashes(of: asked, except: [id])
-            if !clashes.isEmpty, form["anyway"] == nil {
+            if !clashes.isEmpty, !reader.has(LessonWish.inputs.anyway) {
                 throw FieldErrors(["clash": clashes.map { planner.words($0, visit) }.joined(separator: " ")])
             }
             let added = LessonChange(

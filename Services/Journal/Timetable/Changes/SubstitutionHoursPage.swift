@@ -63,7 +63,7 @@ struct SubstitutionHoursPage: Page {
         missedAll = missed.count > 1 ? Missed(visit.tr("All together"), month.hours.allMissed) : nil
         hasGiven = !given.isEmpty
         hasMissed = !missed.isEmpty
-        back = "\(root)/substitutions?day=\(visit.day("month") ?? visit.today)"
+        back = "\(root)/substitutions?day=\(visit.query(SubstitutionMonth.month) ?? visit.today)"
         sheet = "\(root)/substitution-hours.xlsx?month=\(first)"
     }
 }

@@ -8,6 +8,9 @@ import Web
 
 /// The hours of a school's month, teachers in the order of their names (LS-13).
 struct SubstitutionMonth: Sendable {
+    /// Any day of it.
+    static let month = Input.day("month")
+
     let first: Day
     /// The first day of the month after it.
     let next: Day
@@ -18,7 +21,7 @@ struct SubstitutionMonth: Sendable {
     /// The month that the address names, or the present one.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
         let school = try visit.uuid("school")
-        let day = visit.day("month") ?? visit.today
+        let day = visit.query(Self.month) ?? visit.today
         let first = day - (day.day - 1)
         let next = first + 31 - ((first + 31).day - 1)
         (self.first, self.next) = (first, next)

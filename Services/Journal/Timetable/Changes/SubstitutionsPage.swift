@@ -64,11 +64,23 @@ struct SubstitutionsPage: Page {
 }
 
 extension SubstitutionsPage {
+    struct Query: Inputs {
+        let day = Input.day("day")
+        /// Whose lessons are offered to be changed.
+        let schoolClass = Input.identifier("class")
+        /// At which hour a lesson is to be added.
+        let number = Input.numberOfLesson
+        let saved = Input.saved
+    }
+
+    static let query = Query()
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let isAdding = typed?["group"] != nil
-        let day = (isAdding ? typed?["day"] : typed?["from"]).flatMap { Day($0) } ?? visit.day("day") ?? visit.today
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let isAdding = form.typed != nil && !visit.path.hasSuffix("/absent-teachers")
+        let typedDay = form.reader?[isAdding ? LessonWish.inputs.day : SubstitutionForms.absence.days.first]
+        let day = typedDay ?? visit.query(Self.query.day) ?? visit.today
         let (planner, present, absences) = try await database.read { tx in
             let planner = try Planner(school, in: tx)
             let absences = try AbsentTeacher.of(school: school, from: day, to: day, in: tx)
@@ -103,21 +115,14 @@ extension SubstitutionsPage {
                 address: "\(root)/absent-teachers/\(absence.id.text)")
         }
         hasMissing = !missing.isEmpty
-        let teacher = isAdding ? nil : typed?["teacher"]
+        let (inputs, absent) = (SubstitutionForms.absence, form.ifSent(!isAdding))
         absence = [
-            .choice(
-                "teacher", visit.tr("Who does not come"),
-                [.init("", visit.tr("choose"), isChosen: teacher ?? "" == "")]
-                    + planner.staff.map { .init($0.id.text, $0.name.full, isChosen: $0.id.text == teacher) },
-                wrong: isAdding ? nil : wrong?["teacher"], id: "absent"),
-            .day("from", visit.tr("First day"), value: typed?["from"] ?? day.iso, wrong: wrong?["from"], isRequired: true),
-            .day(
-                "until", visit.tr("Last day"), value: typed?["until"] ?? "", hint: visit.tr("Nothing means one day."),
-                wrong: wrong?["until"]),
+            absent.field(inputs.teacher, among: planner.staff.map { ($0.id, $0.name.full) }, blank: visit.tr("choose"), id: "absent"),
+            absent.field(inputs.days.first, day), absent.field(inputs.days.last),
         ]
         absenceAddress = "\(root)/absent-teachers"
         hours = "\(root)/substitution-hours?month=\(day)"
-        let chosen = (isAdding ? nil : visit.query("class")).flatMap { UUID(uuidString: $0) }
+        let chosen = isAdding ? nil : visit.query(Self.query.schoolClass)
         classes = LinkRow(
             visit.tr("Classes"),
             planner.classes.map {
@@ -144,21 +149,19 @@ extension SubstitutionsPage {
                 open.map {
                     .init("+ \(visit.tr("lesson %@", $0))", "\(root)/substitutions?day=\(day)&class=\(chosen?.text ?? "")&number=\($0)#add")
                 })
-        isOpen = isAdding || typed == nil && visit.query("number") != nil
+        isOpen = isAdding || form.typed == nil && visit.query(Self.query.number) != nil
         subjects = planner.subjects(inYearWith: day)
-        let group = typed?["group"] ?? chosen?.text
         let groups = planner.classes.flatMap { schoolClass in
-            [(schoolClass.id.text, schoolClass.name.text)]
-                + planner.timetable.parts(of: schoolClass.id, inYearWith: day).map { ($0.id.text, "\(schoolClass.name.text), \($0.title)") }
+            [(schoolClass.id, schoolClass.name.text)]
+                + planner.timetable.parts(of: schoolClass.id, inYearWith: day).map { ($0.id, "\(schoolClass.name.text), \($0.title)") }
         }
-        adding =
-            [.choice("group", visit.tr("Who learns"), groups.map { .init($0.0, $0.1, isChosen: $0.0 == group) }, wrong: wrong?["group"])]
-            + LessonFieldsOfDay(planner, present, nil, isAdding ? typed : nil, isAdding ? wrong : nil, visit).all
+        let added = form.ifSent(isAdding)
+        adding = [added.field(SubstitutionForms.added.group, chosen, among: groups)] + LessonFieldsOfDay(planner, present, nil, added).all
         addAddress = "\(root)/substitutions"
-        formID = (isAdding ? typed?["id"] : nil) ?? UUID.v7(at: visit.now).text
-        clash = wrong?["clash"]
-        mayPass = clash != nil
+        formID = added.text(SubstitutionForms.added.token, UUID.v7(at: visit.now))
+        clash = added.notice(besides: adding)
+        mayPass = added.errors["clash"] != nil
         (maySwap, isSwap) = (false, false)
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 }

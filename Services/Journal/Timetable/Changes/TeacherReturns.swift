@@ -4,17 +4,22 @@ import Postgres
 import Web
 
 extension SubstitutionForms {
+    static let firstDayBack = Input.day(
+        "back", .tr("At school again from"),
+        hint: .tr("From that day on the lessons are as in the timetable. The first day of absence takes all of it back."))
+
     /// An absent teacher is there again from another day than was thought: earlier, and his lessons are his again; or later.
     func comeBack(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         let root = "/journal/schools/\(school.text)"
         let next = try await database.transaction { tx -> String in
             // Taken back already by the same form sent before.
             guard try AbsentTeacher.find(id, school: school, in: tx) != nil else { return "\(root)/substitutions" }
             let (_, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
-            guard let first = Day(form["back"] ?? ""), abs(first.days(until: absence.from)) <= AbsentTeacherReading.longest else {
-                throw FieldErrors(["back": visit.tr("Within two months of the first day.")])
+            let first = try reader.read(Self.firstDayBack)
+            guard abs(first.days(until: absence.from)) <= AbsentTeacherReading.longest else {
+                throw FieldErrors(Self.firstDayBack, visit.tr("Within two months of the first day."))
             }
             let lessons = days.filter { $0.day >= first }.flatMap { day in
                 day.lessons(of: absence.person).map { (day: day.day, meeting: $0) }

@@ -6,6 +6,13 @@ import Web
 
 /// Where the deputy head brings in a timetable that another program has made.
 struct BringTimetablePage: Page {
+    /// What came of the file before.
+    struct Query: Inputs {
+        let taken = Input.tick("taken", value: "1")
+        let left = Input.whole("left", in: 0...1_000_000)
+    }
+
+    static let query = Query()
     static let template = "timetable-files/bring"
     let title: String
     let section = "timetable"
@@ -18,20 +25,15 @@ struct BringTimetablePage: Page {
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let calendar = try await database.read { try SchoolCalendar.of(school: school, in: $0) }
         let first = max(visit.today, calendar.firstDay(ofYearWith: visit.today))
         title = visit.tr("Bring in a timetable")
-        file = .file(
-            "file", visit.tr("The file"), accept: ".xlsx,.xls,.ods,.csv,.txt,.xml",
-            hint: visit.tr("The table that hangs in the hall, a list of lessons, or a file of aSc Timetables, FET or XHSTT."),
-            wrong: wrong?["file"], isRequired: true)
-        from = .day(
-            "from", visit.tr("Holds from"), value: typed?["from"] ?? first.iso, hint: visit.tr("Days before stay as they were."),
-            wrong: wrong?["from"], isRequired: true)
+        file = form.field(TimetableFileForms.file)
+        from = form.field(TimetableFileForms.from, first)
         address = "/journal/schools/\(school.text)/timetable-files"
-        taken = visit.query("taken") == nil ? nil : visit.tr("The timetable is taken. Families and teachers see it already.")
-        left = visit.query("left").flatMap { Int($0) }.map {
+        taken = visit.isAsked(Self.query.taken) ? visit.tr("The timetable is taken. Families and teachers see it already.") : nil
+        left = visit.query(Self.query.left).map {
             visit.trn($0, "%d lesson has no class here and was left out.", "%d lessons have no class here and were left out.")
         }
     }

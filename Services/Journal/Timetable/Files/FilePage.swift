@@ -43,7 +43,7 @@ struct FilePage: Page {
 extension FilePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("file"))
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (file, names, matched, difference, planner) = try await database.read { tx in
             guard let file = try BroughtFile.find(id, school: school, in: tx) else { throw Problem.notFound }
             let names = try NameBook(school, in: tx)
@@ -55,7 +55,7 @@ extension FilePage {
         title = visit.tr("New timetable")
         detail = "\(file.name), \(visit.trn(file.timetable.lessons.count, "%d lesson", "%d lessons"))"
         func field(_ name: NameBook.Name, _ count: Int?) -> Field {
-            NameFields.field(name, count, names, matched, typed: typed, visit)
+            NameFields.field(name, count, names, matched, form)
         }
         let order = { (name: NameBook.Name) in (NameBook.Kind.allCases.firstIndex(of: name.kind) ?? 0, name.text) }
         self.names = matched.unknown.sorted { order($0.key) < order($1.key) }.map { field($0.key, $0.value) }
@@ -80,9 +80,7 @@ extension FilePage {
         mayTake = !parts.isEmpty
         isNobody = matched.wishes.isEmpty
         isSame = parts.isEmpty && !matched.wishes.isEmpty
-        from = .day(
-            "from", visit.tr("Holds from"), value: typed?["from"] ?? file.from.iso, hint: visit.tr("Days before stay as they were."),
-            wrong: wrong?["from"], isRequired: true)
+        from = form.field(TimetableFileForms.from, file.from)
         alarm = wrong?["names"]
         address = "/journal/schools/\(school.text)/timetable-files/\(id.text)"
         bring = "/journal/schools/\(school.text)/timetable-files"
@@ -110,14 +108,18 @@ extension FileTimetable.Left.Reason {
 enum NameFields {
     private static let root = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
+    /// What is sent for a name that nobody has explained yet.
+    static let unanswered = "?"
+    /// A row for each name: an identifier or a subject; empty for what is left out.
+    static let meaning = Input.storedName("name-{row}").or("")
+
     /// Of a name that may have any letters the field's name has none.
-    static func name(_ name: NameBook.Name) -> String {
-        "name-\(UUID.derived(from: root, "\(name.kind.rawValue) \(name.text)").text)"
+    static func input(_ name: NameBook.Name) -> Input<String> {
+        meaning.row(UUID.derived(from: root, "\(name.kind.rawValue) \(name.text)").text)
     }
 
-    static func field(
-        _ name: NameBook.Name, _ count: Int?, _ names: NameBook, _ matched: MatchedTimetable, typed: Form?, _ visit: Visit
-    ) -> Field {
+    static func field(_ name: NameBook.Name, _ count: Int?, _ names: NameBook, _ matched: MatchedTimetable, _ form: FormRenderer) -> Field {
+        let visit = form.visit
         let (label, none, choices): (String, String, [(String, String)]) =
             switch name.kind {
             case .schoolClass: (visit.tr("Class «%@»", name.text), visit.tr("leave out"), names.classes.map { ($0.id.text, $0.name.text) })
@@ -129,11 +131,10 @@ enum NameFields {
                 )
             case .group: (name.text, visit.tr("a new group"), matched.candidates[name] ?? [])
             }
-        let chosen = typed?[self.name(name)] ?? names.said[name] ?? (name.kind == .subject ? name.text : "?")
-        let open = names.said[name] == nil && name.kind != .subject ? [Field.Choice("?", visit.tr("choose"), isChosen: chosen == "?")] : []
-        return .choice(
-            self.name(name), label,
-            open + [.init("", none, isChosen: chosen == "")] + choices.map { .init($0.0, $0.1, isChosen: $0.0 == chosen) },
+        let known = names.said[name] ?? (name.kind == .subject ? name.text : nil)
+        let open: [(String, String)] = known == nil ? [(unanswered, visit.tr("choose"))] : []
+        return form.field(
+            input(name), known ?? unanswered, among: open + [("", none)] + choices, label: label,
             hint: count.map { visit.trn($0, "%d lesson", "%d lessons") })
     }
 }

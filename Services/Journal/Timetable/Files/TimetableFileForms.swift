@@ -11,23 +11,21 @@ struct TimetableFileForms {
     let database: Database
     let outbox: Outbox
 
-    private static func from(_ form: Form, _ visit: Visit) throws(FieldErrors) -> Day {
-        guard let day = Day(form["from"] ?? ""), abs(day.days(until: visit.today)) <= 400 else {
-            throw FieldErrors(["from": visit.tr("A day of this school year or the next.")])
-        }
-        return day
-    }
+    static let file = Input.file(
+        "file", .tr("The file"), accept: ".xlsx,.xls,.ods,.csv,.txt,.xml",
+        hint: .tr("The table that hangs in the hall, a list of lessons, or a file of aSc Timetables, FET or XHSTT.")
+    ).checked(.tr("Choose a file.")) { file, _ in !file.content.isEmpty }
+    static let from = Input.holdsFrom
+    static let take = Input.yesWhenSent("take")
 
     func bring(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let form = try await visit.form()
-        let from = try Self.from(form, visit)
-        guard let file = form.file("file"), !file.content.isEmpty else { throw FieldErrors(["file": visit.tr("Choose a file.")]) }
+        let (file, from) = try await visit.formReader().read(Self.file, Self.from)
         let timetable: FileTimetable
         do throws(FileTimetable.Refused) { timetable = try await FileTimetable.read(file.content, name: file.name) } catch {
-            throw FieldErrors(["file": Self.words(error, visit)])
+            throw FieldErrors(Self.file, Self.words(error, visit))
         }
-        guard !timetable.lessons.isEmpty else { throw FieldErrors(["file": visit.tr("There is no lesson in this file.")]) }
+        guard !timetable.lessons.isEmpty else { throw FieldErrors(Self.file, visit.tr("There is no lesson in this file.")) }
         let brought = BroughtFile(id: .v7(at: visit.now), name: file.name, timetable: timetable, from: from)
         try await database.transaction { try brought.save(school: school, by: visit.viewer.personID, at: visit.now, in: $0) }
         return .seeOther("/journal/schools/\(school.text)/timetable-files/\(brought.id.text)")
@@ -46,8 +44,8 @@ struct TimetableFileForms {
     /// What names mean is remembered; with `take` the timetable holds.
     func decide(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("file"))
-        let form = try await visit.form()
-        let from = try Self.from(form, visit)
+        let reader = try await visit.formReader()
+        let from = try reader.read(Self.from)
         // Nil while nothing was taken; else how many lessons have no class here.
         let left = try await database.transaction { [outbox] tx -> Int? in
             guard let file = try BroughtFile.find(id, school: school, in: tx) else { throw Problem.notFound }
@@ -56,12 +54,18 @@ struct TimetableFileForms {
             var names = try NameBook(school, in: tx)
             var matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             var said: [NameBook.Name: String] = [:]
+            var errors = FieldErrors()
             for name in matched.explained.union(matched.unknown.keys) {
+                let input = NameFields.input(name)
                 // What nobody has chosen stays open.
-                if let meaning = form[NameFields.name(name)], meaning != "?", names.can(name, mean: meaning) { said[name] = meaning }
+                guard reader.has(input), let meaning = reader.read(input, noting: &errors), meaning != NameFields.unanswered else {
+                    continue
+                }
+                if names.can(name, mean: meaning) { said[name] = meaning }
             }
+            try errors.throwIfAny()
             try NameBook.say(said, school: school, in: tx)
-            guard form["take"] != nil else { return nil }
+            guard reader.has(Self.take) else { return nil }
             names = try NameBook(school, in: tx)
             matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             // TI-3: nothing is saved while it is not known which group is meant.

@@ -8,6 +8,9 @@ import Web
 
 /// What the deputy head changes in the standing timetable, lesson by lesson. Every form may be sent twice: the second time changes nothing.
 struct LineForms {
+    static let added = AddedLessonInputs()
+    static let last = Input.nearDay("last", .tr("Last day"), hint: .tr("After it the hour is free."))
+
     let database: Database
     let outbox: Outbox
 
@@ -31,33 +34,33 @@ struct LineForms {
 
     /// Whatever stands in the way is said before anything is saved; the deputy head may know better.
     private static func check(
-        _ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil, _ form: Form, _ planner: Planner,
-        _ visit: Visit,
-        in transaction: borrowing Transaction
+        _ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil, _ reader: FormReader,
+        _ planner: Planner, in transaction: borrowing Transaction
     ) throws {
-        guard form["anyway"] == nil else { return }
+        guard !reader.has(LineWish.inputs.anyway) else { return }
+        let visit = reader.visit
         let clashes = try LineClashes(planner.timetable, from: line.from ?? visit.today, in: transaction)
             .of(line, learning: part, insteadOf: old)
         if !clashes.isEmpty { throw FieldErrors(["clash": clashes.map { planner.words($0, visit) }.joined(separator: " ")]) }
     }
 
     func add(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         return try await save(visit) { planner, tx in
-            let shown = visit.query("class").flatMap { UUID(uuidString: $0) }
-            let wish = try LineWish(form, planner, visit)
-            guard let group = form["group"].flatMap({ UUID(uuidString: $0) }), let record = try Directory.group(group, in: tx),
+            let shown = visit.query(WeekLessonsPage.schoolClass)
+            let wish = try LineWish(reader, planner)
+            guard let group = reader[Self.added.group], let record = try Directory.group(group, in: tx),
                 planner.mayLearn(record), [.wholeClass, .subgroup, .merged].contains(record.kind)
-            else { throw FieldErrors(["group": visit.tr("Choose who learns.")]) }
+            else { throw FieldErrors(Self.added.group, visit.tr("Choose who learns.")) }
             let part =
                 record.kind == .wholeClass
                 ? nil
                 : SchoolTimetable.Part(id: group, title: record.title, classIDs: record.classIDs, isWhole: record.kind.takesWholeClasses)
             if let own = record.subject, own.lowercased() != wish.subject.lowercased() {
-                throw FieldErrors(["subject": visit.tr("This group learns %@.", own)])
+                throw FieldErrors(LineWish.inputs.subject, visit.tr("This group learns %@.", own))
             }
-            let line = wish.line(form.newID("line", of: planner.school, at: visit.now), of: group, until: nil)
-            try Self.check(line, learning: part, form, planner, visit, in: tx)
+            let line = wish.line(reader.form.newID("line", of: planner.school, at: visit.now), of: group, until: nil)
+            try Self.check(line, learning: part, reader, planner, in: tx)
             try ReviseLine.save(line, school: planner.school, in: tx)
             return shown ?? record.classIDs.first
         }
@@ -65,18 +68,19 @@ struct LineForms {
 
     func change(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("line")
-        let form = try await visit.form()
+        let reader = try await visit.formReader()
         return try await save(visit) { planner, tx in
-            let day = Day(form["from"] ?? "")
+            let day = reader[LineWish.inputs.from]
             guard let line = try ReviseLine.named(id, from: day, school: planner.school, in: tx) else { throw Problem.notFound }
-            let wish = try LineWish(form, planner, keeping: line.teachers, visit)
+            let wish = try LineWish(reader, planner, keeping: line.teachers)
             let wished: TimetableLine
             do throws(ReviseLine.Refused) { wished = try ReviseLine.wished(wish, for: line) } catch {
                 switch error {
-                case .ended(let last): throw FieldErrors(["from": visit.tr("This lesson is held until %@ only.", visit.format.date(last))])
+                case .ended(let last):
+                    throw FieldErrors(LineWish.inputs.from, visit.tr("This lesson is held until %@ only.", visit.format.date(last)))
                 }
             }
-            try Self.check(wished, learning: planner.timetable.part(line.group), insteadOf: line.id, form, planner, visit, in: tx)
+            try Self.check(wished, learning: planner.timetable.part(line.group), insteadOf: line.id, reader, planner, in: tx)
             try ReviseLine.change(line, to: wished, school: planner.school, in: tx)
             return planner.timetable.classes(of: line.group).first
         }
@@ -84,10 +88,7 @@ struct LineForms {
 
     func end(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("line")
-        let form = try await visit.form()
-        guard let last = Day(form["last"] ?? ""), abs(last.days(until: visit.today)) <= 400 else {
-            throw FieldErrors(["last": visit.tr("A day of this school year or the next.")])
-        }
+        let last = try await visit.formReader().read(Self.last)
         return try await save(visit) { planner, tx in
             guard let line = try TimetableLine.find(id, school: planner.school, in: tx) else { throw Problem.notFound }
             try ReviseLine.end(line, after: last, in: tx)

@@ -25,7 +25,7 @@ struct LinePage: Page {
 extension LinePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("line"))
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let today = visit.today
         let (planner, line, clashes) = try await database.read { tx in
             guard let line = try TimetableLine.find(id, school: school, in: tx) else { throw Problem.notFound }
@@ -36,7 +36,7 @@ extension LinePage {
         let begin = planner.timetable.calendar.firstDay(ofYearWith: today)
         title = "\(planner.who(line.group)) \(line.subject)"
         when = "\(visit.format.weekday(Day(daysSince1970: 3 + line.weekday))), \(visit.tr("lesson %@", line.number))"
-        fields = LineFields(planner, clashes, line, of: classes, from: max(today, begin, line.from ?? today), typed, wrong, visit).all
+        fields = LineFields(planner, clashes, line, of: classes, from: max(today, begin, line.from ?? today), form).all
         clash = wrong?["clash"]
         let here = "/journal/schools/\(school.text)/timetable-lines/\(id.text)"
         address = here
@@ -48,9 +48,7 @@ extension LinePage {
             return links.isEmpty ? nil : FreeHours(title: day, hours: LinkRow(day, links))
         }
         hasFree = !free.isEmpty
-        last = .day(
-            "last", visit.tr("Last day"), value: typed?["last"] ?? line.until?.iso ?? "", hint: visit.tr("After it the hour is free."),
-            wrong: wrong?["last"], isRequired: true)
+        last = form.field(LineForms.last, line.until)
         back = "/journal/schools/\(school.text)/timetable-lines" + (classes.first.map { "?class=\($0.text)" } ?? "")
     }
 }

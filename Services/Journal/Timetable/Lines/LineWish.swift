@@ -14,45 +14,39 @@ struct LineWish: Sendable, Equatable {
     /// The first day on which it is so.
     let from: Day
 
+    struct Fields: Inputs {
+        let from = Input.holdsFrom
+        let weekday = Input.whole("weekday", .tr("Day"), in: 1...7).explained(.tr("Choose a day of the week."))
+        let number = Input.numberOfLesson
+        let subject = Input.typedSubject
+        let teachers = Input.teachersOfLesson("teacher", .tr("Teacher"))
+        let second = Input.teachersOfLesson("second", .tr("One more teacher"))
+        let rooms = Input.line("room", .tr("Room"), maximumLength: 80).or("")
+        let weeks = Input.line("weeks", .tr("Weeks"), maximumLength: 12)
+            .converted(.tr("Choose one."), read: { WeekMask($0) }, written: \.text).or(.everyWeek)
+        /// It is saved although something stands in the way.
+        let anyway = LessonWish.inputs.anyway
+    }
+
+    static let inputs = Fields()
+
     /// - Parameter present: who teaches the lesson already: he may stay in it, also when he has left the school.
-    init(_ form: Form, _ planner: Planner, keeping present: [UUID] = [], _ visit: Visit) throws(FieldErrors) {
-        var wrong = FieldErrors()
-        func line(_ name: String) -> String { (form[name] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ") }
-        func list(_ text: String) -> [String] {
-            text.split(whereSeparator: { $0 == "," || $0 == ";" }).map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
-        }
-        let subject = line("subject")
-        if subject.isEmpty || subject.count > LessonWish.longestSubject {
-            wrong["subject"] = visit.tr("Write up to %@ characters.", LessonWish.longestSubject)
-        }
-        let room = line("room")
-        if room.count > 80 { wrong["room"] = visit.tr("Write up to %@ characters.", 80) }
-        // Those who teach it together are one choice; one more may come.
+    init(_ reader: FormReader, _ planner: Planner, keeping present: [UUID] = []) throws {
+        let inputs = Self.inputs
+        var errors = FieldErrors()
         var teachers: [UUID] = []
-        for field in ["teacher", "second"] {
-            for text in list(line(field)) {
-                guard let teacher = UUID(uuidString: text), planner.mayTeach(teacher) || present.contains(teacher) else {
-                    wrong[field] = visit.tr("Choose the teacher.")
-                    continue
-                }
+        for input in [inputs.teachers, inputs.second] {
+            for teacher in reader.read(input, noting: &errors) ?? [] {
+                if !planner.mayTeach(teacher), !present.contains(teacher) { errors[input] = reader.visit.tr("Choose the teacher.") }
                 if !teachers.contains(teacher) { teachers.append(teacher) }
             }
         }
-        let weekday = Int(form["weekday"] ?? "").flatMap { (1...7).contains($0) ? $0 : nil }
-        if weekday == nil { wrong["weekday"] = visit.tr("Choose a day of the week.") }
-        let number = Int(form["number"] ?? "").flatMap { (0...14).contains($0) ? $0 : nil }
-        if number == nil { wrong["number"] = visit.tr("A lesson from 0 to 14.") }
-        let from = Day(form["from"] ?? "").flatMap { abs($0.days(until: visit.today)) <= 400 ? $0 : nil }
-        if from == nil { wrong["from"] = visit.tr("A day of this school year or the next.") }
-        try wrong.throwIfAny()
-        guard let weekday, let number, let from else { throw wrong }
-        self.weekday = weekday
-        self.number = number
-        self.subject = subject
-        rooms = list(room)
+        let room: String
+        (from, weekday, number, subject, room) = try reader.read(
+            inputs.from, inputs.weekday, inputs.number, inputs.subject, inputs.rooms, besides: errors)
+        rooms = room.split { $0 == "," || $0 == ";" }.map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
         self.teachers = teachers
-        weeks = WeekMask(form["weeks"] ?? "") ?? .everyWeek
-        self.from = from
+        weeks = reader[inputs.weeks] ?? .everyWeek
     }
 
     /// The line that it would be.

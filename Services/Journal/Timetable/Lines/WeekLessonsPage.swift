@@ -43,10 +43,12 @@ struct WeekLessonsPage: Page {
 }
 
 extension WeekLessonsPage {
+    static let schoolClass = Input.identifier("class")
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let asked = (typed?["class"] ?? visit.query("class")).flatMap { UUID(uuidString: $0) }
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let asked = visit.query(Self.schoolClass)
         let today = visit.today
         let (planner, chosen, clashes, lines, groups) = try await database.read { tx in
             let planner = try Planner(school, in: tx)
@@ -83,19 +85,18 @@ extension WeekLessonsPage {
         isEmpty = lines.isEmpty
         let isEarly = lines.contains { $0.number == 0 }
         warning = isEarly ? visit.tr("A lesson 0 stands in the week: lessons should not begin before the first.") : nil
-        let group = typed?["group"] ?? chosen.id.text
         let learners =
-            [(chosen.id.text, chosen.name.text)]
-            + groups.map { ($0.id.text, $0.kind.takesWholeClasses ? $0.title : "\(chosen.name.text), \($0.subject ?? ""): \($0.title)") }
+            [(chosen.id, chosen.name.text)]
+            + groups.map { ($0.id, $0.kind.takesWholeClasses ? $0.title : "\(chosen.name.text), \($0.subject ?? ""): \($0.title)") }
         adding =
-            [.choice("group", visit.tr("Who learns"), learners.map { .init($0.0, $0.1, isChosen: $0.0 == group) }, wrong: wrong?["group"])]
-            + LineFields(planner, clashes, nil, of: [chosen.id], from: max(today, begin), typed, wrong, visit).all
+            [form.field(LineForms.added.group, chosen.id, among: learners)]
+            + LineFields(planner, clashes, nil, of: [chosen.id], from: max(today, begin), form).all
         subjects = planner.subjects(inYearWith: today)
         address = "\(root)?class=\(chosen.id.text)"
-        formID = typed?["id"] ?? UUID.v7(at: visit.now).text
+        formID = form.text(LineForms.added.token, UUID.v7(at: visit.now))
         clash = wrong?["clash"]
-        isAdding = wrong != nil || visit.query("number") != nil
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        isAdding = wrong != nil || visit.query(LineWish.inputs.number) != nil
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     /// `1 группа, А. П. Ветрова, 214, чётные недели, с 11 января`.

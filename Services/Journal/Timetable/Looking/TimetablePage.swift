@@ -64,12 +64,22 @@ struct TimetablePage: Page {
 }
 
 extension TimetablePage {
+    struct Query: Inputs {
+        /// Any day of it.
+        let week = Input.day("week")
+        /// Whose timetable, as ``TimetableChoice`` reads it.
+        let of = Input.storedName("of")
+        let school = Input.identifier("school")
+    }
+
+    static let inputs = Query()
+
     init(for visit: Visit, _ database: Database) async throws {
         let today = visit.today
-        let monday = (visit.day("week") ?? today).monday
+        let monday = (visit.query(Self.inputs.week) ?? today).monday
         let viewer = visit.viewer
-        let asked = TimetableChoice(visit.query("of") ?? "")
-        let school = visit.query("school").flatMap { UUID(uuidString: $0) }
+        let asked = TimetableChoice(visit.query(Self.inputs.of) ?? "")
+        let school = visit.query(Self.inputs.school)
         let read = try await database.read { tx in
             try TimetableReading(viewer, asked, school: school, week: monday, at: visit.now, today: today, in: tx)
         }

@@ -7,6 +7,14 @@ import Web
 
 /// What the deputy head says about terms, days and bells. Sending a form twice changes nothing the second time.
 struct SchoolYearForms {
+    static let term = TermInputs()
+    static let unusualDay = UnusualDayInputs()
+    static let bell = BellInputs()
+    static let shortDay = ShortDayInputs()
+    static let weekCount = WeekCountInputs()
+    /// The classes of the second shift.
+    static let late = Input.identifier("late").many
+
     let database: Database
     let outbox: Outbox
 
@@ -23,22 +31,19 @@ struct SchoolYearForms {
 
     /// The terms of this year as the list says, and no others; earlier years stay.
     func terms(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let (reader, inputs) = (try await visit.formReader(), Self.term)
         var wrong = FieldErrors()
         var terms: [SchoolCalendar.Term] = []
-        for index in 0..<20 {
-            // A line without a name is none.
-            guard let name = form["name-\(index)"]?.trimmingCharacters(in: .whitespaces), !name.isEmpty, name.count <= 40 else { continue }
-            let (starts, ends) = (Day(form["starts-\(index)"] ?? ""), Day(form["ends-\(index)"] ?? ""))
-            let grades = GradeRange.read(form["grades-\(index)"] ?? "")
-            if starts == nil { wrong["starts-\(index)"] = visit.tr("A day, please.") }
-            if ends == nil { wrong["ends-\(index)"] = visit.tr("A day, please.") }
-            if let starts, let ends, ends < starts { wrong["ends-\(index)"] = visit.tr("Not before the first day.") }
-            if grades == nil { wrong["grades-\(index)"] = visit.tr("Grades like 10–11, or nothing for all.") }
+        for row in TermInputs.rows {
+            guard let name = reader.read(inputs.name.row(row), noting: &wrong) else { continue }
+            let (first, last) = (inputs.starts.row(row), inputs.ends.row(row))
+            let (starts, ends) = (reader.read(first, noting: &wrong), reader.read(last, noting: &wrong))
+            let grades = reader.read(inputs.grades.row(row), noting: &wrong)
+            if let starts, let ends, ends < starts { wrong[last] = visit.tr("Not before the first day.") }
             guard let starts, let ends, let grades, starts <= ends else { continue }
-            if SchoolCalendar.Term.isTooLong(starts, ends) { wrong["ends-\(index)"] = visit.tr("No term is so long: check the years.") }
+            if SchoolCalendar.Term.isTooLong(starts, ends) { wrong[last] = visit.tr("No term is so long: check the years.") }
             if let other = terms.first(where: { $0.starts <= ends && starts <= $0.ends && GradeRange.meet($0.grades, grades) }) {
-                wrong["starts-\(index)"] = visit.tr("It overlaps «%@».", other.name)
+                wrong[first] = visit.tr("It overlaps «%@».", other.name)
             }
             terms.append(.init(name: name, starts: starts, ends: ends, grades: grades))
         }
@@ -60,12 +65,8 @@ struct SchoolYearForms {
     }
 
     func addDay(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let day = Day(form["day"] ?? ""), abs(day.days(until: visit.today)) <= 400 else {
-            throw FieldErrors(["day": visit.tr("A day of this school year or the next.")])
-        }
-        guard let works = Int(form["works"] ?? ""), (0...7).contains(works) else { throw Problem.badRequest }
-        let reason = String((form["reason"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines).prefix(80))
+        let inputs = Self.unusualDay
+        let (day, works, reason) = try await visit.formReader().read(inputs.day, inputs.works, inputs.reason)
         return try await save(visit) { school, tx in
             try tx.execute(
                 """
@@ -83,28 +84,27 @@ struct SchoolYearForms {
     }
 
     func bells(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let shift = Int(form["shift"] ?? ""), (1...3).contains(shift), let weekday = Int(form["weekday"] ?? ""),
-            (0...7).contains(weekday)
-        else {
+        let (reader, inputs) = (try await visit.formReader(), Self.bell)
+        // The page has them hidden. A variant that cannot be read never means the bells of every day.
+        guard let (shift, weekday, variant) = try? reader.read(inputs.plan.shift, inputs.plan.weekday, inputs.plan.variant) else {
             throw Problem.badRequest
         }
         var wrong = FieldErrors()
         var bells: [Int: SchoolBells.Bell] = [:]
         for number in 0...14 {
-            let (from, to) = (form["from-\(number)"] ?? "", form["to-\(number)"] ?? "")
-            guard !from.isEmpty || !to.isEmpty else { continue }
-            guard let starts = TimeOfDay(from), let ends = TimeOfDay(to), starts < ends else {
-                wrong["to-\(number)"] = visit.tr("A time after the beginning.")
+            let (from, to) = (inputs.from.row(number), inputs.to.row(number))
+            let (starts, ends) = (reader.read(from, noting: &wrong), reader.read(to, noting: &wrong))
+            guard starts != nil || ends != nil, wrong[from] == nil, wrong[to] == nil else { continue }
+            guard let starts, let ends, starts < ends else {
+                wrong[to] = visit.tr("A time after the beginning.")
                 continue
             }
             if let other = bells.first(where: { $0.value.starts < ends && starts < $0.value.ends }) {
-                wrong["from-\(number)"] = visit.tr("Lesson %@ is at that time.", other.key)
+                wrong[from] = visit.tr("Lesson %@ is at that time.", other.key)
             }
             bells[number] = .init(starts: starts, ends: ends)
         }
         let plan = SchoolBells.Plan(shift: shift, weekday: weekday)
-        let variant = form["variant"].flatMap { UUID(uuidString: $0) }
         if bells.isEmpty, variant == nil, wrong.messages.isEmpty, plan == .init() {
             wrong["bells"] = visit.tr("Without bells nobody knows when lessons are.")
         }
@@ -122,7 +122,7 @@ struct SchoolYearForms {
 
     /// Which classes learn in the second shift.
     func shifts(_ visit: Visit) async throws -> Answer {
-        let late = Set(try await visit.form().all("late").compactMap { UUID(uuidString: $0) })
+        guard let late = try await visit.formReader()[Self.late].map({ Set($0) }) else { throw Problem.badRequest }
         return try await save(visit, "&shift=2") { school, tx in
             let known = try Directory.classes(ofSchool: school, in: tx).map(\.id).filter(late.contains)
             try tx.execute("delete from class_shift where school_id = \(school)")

@@ -64,7 +64,7 @@ extension SchoolYearPage {
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (calendar, ringing, all) = try await database.read { tx in
             (
                 try SchoolCalendar.of(school: school, in: tx), try SchoolBells.of(school: school, in: tx),
@@ -80,32 +80,14 @@ extension SchoolYearPage {
         termList = ListDoor.terms.address(of: school)
         dayList = ListDoor.unusualDays.address(of: school)
         bellList = ListDoor.bells.address(of: school)
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
 
         let isNew = calendar.terms.isEmpty
         proposal =
             isNew || ringing.plans.isEmpty
             ? visit.tr("These are the terms and bells of most schools. Check them, and save the terms and the bells.") : nil
         let known = isNew ? UsualYear.terms(from: begin) : calendar.terms.filter { $0.ends >= begin }
-        terms = (0..<(known.count + Self.spareTerms)).map { index in
-            let term = known.indices.contains(index) ? known[index] : nil
-            func value(_ name: String, _ now: String?) -> String { typed?["\(name)-\(index)"] ?? now ?? "" }
-            let tooLong = typed == nil && term?.isCut == true ? visit.tr("No term is so long: check the years.") : nil
-            return Line(
-                title: term?.name ?? visit.tr("one more"),
-                fields: [
-                    .text("name-\(index)", visit.tr("Name"), value: value("name", term?.name), autocomplete: "off", most: 40),
-                    .day(
-                        "starts-\(index)", visit.tr("First day"), value: value("starts", term?.starts.iso), wrong: wrong?["starts-\(index)"]
-                    ),
-                    .day(
-                        "ends-\(index)", visit.tr("Last day"), value: value("ends", term?.ends.iso),
-                        wrong: wrong?["ends-\(index)"] ?? tooLong),
-                    .text(
-                        "grades-\(index)", visit.tr("Grades"), value: value("grades", term.map { GradeRange.text($0.grades) }),
-                        wrong: wrong?["grades-\(index)"], autocomplete: "off", placeholder: visit.tr("all"), most: 20),
-                ])
-        }
+        terms = (0..<(known.count + Self.spareTerms)).map { Self.line($0, known.indices.contains($0) ? known[$0] : nil, form) }
         wrongTerms = wrong?["terms"]
         special = calendar.unusual.filter { $0.key >= begin }.sorted { $0.key < $1.key }.map { day, unusual in
             SpecialDay(
@@ -117,28 +99,21 @@ extension SchoolYearPage {
                 .filter { !$0.isEmpty }.joined(separator: ", "),
                 address: "\(root)/days/\(day)/end")
         }
+        let unusual = SchoolYearForms.unusualDay
+        let weekdayLessons = (1...6).map { ($0, visit.tr("lessons of %@", format.weekday(Day(daysSince1970: 3 + $0)))) }
         addingDay = [
-            .day("day", visit.tr("Day"), value: typed?["day"] ?? "", wrong: wrong?["day"], isRequired: true),
-            .choice(
-                "works", visit.tr("What is there"),
-                [.init("0", visit.tr("no lessons"), isChosen: typed?["works"] == "0")]
-                    + (1...6).map {
-                        .init(
-                            "\($0)", visit.tr("lessons of %@", format.weekday(Day(daysSince1970: 3 + $0))),
-                            isChosen: typed?["works"] == "\($0)")
-                    }),
-            .text("reason", visit.tr("Why"), value: typed?["reason"] ?? "", autocomplete: "off", most: 80),
+            form.field(unusual.day), form.field(unusual.works, among: [(0, visit.tr("no lessons"))] + weekdayLessons),
+            form.field(unusual.reason),
         ]
-        week = WeekCount(calendar, address: root, typed, wrong, visit)
+        week = WeekCount(calendar, address: root, form)
         short = ringing.shortDays.filter { $0.key >= begin }.sorted { $0.key < $1.key }.map { day, variant in
             SpecialDay(title: format.longDate(day), detail: ringing.variants[variant]?.name ?? "", address: "\(root)/short-days/\(day)/end")
         }
         hasShort = !short.isEmpty
-        addingShort = ShortDayFields.all(ringing, typed, wrong, visit)
-        let rare = (typed?["variant"] ?? visit.query("variant")).flatMap { UUID(uuidString: $0) }.flatMap { ringing.variants[$0] }
-        let plan = SchoolBells.Plan(
-            shift: (typed?["shift"] ?? visit.query("shift")).flatMap { Int($0) }.flatMap { (1...3).contains($0) ? $0 : nil } ?? 1,
-            weekday: (typed?["weekday"] ?? visit.query("weekday")).flatMap { Int($0) }.flatMap { (0...7).contains($0) ? $0 : nil } ?? 0)
+        addingShort = ShortDayFields.all(ringing, form)
+        let bell = SchoolYearForms.bell
+        let rare = (form.reader ?? visit.queryReader)[bell.plan.variant].flatMap { ringing.variants[$0] }
+        let plan = SchoolBells.Plan(shift: form.sentOrLinked(bell.plan.shift) ?? 1, weekday: form.sentOrLinked(bell.plan.weekday) ?? 0)
         (shift, weekday, variant) = (plan.shift, plan.weekday, rare?.id.text ?? "")
         let also = rare.map { "&variant=\($0.id.text)" } ?? ""
         shifts = LinkRow(
@@ -157,15 +132,11 @@ extension SchoolYearPage {
         weekdays = LinkRow(visit.tr("Days"), weekly + variants)
         let usual = ringing.plans.isEmpty && plan == .init() ? UsualYear.bells : [:]
         let rings = rare.map { $0.bells[plan.shift] ?? [:] } ?? ringing.plans[plan] ?? usual
-        bells = (0...9).map { number in
-            func field(_ name: String, _ label: String, _ time: TimeOfDay?) -> Field {
-                .text(
-                    "\(name)-\(number)", label, value: typed?["\(name)-\(number)"] ?? time?.iso ?? "", wrong: wrong?["\(name)-\(number)"],
-                    type: "time")
-            }
-            return Line(
+        // A bell that had no row would be gone with the next saving.
+        bells = (0...max(9, rings.keys.max() ?? 0)).map { number in
+            Line(
                 title: visit.tr("lesson %@", number),
-                fields: [field("from", visit.tr("Begins"), rings[number]?.starts), field("to", visit.tr("Ends"), rings[number]?.ends)])
+                fields: [form.field(bell.from.row(number), rings[number]?.starts), form.field(bell.to.row(number), rings[number]?.ends)])
         }
         wrongBells = wrong?["bells"]
         let late = Set(ringing.shifts.filter { $0.value == 2 }.keys)
@@ -173,5 +144,20 @@ extension SchoolYearPage {
         // LS-10: the school decides, and knows what it does.
         let young = all.filter { late.contains($0.id) && [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
         warning = young.isEmpty ? nil : visit.tr("These grades should learn in the first shift: %@.", young.joined(separator: ", "))
+    }
+
+    /// - Parameter term: nil for a spare row.
+    private static func line(_ row: Int, _ term: SchoolCalendar.Term?, _ sent: FormRenderer) -> Line {
+        let (inputs, visit) = (SchoolYearForms.term, sent.visit)
+        // A row may stay empty.
+        let (starts, ends) = (inputs.starts.row(row).optional, inputs.ends.row(row).optional)
+        let tooLong = FieldErrors(ends, visit.tr("No term is so long: check the years."))
+        let form = sent.typed == nil && term?.isCut == true ? FormRenderer(for: visit, typed: nil, errors: tooLong) : sent
+        return Line(
+            title: term?.name ?? visit.tr("one more"),
+            fields: [
+                form.field(inputs.name.row(row), term?.name), form.field(starts, term?.starts), form.field(ends, term?.ends),
+                form.field(inputs.grades.row(row), term?.grades),
+            ])
     }
 }

@@ -5,15 +5,12 @@ import Web
 
 /// What the page of the year asks of a short day: which one, and what rings then.
 enum ShortDayFields {
-    static func all(_ bells: SchoolBells, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> [Field] {
-        let known = bells.variants.values.sorted { $0.name < $1.name }.map { ($0.id.text, $0.name) }
-        let new = BellVariant.lengths.map { ("\($0)", name($0, visit)) }.filter { one in !known.contains { $0.1 == one.1 } }
-        return [
-            .day("short", visit.tr("Day"), value: typed?["short"] ?? "", wrong: wrong?["short"], isRequired: true),
-            .choice(
-                "ring", visit.tr("What rings"), (known + new).map { .init($0.0, $0.1, isChosen: $0.0 == typed?["ring"]) },
-                hint: visit.tr("The breaks stay as they are. Below you can change each bell.")),
-        ]
+    static func all(_ bells: SchoolBells, _ form: FormRenderer) -> [Field] {
+        let inputs = SchoolYearForms.shortDay
+        let known = bells.variants.values.sorted { $0.name < $1.name }.map { (ShortDayInputs.Ring.variant($0.id), $0.name) }
+        let new = BellVariant.lengths.map { (ShortDayInputs.Ring.minutes($0), name($0, form.visit)) }
+            .filter { one in !known.contains { $0.1 == one.1 } }
+        return [form.field(inputs.day), form.field(inputs.ring, among: known + new)]
     }
 
     static func name(_ minutes: Int, _ visit: Visit) -> String { visit.tr("Lessons of %@ minutes", minutes) }
@@ -21,21 +18,16 @@ enum ShortDayFields {
 
 extension SchoolYearForms {
     func addShortDay(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let day = Day(form["short"] ?? ""), abs(day.days(until: visit.today)) <= 400 else {
-            throw FieldErrors(["short": visit.tr("A day of this school year or the next.")])
-        }
-        let minutes = Int(form["ring"] ?? "").flatMap { BellVariant.lengths.contains($0) ? $0 : nil }
-        let known = UUID(uuidString: form["ring"] ?? "")
-        guard minutes != nil || known != nil else { throw Problem.badRequest }
+        let (day, ring) = try await visit.formReader().read(Self.shortDay.day, Self.shortDay.ring)
         return try await save(visit) { school, tx in
             let bells = try SchoolBells.of(school: school, in: tx)
             let variant: UUID
-            if let minutes {
+            switch ring {
+            case .minutes(let minutes):
                 variant = try BellVariant.found(
                     ShortDayFields.name(minutes, visit), BellVariant.bells(ofLessons: minutes, like: bells), school: school, in: tx)
-            } else {
-                guard let known, bells.variants[known] != nil else { throw Problem.notFound }
+            case .variant(let known):
+                guard bells.variants[known] != nil else { throw Problem.notFound }
                 variant = known
             }
             try tx.execute(
@@ -55,11 +47,7 @@ extension SchoolYearForms {
 
     /// From a week on odd and even are counted anew; the weeks before stay as they were.
     func countWeeks(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let day = Day(form["counted"] ?? ""), abs(day.days(until: visit.today)) <= 400 else {
-            throw FieldErrors(["counted": visit.tr("A day of this school year or the next.")])
-        }
-        guard let number = Int(form["parity"] ?? ""), (1...2).contains(number) else { throw Problem.badRequest }
+        let (day, number) = try await visit.formReader().read(Self.weekCount.week, Self.weekCount.number)
         return try await save(visit) { school, tx in
             try tx.execute(
                 """
@@ -77,18 +65,12 @@ struct WeekCount: Encodable, Sendable, Equatable {
     let fields: [Field]
     let address: String
 
-    init(_ calendar: SchoolCalendar, address: String, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) {
+    init(_ calendar: SchoolCalendar, address: String, _ form: FormRenderer) {
+        let (inputs, visit) = (SchoolYearForms.weekCount, form.visit)
         let number = calendar.cycleWeek(of: visit.today)
         let isOdd = !number.isMultiple(of: 2)
         words = visit.tr(isOdd ? "It is week %@, an odd one." : "It is week %@, an even one.", number)
-        fields = [
-            .day(
-                "counted", visit.tr("The week of"), value: typed?["counted"] ?? visit.today.monday.iso, wrong: wrong?["counted"],
-                isRequired: true),
-            .choice(
-                "parity", visit.tr("Is"),
-                [.init("1", visit.tr("odd"), isChosen: isOdd), .init("2", visit.tr("even"), isChosen: !isOdd)]),
-        ]
+        fields = [form.field(inputs.week, visit.today.monday), form.field(inputs.number, isOdd ? 1 : 2)]
         self.address = "\(address)/weeks"
     }
 }

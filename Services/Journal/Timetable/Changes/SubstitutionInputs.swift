@@ -1,0 +1,39 @@
+import Foundation
+import Kernel
+import Web
+
+/// Which teacher does not come, and when.
+struct AbsentTeacherInputs: Inputs {
+    let teacher = Input.identifier("teacher", .tr("Who does not come")).explained(.tr("Choose the teacher."))
+    /// One day is the usual case, and needs one field.
+    let days = PeriodInput(
+        .nearDay("from", .tr("First day")), .nearDay("until", .tr("Last day"), hint: .tr("Nothing means one day.")),
+        maximumDays: AbsentTeacherReading.longest, mayBeOneDay: true, error: .tr("Not before the first day, and within two months."))
+}
+
+/// What becomes of the lessons of an absent teacher, a row for each.
+struct DecisionInputs: Inputs {
+    let decision = input("do-{row}")
+    /// What was decided when the page was made.
+    let was = input("was-do-{row}")
+
+    private static func input(_ name: String) -> Input<Decision> {
+        Input.line(name, maximumLength: 60).converted(.tr("Choose one."), read: { Decision($0) }, written: \.text).or(Decision.none)
+    }
+}
+
+/// One lesson of the timetable, otherwise on one day.
+struct ChangedLessonInputs: Inputs {
+    let wish = LessonWish.inputs
+    /// The lesson of the group with which it learns together.
+    let together = Input.identifier("together", .tr("Together with a group")).optional
+    /// It changes places with what stands at its new hour.
+    let swap = Input.yesWhenSent("swap")
+}
+
+/// A lesson that no timetable has.
+struct AddedLessonInputs: Inputs {
+    /// For `Form.newID`.
+    let token = Input.identifier("id").optional
+    let group = Input.identifier("group", .tr("Who learns"))
+}

@@ -1,0 +1,76 @@
+import Foundation
+import Kernel
+import Web
+
+/// The terms of a year, a row for each. A row without a name is none; the days of the others must be there.
+struct TermInputs: Inputs {
+    /// How many rows are read.
+    static let rows = 0..<100
+
+    let name = Input.line("name-{row}", .tr("Name"), maximumLength: 40).optional
+    let starts = Input.day("starts-{row}", .tr("First day"))
+    let ends = Input.day("ends-{row}", .tr("Last day"))
+    let grades = Input.line("grades-{row}", .tr("Grades"), maximumLength: 60).assisted(placeholder: .tr("all"))
+        .converted(.tr("Grades like 10–11, or nothing for all."), read: { GradeRange.read($0) }, written: { GradeRange.text($0) }).or([])
+}
+
+/// A day without lessons, or with those of another weekday.
+struct UnusualDayInputs: Inputs {
+    let day = Input.nearDay("day", .tr("Day"))
+    /// The weekday whose lessons are held; 0 for none.
+    let works = Input.whole("works", .tr("What is there"), in: 0...7)
+    let reason = Input.line("reason", .tr("Why"), maximumLength: 80).or("")
+}
+
+/// Which bells are meant, in their form and in the address of the page.
+struct BellPlanInputs: Inputs {
+    let shift = Input.whole("shift", in: 1...3)
+    /// 0 for every day.
+    let weekday = Input.whole("weekday", in: 0...7)
+    /// The bells of short days, in place of a weekday's.
+    let variant = Input.identifier("variant").optional
+}
+
+/// The bells of a day, a row for each lesson.
+struct BellInputs: Inputs {
+    let plan = BellPlanInputs()
+    let from = Input.time("from-{row}", .tr("Begins")).optional
+    let to = Input.time("to-{row}", .tr("Ends")).optional
+}
+
+/// A short day, and what rings then.
+struct ShortDayInputs: Inputs {
+    enum Ring: Sendable {
+        /// Bells that are yet to be reckoned for lessons so long.
+        case minutes(Int)
+        case variant(UUID)
+
+        init?(_ text: String) {
+            if let id = UUID(uuidString: text) {
+                self = .variant(id)
+            } else if let minutes = Int(text), BellVariant.lengths.contains(minutes) {
+                self = .minutes(minutes)
+            } else {
+                return nil
+            }
+        }
+
+        var text: String {
+            switch self {
+            case .minutes(let minutes): "\(minutes)"
+            case .variant(let id): id.text
+            }
+        }
+    }
+
+    let day = Input.nearDay("short", .tr("Day"))
+    let ring = Input.line(
+        "ring", .tr("What rings"), maximumLength: 36, hint: .tr("The breaks stay as they are. Below you can change each bell.")
+    ).converted(.tr("Choose one."), read: { Ring($0) }, written: \.text).explained(.tr("Choose one."))
+}
+
+/// From which week on odd and even are counted anew.
+struct WeekCountInputs: Inputs {
+    let week = Input.nearDay("counted", .tr("The week of"))
+    let number = Input<Int>.choice("parity", .tr("Is"), among: [("1", 1, .tr("odd")), ("2", 2, .tr("even"))])
+}

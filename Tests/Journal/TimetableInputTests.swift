@@ -1,0 +1,88 @@
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Journal
+
+@Suite("What is typed into the timetable's forms", .serialized, .database(JournalService.migrations)) struct TimetableInputTests {
+    private let school = School()
+    private var root: String { "/journal/schools/\(school.school.text)" }
+
+    private static func letters(_ count: Int) -> String { String(repeating: "я", count: count) }
+
+    /// Expects that a form was refused with these words beside a field.
+    private static func expect(_ seen: Browser.Seen, says words: String, beside field: String) {
+        #expect(seen.status == .unprocessableContent)
+        #expect(seen.body.contains("id=\"\(field)-wrong\">\(words)"), "\(field): \(words)")
+    }
+
+    @Test("A term with too long a name is refused beside that name, and no term is lost") func termName() async throws {
+        try await school.story { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            var form = [
+                "name-0": "1 полугодие", "starts-0": "1.09.2026", "ends-0": "28 декабря 2026", "name-1": Self.letters(40),
+                "starts-1": "2027-01-11", "ends-1": "2027-05-26",
+            ]
+            #expect(try await deputy.post("\(root)/school-year/terms", form).status == .seeOther)
+            form["name-1"] = Self.letters(41)
+            let refused = try await deputy.post("\(root)/school-year/terms", form)
+            Self.expect(refused, says: "Напишите не больше 40 знаков.", beside: "name-1")
+            #expect(refused.body.contains("value=\"\(Self.letters(41))\""))
+            #expect(
+                try await school.database.rows("select name || ' ' || ends_on from term order by starts_on", as: String.self)
+                    == ["1 полугодие 2026-12-28", "\(Self.letters(40)) 2027-05-26"])
+        }
+    }
+
+    @Test("A subject has 1 to 120 letters, in the week and on a single day", arguments: ["timetable-lines", "substitutions"])
+    func subject(path: String) async throws {
+        try await school.story { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            func add(_ subject: String) async throws -> Browser.Seen {
+                let form = [
+                    "group": school.schoolClass.text, "from": "2026-11-23", "weekday": "1", "day": "2026-11-23", "number": "8",
+                    "subject": subject,
+                ]
+                return try await deputy.post("\(root)/\(path)", form)
+            }
+            func stored() async throws -> [String] {
+                let sql: SQL =
+                    path == "timetable-lines"
+                    ? "select subject from timetable_line where number = 8" : "select subject from lesson_change"
+                return try await school.database.rows(sql, as: String.self)
+            }
+            for empty in ["", " \u{a0}\n"] { Self.expect(try await add(empty), says: "Заполните это поле.", beside: "subject") }
+            Self.expect(try await add(Self.letters(121)), says: "Напишите не больше 120 знаков.", beside: "subject")
+            #expect(try await stored().isEmpty)
+            #expect(try await add(" \(Self.letters(120)) ").status == .seeOther)
+            #expect(try await stored() == [Self.letters(120)])
+        }
+    }
+
+    @Test("Why a day is unlike others is refused when it is too long, never cut") func reasonOfDay() async throws {
+        try await school.story { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            let refused = try await deputy.post(
+                "\(root)/school-year/days", ["day": "20.11.2026", "works": "0", "reason": Self.letters(81)])
+            Self.expect(refused, says: "Напишите не больше 80 знаков.", beside: "reason")
+            #expect(try await school.database.rows("select count(*) from unusual_day where day = '2026-11-20'", as: Int.self) == [0])
+        }
+    }
+
+    @Test("Every bell has its row on the page, and bells of an unreadable variant replace no others") func bells() async throws {
+        try await school.story { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            let (year, form) = ("\(root)/school-year", ["shift": "2", "weekday": "0", "from-12": "19-00", "to-12": "19.40"])
+            #expect(try await deputy.post("\(year)/bells", form).status == .seeOther)
+            #expect(try await deputy.post("\(year)/bells", ["shift": "2", "weekday": "0", "variant": "короткие"]).status == .badRequest)
+            #expect(try await deputy.get("\(year)?shift=2").body.contains("name=\"to-12\" type=\"time\" value=\"19:40\""))
+            let refused = try await deputy.post("\(year)/bells", form.merging(["from-12": "вечер"]) { $1 })
+            Self.expect(refused, says: "Укажите время", beside: "from-12")
+        }
+    }
+}
