@@ -130,7 +130,7 @@ public struct KeptBook: Sendable {
     /// Forgets a person; once more changes nothing.
     public func forget(_ person: UUID, in tx: borrowing Transaction) throws {
         // It is rare, and reads tables through that have no index by person.
-        try tx.execute("select set_config('statement_timeout', '10min', true)")
+        try tx.setStatementTimeout(.seconds(600))
         try traces(person, tx)
         for table in tables { try table.forget(person, in: tx) }
     }

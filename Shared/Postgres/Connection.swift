@@ -13,7 +13,12 @@ final class Connection {
     /// Bytes of values that surely fit into the buffer of an idle socket (Linux gives it 16 KiB at least).
     private static let mostSentAtOnce = 8192
 
-    private var handle: OpaquePointer
+    private let opened: Opening.Opened
+    private let handle: OpaquePointer
+    private var deadline: Deadline { opened.deadline }
+    /// The longest that the server lets a statement run now; nil for any time.
+    private var statementTimeout: Duration?
+    private var transactionStart = ContinuousClock.now
     private var statements: [String: Prepared] = [:]
     /// Counts statements that were made and uses of them.
     private var made = 0
@@ -32,14 +37,16 @@ final class Connection {
 
     /// Connects, waiting no longer than the configuration allows.
     init(_ configuration: DatabaseConfiguration) throws(PostgresError) {
-        handle = try Opening.connect(configuration)
+        opened = try Opening.connect(configuration)
+        handle = opened.handle
+        statementTimeout = opened.statementTimeout
         // Notices («table exists, skipping») are for people at a terminal.
         PQsetNoticeReceiver(handle, { _, _ in }, nil)
     }
 
     deinit {
         PQclear(answer)
-        PQfinish(handle)
+        opened.finish()
     }
 
     /// What cancels a running statement from another thread; the caller frees it.
@@ -65,10 +72,18 @@ final class Connection {
     func begin(_ command: String) {
         pendingBegin = command
         wasAnswered = false
+        transactionStart = .now
+    }
+
+    /// Sets the timeout at the server and the deadline here, until the transaction ends.
+    func setStatementTimeout(_ timeout: Duration?) throws {
+        try script("set local statement_timeout = \(timeout?.milliseconds ?? 0)")
+        statementTimeout = timeout
     }
 
     /// Commits; a transaction in which nothing was asked never reaches the server.
     func commit() throws {
+        defer { statementTimeout = opened.statementTimeout }
         if pendingBegin != nil {
             pendingBegin = nil
             return
@@ -76,7 +91,9 @@ final class Connection {
         guard isInTransaction else { return }
         try Task.checkCancellation()
         isInTransaction = false
-        let result = PQexec(handle, "COMMIT")
+        // No timeout of the server limits deferred checks, and they grow with what the transaction has done.
+        let timeout = statementTimeout.map { $0 + transactionStart.duration(to: .now) }
+        let result = deadline.within(timeout) { PQexec(handle, "COMMIT") }
         defer { PQclear(result) }
         try check(result)
         // The server answers ROLLBACK when a statement failed and its error was swallowed.
@@ -86,10 +103,11 @@ final class Connection {
     }
 
     func rollBack() {
+        defer { statementTimeout = opened.statementTimeout }
         pendingBegin = nil
         guard isInTransaction else { return }
         isInTransaction = false
-        PQclear(PQexec(handle, "ROLLBACK"))
+        PQclear(execute("ROLLBACK"))
     }
 
     // MARK: Statements
@@ -104,10 +122,11 @@ final class Connection {
         if let begin = pendingBegin {
             pendingBegin = nil
             isInTransaction = true
-            result = try together(with: begin, name)
+            result = try deadline.within(statementTimeout) { try together(with: begin, name) }
         } else {
+            let (deadline, timeout) = (deadline, statementTimeout)
             result = parameters.withPointers { count, values, lengths, formats in
-                PQexecPrepared(handle, name, count, values, lengths, formats, 1)
+                deadline.within(timeout) { PQexecPrepared(handle, name, count, values, lengths, formats, 1) }
             }
         }
         defer { PQclear(result) }
@@ -127,6 +146,7 @@ final class Connection {
             PQsendQueryPrepared(handle, known.name, count, values, lengths, formats, 1)
         }
         guard sent == 1 else { throw lost() }
+        deadline.start(statementTimeout)
         return true
     }
 
@@ -143,6 +163,7 @@ final class Connection {
 
     /// Hands the whole answer to `read`.
     func finish<T>(_ read: (OpaquePointer?) throws -> T) throws -> T {
+        deadline.stop()
         let result = answer
         answer = nil
         defer { PQclear(result) }
@@ -155,11 +176,11 @@ final class Connection {
         if let begin = pendingBegin {
             pendingBegin = nil
             isInTransaction = true
-            let result = PQexec(handle, begin)
+            let result = execute(begin)
             defer { PQclear(result) }
             try check(result)
         }
-        let result = PQexec(handle, text)
+        let result = execute(text)
         defer { PQclear(result) }
         try check(result)
     }
@@ -183,6 +204,8 @@ final class Connection {
             pendingBegin = nil
             isInTransaction = true
         }
+        deadline.start(statementTimeout.map { $0 * statements.count })
+        defer { deadline.stop() }
         guard PQenterPipelineMode(handle) == 1 else { throw lost() }
         var sent = true
         if let begin { sent = PQsendQueryParams(handle, begin, 0, nil, nil, nil, nil, 1) == 1 }
@@ -283,11 +306,11 @@ final class Connection {
             // A statement that cannot be prepared must not leave the transaction half begun.
             pendingBegin = nil
             isInTransaction = true
-            let result = PQexec(handle, begin)
+            let result = execute(begin)
             defer { PQclear(result) }
             try check(result)
         }
-        let result = PQprepare(handle, name, text, Int32(types.count), types)
+        let result = deadline.within(statementTimeout) { PQprepare(handle, name, text, Int32(types.count), types) }
         defer { PQclear(result) }
         try check(result)
         statements[text] = Prepared(name: name, types: types, lastUse: uses)
@@ -297,15 +320,18 @@ final class Connection {
     private func forget(_ text: String, _ statement: Prepared) {
         statements[text] = nil
         // In a failed transaction the server refuses; then it keeps an unused statement until the connection ends.
-        PQclear(PQexec(handle, "DEALLOCATE \(statement.name)"))
+        PQclear(execute("DEALLOCATE \(statement.name)"))
     }
 
     /// A password in the form in which the server stores it, so that the password itself never reaches the server's log.
     func verifier(of password: String, for role: String) throws -> String {
-        guard let text = PQencryptPasswordConn(handle, password, role, nil) else { throw lost() }
+        // It asks the server for the algorithm.
+        guard let text = deadline.within(statementTimeout, { PQencryptPasswordConn(handle, password, role, nil) }) else { throw lost() }
         defer { PQfreemem(text) }
         return String(cString: text)
     }
+
+    private func execute(_ text: String) -> OpaquePointer? { deadline.within(statementTimeout) { PQexec(handle, text) } }
 
     // MARK: Errors
 
@@ -335,9 +361,8 @@ final class Connection {
     }
 
     private func lost() -> PostgresError {
-        PostgresError(
-            sqlState: PQstatus(handle) == CONNECTION_OK ? "XX000" : "08006",
-            message: Opening.complaint(of: handle))
+        if let error = deadline.error { return error }
+        return PostgresError(sqlState: PQstatus(handle) == CONNECTION_OK ? "XX000" : "08006", message: Opening.complaint(of: handle))
     }
 }
 

@@ -9,7 +9,7 @@ public struct DatabaseConfiguration: Sendable {
     public var poolSize: Int
     /// How long a transaction may wait for a connection before ``PoolExhausted``.
     public var acquireTimeout: Duration
-    /// The most one statement may take; the server ends it.
+    /// The most one statement may take; the server ends it. Five seconds later we give up a server that has not.
     public var statementTimeout: Duration
     /// The only schema that unqualified names mean; nil for the role's own setting.
     public var schema: String?

@@ -43,32 +43,32 @@ enum Listener {
 
     /// The connection itself; lives on its thread.
     private final class Listening {
-        private let handle: OpaquePointer
+        private let connection: Opening.Opened
+        private var handle: OpaquePointer { connection.handle }
 
         init(_ configuration: DatabaseConfiguration, _ channel: String) throws(PostgresError) {
-            handle = try Opening.connect(configuration)
-            let result = PQexec(handle, "LISTEN \(channel)")
+            var configuration = configuration
+            // Listening is idleness to the server.
+            configuration.settings["idle_session_timeout"] = nil
+            connection = try Opening.connect(configuration)
+            let result = connection.execute("LISTEN \(channel)")
             let isListening = PQresultStatus(result) == PGRES_COMMAND_OK
             PQclear(result)
-            guard isListening else { throw lost() }
+            guard isListening else { throw connection.loss }
         }
 
-        deinit { PQfinish(handle) }
+        deinit { connection.finish() }
 
         func listen(nap: Int32, until isOver: Flag, _ heard: (String) -> Void) throws(PostgresError) {
             while !isOver.isSet {
                 var descriptor = pollfd(fd: PQsocket(handle), events: Int16(POLLIN), revents: 0)
                 guard poll(&descriptor, 1, nap) > 0 else { continue }
-                guard PQconsumeInput(handle) == 1 else { throw lost() }
+                guard PQconsumeInput(handle) == 1 else { throw connection.loss }
                 while let notification = PQnotifies(handle) {
                     heard(String(cString: notification.pointee.extra))
                     PQfreemem(notification)
                 }
             }
-        }
-
-        private func lost() -> PostgresError {
-            PostgresError(sqlState: "08006", message: Opening.complaint(of: handle))
         }
     }
 }

@@ -128,7 +128,7 @@ public struct Migrations: Sendable {
     /// Applies the first file that is missing, and when no other is all living texts; gives the names of what was applied.
     private static func applyNext(of series: [Migrations], in transaction: borrowing Transaction) throws -> [String] {
         // A big table's index takes its time, and so does waiting for another copy that makes it.
-        try transaction.script("set local statement_timeout = 0")
+        try transaction.setStatementTimeout(nil)
         // Held to the end of the transaction. The schema's own lock: another service's migration need not wait.
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended('zvonok migrations ' || current_schema(), 0))")
         try transaction.script(

@@ -8,9 +8,49 @@ enum Opening {
     /// So many milliseconds without an answer end the connection, here and at the server.
     private static let patience = 15_000
 
-    /// Connects, waiting no longer than the configuration allows; the caller finishes it.
-    static func connect(_ configuration: DatabaseConfiguration) throws(PostgresError) -> OpaquePointer {
-        let parameters = try parameters(of: configuration)
+    /// An open connection; its owner finishes it.
+    struct Opened {
+        let handle: OpaquePointer
+        let deadline: Deadline
+        /// The session's `statement_timeout`; nil for none.
+        let statementTimeout: Duration?
+
+        /// Runs plain text within the deadline; the caller clears the result.
+        func execute(_ text: String) -> OpaquePointer? { deadline.within(statementTimeout) { PQexec(handle, text) } }
+
+        /// Why the connection is of no use any more.
+        var loss: PostgresError { deadline.error ?? PostgresError(sqlState: "08006", message: complaint(of: handle)) }
+
+        func finish() {
+            PQfinish(handle)
+            deadline.close()
+        }
+    }
+
+    /// Connects, waiting no longer than the configuration allows.
+    static func connect(_ configuration: DatabaseConfiguration) throws(PostgresError) -> Opened {
+        let parameters = ServerOrder.sorted(try parameters(of: configuration))
+        let handle = try connect(parameters)
+        ServerOrder.noteConnected(Server(of: handle))
+        do {
+            return Opened(
+                handle: handle, deadline: try Deadline(handle), statementTimeout: statementTimeout(in: parameters["options"] ?? ""))
+        } catch {
+            PQfinish(handle)
+            throw error
+        }
+    }
+
+    /// The timeout that the server takes from these options: the last one, which may be the operator's. Nil for none.
+    static func statementTimeout(in options: String) -> Duration? {
+        guard let last = options.matches(of: /statement[_-]timeout=([0-9.]+)([a-z]*)/).last, let number = Double(last.output.1),
+            number > 0
+        else { return nil }
+        let secondsOfUnit: [Substring: Double] = ["us": 1e-6, "s": 1, "min": 60, "h": 3600, "d": 86_400]
+        return .seconds(number * (secondsOfUnit[last.output.2] ?? 1e-3))
+    }
+
+    private static func connect(_ parameters: [String: String]) throws(PostgresError) -> OpaquePointer {
         let keys = parameters.map { strdup($0.key) }
         let values = parameters.map { strdup($0.value) }
         defer { for text in keys + values { free(text) } }

@@ -178,8 +178,6 @@ private final class Cancelling: Sendable {
     }
 
     private let state = Mutex(State())
-    /// Where a request may wait for a server that does not answer: neither whoever cancels nor whoever is cancelled waits with it.
-    private let requests = DispatchQueue(label: "postgres.cancel")
 
     func replace(with handle: CancelHandle?) { state.withLock { $0.handle = handle } }
 
@@ -208,6 +206,7 @@ private final class Cancelling: Sendable {
             return state.handle
         }
         guard let handle else { return }
-        requests.async { handle.send() }
+        // The request may wait for a server that does not answer; neither whoever cancels nor a later request waits with it.
+        DispatchQueue(label: "postgres.cancel").async { handle.send() }
     }
 }

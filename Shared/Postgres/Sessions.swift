@@ -26,11 +26,11 @@ extension Database {
 
     private static func verifySessions(_ configuration: DatabaseConfiguration) throws {
         let first = try Opening.connect(configuration)
-        defer { PQfinish(first) }
+        defer { first.finish() }
         // A server names the session when it lets us in; a pooler answers in its place, with a number of its own.
-        guard try session(of: first) != PQbackendPID(first) else { return }
+        guard try session(of: first) != PQbackendPID(first.handle) else { return }
         let second = try Opening.connect(configuration)
-        defer { PQfinish(second) }
+        defer { second.finish() }
         // The session that one has just left is the other's next, unless somebody else takes it in between.
         for _ in 0..<8 {
             let one = try session(of: first)
@@ -41,11 +41,11 @@ extension Database {
     }
 
     /// The number of the server's session that answers.
-    private static func session(of handle: OpaquePointer) throws(PostgresError) -> Int32 {
-        let result = PQexec(handle, "select pg_backend_pid()")
+    private static func session(of connection: Opening.Opened) throws(PostgresError) -> Int32 {
+        let result = connection.execute("select pg_backend_pid()")
         defer { PQclear(result) }
         guard PQresultStatus(result) == PGRES_TUPLES_OK, let text = PQgetvalue(result, 0, 0), let number = Int32(String(cString: text))
-        else { throw PostgresError(sqlState: "08006", message: Opening.complaint(of: handle)) }
+        else { throw connection.loss }
         return number
     }
 }

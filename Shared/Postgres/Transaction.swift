@@ -42,6 +42,9 @@ public struct Transaction: ~Copyable {
     /// Runs plain text of one or several statements without values.
     public func script(_ text: String) throws { try connection.script(text) }
 
+    /// Gives the following statements of this transaction another timeout, at the server and on our side; nil for none.
+    public func setStatementTimeout(_ timeout: Duration?) throws { try connection.setStatementTimeout(timeout) }
+
     /// Fires a signal once the transaction has been committed; never when it has not.
     public func afterCommit(_ signal: CommitSignal) { hooks.add(signal) }
 

@@ -40,6 +40,15 @@ import Testing
         }
     }
 
+    @Test("a statement gets more time by setStatementTimeout, which moves the deadline on our side too")
+    func timeoutsAreSetOnBothSides() throws {
+        for file in Self.swift where !file.contains("Shared/Postgres/") {
+            for (number, line) in try SourceTree.code(file).enumerated() {
+                #expect(!line.contains("statement_timeout"), "\(file):\(number + 1) sets a timeout at the server alone")
+            }
+        }
+    }
+
     @Test("whoever switches a check of the compiler off says why beside it")
     func uncheckedIsExplained() throws {
         let unsafe = /@unchecked Sendable|nonisolated\(unsafe\)|unsafeBitCast|\btry!/

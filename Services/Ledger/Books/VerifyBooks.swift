@@ -13,7 +13,7 @@ struct VerifyBooks {
     /// - Returns: the first difference, as a sentence with the ids in question; nil when the books are right.
     static func firstDifference(in transaction: borrowing Transaction) throws -> String? {
         // A whole ledger takes longer than a request may.
-        try transaction.script("set local statement_timeout = 0")
+        try transaction.setStatementTimeout(nil)
         for claim in claims {
             if let (breach) = try transaction.first("\(unescaped: claim.firstBreach)", as: String.self) {
                 return "\(claim.text): \(breach)"
