@@ -5,14 +5,14 @@ import Foundation
 /// An encrypted connection speaks TLS 1.2 at least. The host may be an IP address, if the certificate names it.
 public struct BrokerConfiguration: Sendable {
     /// Another node of the same broker.
-    public struct Node: Sendable, Equatable {
+    public struct Node: Sendable, Hashable {
         public var host: String
         public var port: Int
     }
 
     public var host: String
     public var port: Int
-    /// Where to turn when the first does not let us in, in this order.
+    /// Where to turn when the first does not let us in, in this order; one that has just failed is tried last.
     public var others: [Node]
     public var user: String
     public var password: String
@@ -41,12 +41,12 @@ public struct BrokerConfiguration: Sendable {
     ///
     /// - Parameters:
     ///   - url: without a path, or with the path `/`, the virtual host is `/`.
-    ///   - heartbeatSeconds: at least 1.
+    ///   - heartbeatSeconds: at least 1. By default 10, and 2 where there is another node to turn to.
     ///   - name: which service, for people who look at the broker.
     ///   - trustedAuthority: path of a PEM file, for `amqps` only.
     /// - Throws: `BrokerError` of kind `misconfigured`; the message never contains the password.
     public init(
-        url: String, heartbeatSeconds: Int = 10, name: String, trustedAuthority: String? = nil
+        url: String, heartbeatSeconds: Int? = nil, name: String, trustedAuthority: String? = nil
     ) throws {
         let wrong = BrokerError(.misconfigured, "the broker's address is not amqp://user:password@host:port/vhost")
         let addresses = Self.oneByOne(url).map { URLComponents(string: $0) }
@@ -65,7 +65,7 @@ public struct BrokerConfiguration: Sendable {
         let path = parts.percentEncodedPath.dropFirst().removingPercentEncoding ?? ""
         virtualHost = path.isEmpty ? "/" : path
         self.name = name
-        self.heartbeatSeconds = max(1, heartbeatSeconds)
+        self.heartbeatSeconds = max(1, heartbeatSeconds ?? (nodes.count > 1 ? 2 : 10))
         self.trustedAuthority = trustedAuthority
     }
 

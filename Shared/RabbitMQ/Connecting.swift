@@ -10,12 +10,13 @@ extension Connection {
     /// - Throws: `BrokerError`; of several the one that says most: who answered and refused, before who did not answer.
     static func open(_ configuration: BrokerConfiguration, purpose: String) throws -> Connection {
         var failure: BrokerError?
-        for node in configuration.nodes {
+        for node in FailedNodes.last(among: configuration.nodes) {
             do {
                 for address in try addresses(of: node) {
                     do {
                         return try Connection(configuration, node: node, at: address, purpose: purpose)
                     } catch let error as BrokerError {
+                        FailedNodes.note(error, of: node)
                         if failure == nil || failure?.isRetryable == true { failure = error }
                     }
                 }

@@ -12,6 +12,7 @@ final class Connection {
     let state: amqp_connection_state_t
     let fileDescriptor: Int32
     let isEncrypted: Bool
+    let node: BrokerConfiguration.Node
     /// Why the broker takes no messages for now, when it does not.
     private(set) var blockedBecause: String?
 
@@ -50,6 +51,7 @@ final class Connection {
             throw error.kind == .connectionLost ? BrokerError(.refused, error.message) : error
         }
         self.state = state
+        self.node = node
         isEncrypted = configuration.isEncrypted
         isReady = true
         amqp_channel_open(state, Self.channel)

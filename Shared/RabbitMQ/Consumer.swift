@@ -258,6 +258,7 @@ public actor Consumer {
     }
 
     private func fail(_ error: BrokerError) {
+        if let connection { FailedNodes.note(error, of: connection.node) }
         drop()
         end = error
         ending?.resume(returning: error)

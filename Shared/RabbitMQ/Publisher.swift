@@ -8,7 +8,8 @@ import Synchronization
 /// Publishes batches and answers when the broker has taken them over.
 ///
 /// A connection and a thread-like queue of its own, so that a slow broker holds up nothing but publishing. Batches go
-/// one after another, in the order of the calls. Connecting happens with the first batch and again after a loss.
+/// one after another, in the order of the calls. Connecting happens with the first batch and again after a loss, and after the
+/// broker has refused to keep a message: a channel that first met a queue during its election goes on refusing until the old leader is back.
 ///
 /// It counts by its connection's name: `zvonok_broker_published_total`, `…_not_published_total`, `…_unconfirmed`,
 /// `…_connections_lost_total`.
@@ -25,6 +26,8 @@ public actor Publisher {
 
     private var connection: Connection?
     private var connectedAt = ContinuousClock.now
+    /// Whether the broker refused to keep a message of this connection.
+    private var wasNacked = false
     private var heartbeat: OnRelease?
     private var recovery: Recovery
     private var notBefore: ContinuousClock.Instant?
@@ -100,6 +103,7 @@ public actor Publisher {
         try await awaitConfirms(&batch, connection)
         taken.increment(by: messages.count - batch.lost)
         if batch.lost > 0 { refused.increment(by: batch.lost) }
+        if !batch.confirms.nacked.isEmpty { wasNacked = true }
         try batch.verdict()
     }
 
@@ -180,7 +184,13 @@ public actor Publisher {
 
     private func connected() async throws -> Connection {
         if isClosed { throw PublishFailure.lost(BrokerError(.closed, "the publisher was closed")) }
-        if let connection { return connection }
+        if let connection {
+            // A queue that is simply full must not cost a connection for every batch.
+            guard wasNacked, ContinuousClock.now - connectedAt >= configuration.recovery.firstDelay else { return connection }
+            heartbeat = nil
+            self.connection = nil
+            connection.close()
+        }
         if let notBefore, notBefore > .now { try await Task.sleep(until: notBefore, clock: .continuous) }
         if isClosed { throw PublishFailure.lost(BrokerError(.closed, "the publisher was closed")) }
         do {
@@ -189,6 +199,7 @@ public actor Publisher {
             try connection.checkReply("asking for confirms")
             self.connection = connection
             connectedAt = .now
+            wasNacked = false
             published = 0
             assembly = Assembly(generation: 0)
             serveHeartbeats()
@@ -223,7 +234,8 @@ public actor Publisher {
     }
 
     private func drop(_ error: BrokerError) {
-        guard connection != nil else { return }
+        guard let node = connection?.node else { return }
+        FailedNodes.note(error, of: node)
         heartbeat = nil
         connection = nil
         if isClosed { return }

@@ -84,11 +84,13 @@ extension Setting {
             isRequired: true, isSecret: true),
         Setting("postgres.poolSize", "connections kept to Postgres for pages and work by the clock; what is heard has up to four beside them, the relay one", .number, default: "6"),
         Setting("postgres.acquireSeconds", "how long a request waits for a free connection", .number, default: "5"),
-        Setting("postgres.statementSeconds", "a statement that takes longer is cancelled", .number, default: "30"),
+        Setting("postgres.statementSeconds", "a statement that takes longer is cancelled; a server that hangs is given up five seconds later", .number, default: "30"),
         Setting(
             "rabbitmq.url", "amqp:// or amqps:// address of the broker with the service's own user; several hosts with commas between them",
             isRequired: true,
             isSecret: true),
+        Setting(
+            "rabbitmq.heartbeatSeconds", "a silent node is given up after two of these; by default 10 with one host, 2 with several", .number),
         Setting("rabbitmq.authority", "file with the certificate authority that signed the broker's certificate"),
         Setting(
             "rabbitmq.management",

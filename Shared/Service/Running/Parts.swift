@@ -81,7 +81,8 @@ extension SchoolService {
         let broker: BrokerConfiguration
         do {
             broker = try BrokerConfiguration(
-                url: reader.requiredString(forKey: "rabbitmq.url", isSecret: true), name: name,
+                url: reader.requiredString(forKey: "rabbitmq.url", isSecret: true),
+                heartbeatSeconds: reader.int(forKey: "rabbitmq.heartbeatSeconds"), name: name,
                 trustedAuthority: reader.string(forKey: "rabbitmq.authority"))
         } catch let error as BrokerError {
             throw ConfigurationRefused(faults: ["rabbitmq.url: \(error)"])
