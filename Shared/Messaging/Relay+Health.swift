@@ -15,6 +15,10 @@ extension Relay {
         var oldest: Date?
         /// Since when every look into the outbox has failed.
         var failingSince: Date?
+        /// Why the last look failed, when that was the database's doing.
+        var databaseFailure: String?
+        /// Since when the database's answer is awaited.
+        var askingSince: Date?
         var obstacle: String?
         /// Nil until the database has been asked.
         var keepsSessions: Bool?
@@ -28,7 +32,14 @@ extension Relay {
 
     /// Why it waits, and what to do about it.
     public var obstacle: String {
-        if let known = standing.withLock({ $0.obstacle }) { return known }
+        let known = standing.withLock { $0 }
+        if known.keepsSessions != false {
+            if let failure = known.databaseFailure { return "the outbox cannot be read from the database: \(failure)" }
+            if let waited = known.askingSince.map({ Date().timeIntervalSince($0) }), waited > Self.longWait {
+                return "the database has not answered for \(Int(waited)) s"
+            }
+        }
+        if let obstacle = known.obstacle { return obstacle }
         return switch publisher.status {
         case .blocked(let reason): "the broker takes no messages for now: \(reason)"
         case .recovering(_, let error): "the broker cannot be reached: \(error)"
@@ -38,6 +49,24 @@ extension Relay {
 
     /// Whether the database keeps this service's sessions; without them nothing can be relied on to leave.
     public var keepsSessions: Bool { standing.withLock { $0.keepsSessions != false } }
+
+    /// Notes how a turn ended.
+    func note(failure: (any Error)?) {
+        standing.withLock { standing in
+            standing.failingSince = failure == nil ? nil : standing.failingSince ?? Date()
+            standing.databaseFailure = (failure as? PostgresError)?.description
+        }
+    }
+
+    /// Publishes; all other time of a turn is the database's.
+    func publish(_ messages: [BrokerMessage]) async throws {
+        standing.withLock { standing in
+            standing.askingSince = nil
+            standing.databaseFailure = nil
+        }
+        defer { standing.withLock { $0.askingSince = Date() } }
+        try await publisher.publish(messages)
+    }
 
     /// Says once, and to health for good, that the right to send may be lost at any moment.
     func verifySessions() async throws {

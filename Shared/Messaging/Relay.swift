@@ -9,7 +9,7 @@ import Synchronization
 
 /// Carries what was said from the outbox to the broker: batches in the order of their rows, deleted once confirmed.
 ///
-/// One per service works: a session-wide advisory lock decides, and another copy takes over when its holder goes. A crash
+/// One per service works: a session-wide advisory lock decides, and another copy takes over when its holder goes or hangs. A crash
 /// at any point leads to the same messages under the same identifiers again; every reader drops those it knows.
 ///
 /// A commit wakes it within its process. A copy that may not send tells the one that does, after the commit and in a statement of its
@@ -45,6 +45,8 @@ public final class Relay: Service {
         var own = database.byKey("relay", poolSize: 1)
         // What is lost of its deletions when the server dies is published once more under the same identifiers.
         own.settings["synchronous_commit"] = "off"
+        // A copy that hangs keeps its session, for its kernel answers. One that works asks every second.
+        own.settings["idle_session_timeout"] = "15s"
         self.database = Database(own, logger: logger)
         publisher = Publisher(broker, logger: logger)
         self.logger = logger
@@ -66,7 +68,7 @@ public final class Relay: Service {
                     try await verifySessions()
                     let turn = try await turn()
                     failures = 0
-                    standing.withLock { $0.failingSince = nil }
+                    note(failure: nil)
                     if turn.moved == 0, Task.isShuttingDownGracefully { break }
                     if turn.isLast, !Task.isShuttingDownGracefully, await outbox.signal.wait(upTo: Self.slowPoll), !turn.isMine {
                         // Something was said in this copy, and another one sends.
@@ -76,7 +78,7 @@ public final class Relay: Service {
                     break
                 } catch {
                     failures += 1
-                    standing.withLock { $0.failingSince = $0.failingSince ?? Date() }
+                    note(failure: error)
                     let wait = min(5, 0.2 * Double(1 << min(failures, 5))) * Double.random(in: 0.7...1.3)
                     logger.warning(
                         "what was said could not be carried on and waits",
@@ -115,6 +117,8 @@ public final class Relay: Service {
     public func carry() async throws -> Int { try await turn().moved }
 
     private func turn() async throws -> Turn {
+        standing.withLock { $0.askingSince = Date() }
+        defer { standing.withLock { $0.askingSince = nil } }
         let rows: [Row]?
         do {
             rows = try await due()
@@ -134,7 +138,7 @@ public final class Relay: Service {
 
     private func carry(_ rows: [Row]) async throws -> Int {
         do {
-            try await publisher.publish(rows.map(\.message))
+            try await publish(rows.map(\.message))
         } catch PublishFailure.returned(let returned) {
             return try await settle(rows, without: returned, or: [])
         } catch PublishFailure.nacked(let positions, let returned) {
@@ -240,7 +244,7 @@ public final class Relay: Service {
         for row in rows {
             if let key = row.key, held.contains(key) { continue }
             do {
-                try await publisher.publish([row.message])
+                try await publish([row.message])
                 try await delete([row.seq])
                 moved += 1
             } catch PublishFailure.refused(let error) {

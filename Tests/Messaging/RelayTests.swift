@@ -51,6 +51,21 @@ import Testing
         try await school.clean([bells()])
     }
 
+    @Test("a copy that hangs with its connection intact gives up the right to send") func hungCopy() async throws {
+        let school = try School()
+        try await school.declare([bells()])
+        let (hung, other) = (school.relay(), school.relay())
+        _ = try await hung.carry()
+        try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
+        #expect(try await other.carry() == 0)
+        try await eventually("another may send") { try await other.carry() == 1 }
+        // When it wakes, it leaves the sending to the other.
+        try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
+        #expect(try await hung.carry() == 0)
+        #expect(try await other.carry() == 1)
+        try await school.clean([bells()])
+    }
+
     @Test("what a copy says that may not send wakes the one that does") func otherCopies() async throws {
         let school = try School()
         try await school.declare([bells()])

@@ -61,15 +61,25 @@ public struct NotReady: Error, CustomStringConvertible {
 }
 
 /// Runs `body`, but waits no longer than `limit`; the rest of it is cancelled.
+///
+/// Not in a task group, which would wait for the body to end: a statement at a hung server outlasts its cancellation.
 func within<T: Sendable>(_ limit: Duration, _ body: @escaping @Sendable () async throws -> T) async throws -> T {
-    try await withThrowingTaskGroup(of: T.self) { group in
-        group.addTask { try await body() }
-        group.addTask {
-            try await Task.sleep(for: limit)
-            throw NotReady("no answer within \(limit)")
+    let (outcomes, outcome) = AsyncThrowingStream.makeStream(of: T.self)
+    let work = Task {
+        do {
+            outcome.yield(try await body())
+        } catch {
+            outcome.finish(throwing: error)
         }
-        defer { group.cancelAll() }
-        guard let first = try await group.next() else { throw CancellationError() }
-        return first
     }
+    let timer = Task {
+        guard (try? await Task.sleep(for: limit)) != nil else { return }
+        outcome.finish(throwing: NotReady("no answer within \(limit)"))
+    }
+    defer {
+        work.cancel()
+        timer.cancel()
+    }
+    for try await result in outcomes { return result }
+    throw CancellationError()
 }
