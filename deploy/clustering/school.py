@@ -1,0 +1,78 @@
+"""A school of one class, which is quick to load: pupils with cards and money, a teacher, a parent, a till, a gate and a terminal."""
+
+import datetime
+import json
+import os
+import secrets
+import time
+
+from hours import best_zone
+from school import LISTS, SCHOOL, Demo, rows, write
+from stack import secrets_file
+from stack.layout import SERVICES
+from stack.servers import wait_until
+
+from clustering.installation import Installation
+
+CLASS = "5А"
+
+
+def describe(installation: Installation) -> Demo:
+    """The installation as the demo's programs want to be told of it."""
+    layout = installation.layout
+    facts = {
+        "address": layout.public_address, "authority": str(layout.authority), "postgres": installation.database.administrator(),
+        "management": installation.broker.management(), "zone": best_zone(datetime.datetime.now(datetime.UTC)),
+        "services": {name: {"binary": str(installation.program(name)), "config": str(layout.config_file(name))} for name in SERVICES},
+    }
+    secrets_file.write_private(layout.demo, json.dumps(facts, indent=1))
+    os.environ["ZVONOK_DEMO"] = str(layout.demo)
+    return Demo()
+
+
+def load(installation: Installation) -> Demo:
+    print("loading a school of one class", flush=True)
+    demo = describe(installation)
+    folder = installation.layout.folder / "lists"
+    folder.mkdir()
+    pupils = [line for line in rows(LISTS / "pupils.csv") if line["class"] == CLASS]
+    numbers = {line["pupil_number"] for line in pupils}
+    lists = {
+        "school": [line | {"time_zone": demo.facts["zone"]} for line in rows(LISTS / "school.csv")],
+        "classes": [line for line in rows(LISTS / "classes.csv") if line["class"] == CLASS],
+        "pupils": pupils,
+        "guardians": [line for line in rows(LISTS / "guardians.csv") if line["pupil_number"] in numbers],
+        "staff": [line for line in rows(LISTS / "staff.csv") if line["role"] == "classTeacher" and line["class"] == CLASS],
+        "cards": [line for line in rows(LISTS / "cards.csv") if line["person_number"] in numbers],
+    }
+    for name, lines in lists.items():
+        write(folder / f"{name}.csv", list(lines[0]), [list(line.values()) for line in lines])
+    demo.run("identity", "import-roster", *(folder / f"{name}.csv" for name in lists if name != "cards"), "--wait")
+    for table in ("ledger.account where kind = 'meals'", *(f"{service}.directory_pupil" for service in SERVICES[1:])):
+        wait_for_rows(demo, table, len(pupils))
+    demo.run("access", "import-cards", folder / "cards.csv", "--wait", "--school", SCHOOL)
+    demo.run("canteen", "import-products", LISTS / "products.csv", "--school", SCHOOL)
+    terminal = demo.run("ledger", "partners", "add", "terminal", "--title", "Терминал", "--dialect", "osmp", "--from", "127.0.0.0/8")
+    demo.save(
+        cards={line["person_number"]: line["number"] for line in lists["cards"]},
+        devices={"gate": json.loads(demo.run("access", "register-device", "--name", "gate", "--place", "Вход", "--school", SCHOOL))},
+        till=json.loads(demo.run("canteen", "register-till", "--name", "Касса", "--school", SCHOOL)),
+        partner=dict(line.split(None, 1) for line in terminal.strip().splitlines()),
+        family=[lists["guardians"][0]["pupil_number"]],
+        signIns=[
+            sign_in(demo, "teacher", lists["staff"][0]["staff_number"]), sign_in(demo, "parent", lists["guardians"][0]["guardian_number"])])
+    return demo
+
+
+def wait_for_rows(demo: Demo, table: str, count: int) -> None:
+    def is_there() -> bool:
+        time.sleep(0.3)
+        return int(demo.ask(f"select count(*) from {table}")[0][0]) >= count
+
+    wait_until(f"{table} has {count} rows", 120, is_there)
+
+
+def sign_in(demo: Demo, who: str, number: str) -> dict[str, str]:
+    password = f"Zv{secrets.token_hex(8)}7"
+    demo.run("identity", "set-password", "--number", number, "--login", f"demo-{who}", "--password-stdin", given=password + "\n")
+    return {"who": who, "login": f"demo-{who}", "password": password}
