@@ -31,7 +31,7 @@ import Testing
         "CBrokerTLS": "Shared/RabbitMQ/",
         "CCurl": "Shared/Curl/ Shared/Mail/", "CArgon2": "Services/Identity/ Services/Journal/Supplementary/",
         "COpenSSL": "Services/Identity/", "CQREncode": "Shared/Web/",
-        "CXLSXWriter": "Shared/Spreadsheet/", "CZip": "Shared/Tables/ Tests/Fuzzing", "CExpat": "Shared/Tables/",
+        "CXLSXWriter": "Shared/Spreadsheet/", "CZip": "Shared/Tables/ Tests/Fuzzing/", "CExpat": "Shared/Tables/",
     ]
 
     /// Rules without input and output. A file joins the list when it is written; it never leaves it.
