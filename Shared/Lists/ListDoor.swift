@@ -126,16 +126,17 @@ public struct ListDoor: Sendable {
         let forms = ListForms(door: self, database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         let list = path + "/{list}"
-        book.page(path, permission, about: school) { try await forms.start($0) }
-        book.form(path, permission, about: school, most: 10 << 20, again: { try await forms.start($0, wrong: $1) }) {
+        let (inputs, answer) = (ListInputs(self), ColumnQuestion.inputs)
+        book.page(path, permission, about: school, inputs: inputs.about) { try await forms.start($0) }
+        book.form(path, permission, about: school, most: 10 << 20, inputs: inputs, again: { try await forms.start($0, wrong: $1) }) {
             try await forms.bring($0)
         }
         if !example.isEmpty { book.get(path + "-example", permission, about: school) { try forms.example($0) } }
         book.page(list, permission, about: school) { try await forms.page($0) }
         book.form(list, permission, about: school, again: { try await forms.page($0, wrong: $1) }) { try await forms.load($0) }
         book.get(list + "/refused", permission, about: school) { try await forms.refused($0) }
-        book.page(list + "/columns", permission, about: school) { try await forms.columns($0) }
-        book.form(list + "/columns", permission, about: school, again: { try await forms.columns($0, wrong: $1) }) {
+        book.page(list + "/columns", permission, about: school, inputs: answer.kind) { try await forms.columns($0) }
+        book.form(list + "/columns", permission, about: school, inputs: answer, again: { try await forms.columns($0, wrong: $1) }) {
             try await forms.name($0)
         }
         book.live(list + "/loading", permission, about: school) { visit in

@@ -26,30 +26,30 @@ struct ListForms: Sendable {
     }
 
     func start(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> BringListPage {
-        let typed = try await wrong.messages.isEmpty ? nil : visit.form()["about"]
-        return try BringListPage(visit, door, try await choices(visit.uuid("school")), chosen: typed ?? visit.query("about"), wrong: wrong)
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        return try BringListPage(visit, door, try await choices(visit.uuid("school")), form)
     }
 
     /// A list is read at once, so that one that is none is refused beside its field; where only its titles are strange, they are asked about.
     func bring(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let (reader, inputs) = (try await visit.formReader(), ListInputs(door))
         let school = try visit.uuid("school")
-        let about = form["about"] ?? ""
-        if door.about != nil, try await !choices(school).contains(where: { $0.value == about }) {
-            throw FieldErrors(["about": visit.tr("Choose one.")])
-        }
-        guard let sent = form.file("file") else { throw FieldErrors(["file": visit.tr("Choose the file.")]) }
+        let offered = try await choices(school).map(\.value)
+        let chosen = inputs.about?.checked(.tr("Choose one.")) { value, _ in offered.contains(value) }
+        var errors = FieldErrors()
+        let about = chosen.flatMap { reader.read($0, noting: &errors) } ?? ""
+        let sent = try reader.read(inputs.file, besides: errors)
         let names = try await names(school)
         let file: TableFile
         do { file = try await read(sent.content, sent.name, school, names) } catch let refused as FileRefused {
-            throw FieldErrors(["file": visit.tr(refused.sentence)])
+            throw FieldErrors(inputs.file, visit.tr(refused.sentence))
         }
         var table: Table?
         do throws(FileRefused) { table = try Table(file, as: [names.callsColumns(of: door.kind)]) } catch {
-            guard question(school, names).isWorthAsking(about: file) else { throw FieldErrors(["file": visit.tr(error.sentence)]) }
+            guard question(school, names).isWorthAsking(about: file) else { throw FieldErrors(inputs.file, visit.tr(error.sentence)) }
         }
         if let table, table.rows.isEmpty, table.damage.isEmpty {
-            throw FieldErrors(["file": visit.tr("Below the names of the columns there is nothing.")])
+            throw FieldErrors(inputs.file, visit.tr("Below the names of the columns there is nothing."))
         }
         let kept = FormFile(name: sent.name, content: table.flatMap(bare) ?? sent.content)
         let (viewer, now, path) = (visit.viewer.personID, visit.now, door.path)

@@ -22,7 +22,8 @@ struct BringListPage: Page {
     let file: Field
     let example: String?
 
-    init(_ visit: Visit, _ door: ListDoor, _ choices: [ListDoor.Choice], chosen: String?, wrong: FieldErrors) throws {
+    init(_ visit: Visit, _ door: ListDoor, _ choices: [ListDoor.Choice], _ form: FormRenderer) throws {
+        let inputs = ListInputs(door)
         title = visit.tr(door.words.title)
         let home = try door.home(of: visit)
         section = home.section
@@ -32,17 +33,13 @@ struct BringListPage: Page {
         nothing = choices.isEmpty ? door.about.map { visit.tr($0.nothing) } : nil
         takesFiles = nothing == nil
         isSentAtOnce = choices.count < 2
-        about = door.about.map { about in
-            let none: [Field.Choice] = choices.count > 1 ? [.init("", visit.tr("choose"))] : []
-            return .choice(
-                "about", visit.tr(about.label), none + choices.map { .init($0.value, $0.title, isChosen: $0.value == chosen) },
-                wrong: wrong["about"])
+        about = inputs.about.map { input in
+            form.field(
+                input, visit.query(input), among: choices.map { (value: $0.value, title: $0.title) },
+                blank: choices.count > 1 ? visit.tr("choose") : nil)
         }
         example = door.example.isEmpty ? nil : action + "-example"
-        file = .file(
-            "file", visit.tr(door.words.field), accept: ".csv,.txt,.xlsx,.xls,.ods" + (door.reading.titles.isEmpty ? "" : ",.dat,.log"),
-            hint: visit.tr(door.words.hint), wrong: wrong["file"],
-            isRequired: true)
+        file = form.field(inputs.file)
     }
 }
 

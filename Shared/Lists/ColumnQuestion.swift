@@ -1,0 +1,116 @@
+public import Foundation
+public import Postgres
+public import Tables
+public import Web
+
+/// The question about a file's columns: what may be answered, and what becomes of the answer.
+public struct ColumnQuestion: Sendable {
+    public struct Kind: Sendable {
+        public let table: TableKind
+        /// English; the catalogue has the Russian.
+        public let title: String
+
+        public init(_ table: TableKind, _ title: String) {
+            self.table = table
+            self.title = title
+        }
+    }
+
+    /// The fields of the answer.
+    public struct Fields: Inputs {
+        /// Which kind of list it is; also a parameter of the question's page.
+        public let kind = Input.line("kind", maximumLength: 100)
+        /// What the column with this index means; empty for one that is not needed.
+        let column = Input.line("column-{row}", maximumLength: 100).or("")
+    }
+
+    /// For the routes of the question.
+    public static let inputs = Fields()
+
+    let school: UUID
+    /// Which kinds of list the page takes.
+    let kinds: [Kind]
+    let names: ColumnNames
+
+    public init(school: UUID, kinds: [Kind], names: ColumnNames) {
+        self.school = school
+        self.kinds = kinds
+        self.names = names
+    }
+
+    /// Whether somebody could help: the titles are there, and one of them says nothing to us in any kind of list.
+    public func isWorthAsking(about file: TableFile) -> Bool {
+        let unknown = kinds.compactMap { kind in
+            FileColumns(of: file, as: names.callsColumns(of: kind.table)).map { Set($0.columns.filter { $0.meaning == nil }.map(\.title)) }
+        }
+        return unknown.dropFirst().reduce(unknown.first ?? []) { $0.intersection($1) }.isEmpty == false
+    }
+
+    /// - Parameters:
+    ///   - address: of the list; the question stands below it.
+    ///   - another: where another file is brought.
+    public func page(
+        _ visit: Visit, about file: TableFile, at address: String, another: String, section: String, wrong: FieldErrors = FieldErrors()
+    ) async throws -> ColumnsPage {
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        guard let chosen = chosen(form.reader ?? visit.queryReader, file),
+            let found = FileColumns(of: file, as: names.callsColumns(of: chosen.table))
+        else { throw Problem.notFound }
+        let meanings = chosen.table.columns.map { (value: $0.key, title: $0.title.prefix(1).uppercased() + $0.title.dropFirst()) }
+        return ColumnsPage(
+            title: visit.tr("What stands in the columns?"), section: section, fileName: file.name, action: "\(address)/columns",
+            another: another,
+            kinds: kinds.count < 2
+                ? nil
+                : LinkRow(
+                    visit.tr("Which list is it?"),
+                    kinds.map {
+                        .init(visit.tr($0.title), "\(address)/columns?kind=\($0.table.name)", isCurrent: $0.table.name == chosen.table.name)
+                    }),
+            kind: chosen.table.name,
+            needed: found.missing.isEmpty ? nil : visit.tr("Not found yet: %@.", found.missing.map { "«\($0)»" }.joined(separator: ", ")),
+            alarm: wrong["form"],
+            columns: found.columns.enumerated().map { index, column in
+                form.field(
+                    Self.inputs.column.row(index), column.meaning, among: meanings, blank: visit.tr("not needed"), label: column.title,
+                    hint: column.examples.isEmpty ? nil : column.examples.joined(separator: " · "))
+            })
+    }
+
+    /// Remembers what was answered.
+    ///
+    /// - Throws: `FieldErrors` when it makes no list yet.
+    public func take(_ visit: Visit, about file: TableFile, _ database: Database) async throws {
+        let reader = try await visit.formReader()
+        guard let chosen = chosen(reader, file), let found = FileColumns(of: file, as: chosen.table) else { throw Problem.badRequest }
+        var errors = FieldErrors()
+        var places: [String: String] = [:]
+        var said: [String: String] = [:]
+        for (index, column) in found.columns.enumerated() {
+            let input = Self.inputs.column.row(index).checked(.tr("Choose one.")) { key, _ in chosen.table.column(key) != nil }
+            guard let key = reader.read(input, noting: &errors) else { continue }
+            if let other = places[key] { errors[input] = visit.tr("The column «%@» says this already.", other) }
+            if !key.isEmpty { places[key] = column.title }
+            if key != column.meaning ?? "" { said[column.title] = key }
+        }
+        let missing = chosen.table.missing(Set(places.keys))
+        if !missing.isEmpty {
+            errors["form"] = visit.tr("Columns are missing: %@.", missing.map { "«\($0)»" }.joined(separator: ", "))
+        }
+        try errors.throwIfAny()
+        do throws(FileRefused) { _ = try Table(file, as: [chosen.table.calling(said)]) } catch {
+            throw FieldErrors(["form": visit.tr(error.sentence)])
+        }
+        let answer = ColumnAnswer(kind: chosen.table, titles: found.columns.map(\.title), names: said)
+        try await database.transaction { [school, names] in try names.remember(answer, of: school, in: $0) }
+    }
+
+    /// The kind that was chosen, else the first of which the most is known.
+    private func chosen(_ reader: FormReader, _ file: TableFile) -> Kind? {
+        if reader.has(Self.inputs.kind) { return kinds.first { $0.table.name == reader[Self.inputs.kind] } }
+        let known = kinds.map { kind in
+            FileColumns(of: file, as: names.callsColumns(of: kind.table))?.columns.count { $0.meaning != nil } ?? 0
+        }
+        return zip(kinds, known).max { $0.1 < $1.1 }?.0
+    }
+}
