@@ -54,11 +54,25 @@ enum WhatIsKept {
     /// What letters to others have told of him, and the copies of his messages that are still on their way.
     private static func forgetTraces(of person: UUID, in tx: borrowing Transaction) throws {
         try LetterContent.forget(person, in: tx)
+        try forgetTeachersNames(in: tx)
         let copies = try tx.rows(
             "select c.message_id, c.person_id from message m join message_copy c on c.message_id = m.id where m.written_by = \(person)",
             as: UUID.self, UUID.self)
         try tx.execute("delete from letter where id = any(\(copies.map { SendCopies.letter(of: $0.0, to: $0.1) }))")
         try tx.execute("delete from ping where about = any(\(copies.map { $0.0 }))")
+    }
+
+    /// Notices and days that earlier versions stored name a teacher by initials alone. Those cannot be tied to one person, and nothing
+    /// shows them, so all go when anybody is forgotten.
+    private static func forgetTeachersNames(in tx: borrowing Transaction) throws {
+        // In notices of other kinds `by` is a time.
+        try tx.execute("update notice set facts = facts - 'by' where kind in ('mark', 'remark', 'comment') and facts ? 'by'")
+        try tx.execute(
+            """
+            update class_day set lessons = (
+                select jsonb_agg(lesson - 'teacher' order by place) from jsonb_array_elements(lessons) with ordinality as t (lesson, place))
+            where lessons @? '$[*].teacher'
+            """)
     }
 
     static let hearing = book.hearing(queue: "notifier.erasures")
