@@ -25,14 +25,18 @@ struct NotifierRoutes {
             return LivePage(database: database, pages: pages).events(of: child, for: visit)
         }
         book.page("/notifier/arrivals", .seeArrivals, about: .anySchool) { try await ArrivalsPage(for: $0, database, pages.catalogue) }
-        book.page("/notifier/letters", .chooseAlerts, about: .oneself) { try await LettersPage(for: $0, database) }
-        book.post("/notifier/letters", .chooseAlerts, about: .oneself) { try await letters.choose($0) }
+        book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved) {
+            try await LettersPage(for: $0, database)
+        }
+        book.post("/notifier/letters", .chooseAlerts, about: .oneself, inputs: LetterForm.inputs) { try await letters.choose($0) }
         book.page("/notifier/letters/next", .chooseAlerts, about: .oneself) { try await LetterPage(nextFor: $0, database, pages.catalogue) }
         book.page("/notifier/letters/{letter}", .chooseAlerts, about: .oneself) { try await LetterPage(sentTo: $0, database) }
         book.kiosk("/notifier/kiosk") { try await KioskNewsPage(for: $0, $1, database) }
         let again = WriteAgain(database: database)
         book.post("/notifier/letters/again", .chooseAlerts, about: .oneself) { try await again.own($0) }
-        book.page("/notifier/fates", .managePeople, about: .anySchool) { try await LetterFatesPage(for: $0, database) }
+        book.page("/notifier/fates", .managePeople, about: .anySchool, inputs: LetterFatesPage.query) {
+            try await LetterFatesPage(for: $0, database)
+        }
         book.post("/notifier/fates/{person}/again", .managePeople, about: .anySchool) { try await again.somebodys($0) }
         let copies = SendCopies(pages: pages, publicAddress: parts.publicAddress)
         AnnouncementRoutes(database: database, catalogue: pages.catalogue, copies: copies).add(to: &book)
@@ -45,10 +49,12 @@ struct NotifierRoutes {
         let offered = OfferedChannels(push, gateway)
         ApplicationRoutes(database: database, offered: offered).add(to: &book)
         let (choosing, devices) = (ChooseAlerts(database: database, channels: offered.all), ChooseDevices(database: database, push: push))
-        book.page("/notifier/subscription", .readMessages, about: .oneself) { try await SubscriptionPage(for: $0, database, offered) }
-        book.post("/notifier/subscription", .readMessages, about: .oneself) { try await choosing.choose($0) }
+        book.page("/notifier/subscription", .readMessages, about: .oneself, inputs: SubscriptionPage.saved) {
+            try await SubscriptionPage(for: $0, database, offered)
+        }
+        book.post("/notifier/subscription", .readMessages, about: .oneself, inputs: ChooseAlerts.inputs) { try await choosing.choose($0) }
         CopiesOfMessages.add(to: &book, database, pages)
-        book.post("/notifier/devices", .readMessages, about: .oneself) { try await devices.add($0) }
+        book.post("/notifier/devices", .readMessages, about: .oneself, inputs: ChooseDevices.inputs) { try await devices.add($0) }
         book.post("/notifier/devices/{device}/end", .readMessages, about: .oneself) { try await devices.end($0) }
         book.get("/notifier/unread", .readMessages, about: .oneself) { .json(try await UnreadCounts(for: $0, database)) }
         book.open(.get, "/notifier/unsubscribe/{token}") { .page(try await unsubscribing.ask($0)) }

@@ -23,8 +23,9 @@ struct CopiesOfMessages: Encodable, Sendable {
             let text = pages.render(copies, template: "subscription/copies", language: visit.language)
             return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
         }
-        book.post("/notifier/subscription/copies", .readMessages, about: .oneself) { visit in
-            let (reader, isOn) = (visit.viewer.personID, try await visit.form()["copies"] != nil)
+        let box = Input.box("copies", value: "on")
+        book.post("/notifier/subscription/copies", .readMessages, about: .oneself, inputs: box) { visit in
+            let (reader, isOn) = (visit.viewer.personID, try await visit.formReader().has(box))
             try await database.transaction {
                 try AlertChoices.choose([(child: reader, kind: .messages, channel: .email, isOn: isOn)], for: reader, in: $0)
             }

@@ -120,7 +120,8 @@ extension SubscriptionPage {
                     Self.kinds(of: child, modules, sharings))
             }
                 + [part(reader, visit.tr("The school and people"), nil, AlertKind.ofOneself)],
-            fromField: Self.hour("from", visit.tr("From"), hours.from), untilField: Self.hour("until", visit.tr("Until"), hours.until),
+            fromField: Self.hour(ChooseAlerts.inputs.from, hours.from, visit),
+            untilField: Self.hour(ChooseAlerts.inputs.until, hours.until, visit),
             addressNote: hasAddress
                 ? nil : stopped?.words(visit) ?? visit.tr("Letters come when your address is entered in the profile and confirmed."),
             phoneNote: hasPhone || !offered.all.contains(.gateway)
@@ -128,17 +129,27 @@ extension SubscriptionPage {
             devices: offered.all.contains(.push) ? key.map { Devices($0, devices, visit) } : nil, done: Self.done(visit))
     }
 
+    /// What has just been saved.
+    enum Saved: String, CaseIterable {
+        case choices = "1"
+        case deviceOn = "on"
+        case deviceOff = "off"
+    }
+
+    static let saved = Input.choice("saved", of: Saved.allCases)
+
     private static func done(_ visit: Visit) -> String? {
-        switch visit.query("saved") {
+        switch visit.query(saved) {
         case nil: nil
-        case "on": visit.tr("Notifications are on here. The first one comes in a moment.")
-        case "off": visit.tr("Nothing is told there any more.")
-        default: visit.tr("Saved.")
+        case .deviceOn: visit.tr("Notifications are on here. The first one comes in a moment.")
+        case .deviceOff: visit.tr("Nothing is told there any more.")
+        case .choices: visit.tr("Saved.")
         }
     }
 
-    private static func hour(_ name: String, _ label: String, _ chosen: TimeOfDay) -> Field {
-        .choice(name, label, (0...23).map { .init("\($0)", "\($0):00", isChosen: $0 == chosen.hour) })
+    private static func hour(_ input: Input<TimeOfDay>, _ chosen: TimeOfDay, _ visit: Visit) -> Field {
+        let hours = (0...23).compactMap { TimeOfDay(hour: $0, minute: 0) }
+        return FormRenderer(for: visit, typed: nil).field(input, chosen, among: hours.map { (value: $0, title: "\($0.hour):00") })
     }
 
     static func children(of visit: Visit, in tx: borrowing Transaction) throws -> [ChildRecord] {
@@ -203,44 +214,5 @@ extension Visit {
         case .push: tr("on the telephone")
         case .gateway: ""
         }
-    }
-}
-
-/// Saves what was chosen.
-struct ChooseAlerts: Sendable {
-    let database: Database
-    let channels: [AlertChannel]
-
-    func choose(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        func hour(_ name: String) throws -> TimeOfDay {
-            guard let hour = form[name].flatMap({ Int($0) }), let time = TimeOfDay(hour: hour, minute: 0) else { throw Problem.badRequest }
-            return time
-        }
-        let (reader, on, from, until) = (visit.viewer.personID, Set(form.all("on")), try hour("from"), try hour("until"))
-        try await database.transaction { tx in
-            let children = try SubscriptionPage.children(of: visit, in: tx)
-            let modules = try ConnectedModules.of(children.map(\.schoolID), in: tx)
-            // What was not offered is not chosen away either: it holds again when the school connects it.
-            let sharings = try SubscriptionPage.sharings(of: visit, in: tx)
-            let offered = children.map { ($0.id, SubscriptionPage.kinds(of: $0, modules, sharings)) }
-            let all = ([(reader, AlertKind.ofOneself)] + offered).flatMap { about, kinds in
-                kinds.flatMap { kind in channels.map { (child: about, kind: kind, channel: $0) } }
-            }
-            try AlertChoices.choose(
-                all.map {
-                    (
-                        child: $0.child, kind: $0.kind, channel: $0.channel,
-                        isOn: on.contains(SubscriptionPage.value($0.child, $0.kind, $0.channel))
-                    )
-                },
-                for: reader, in: tx)
-            try tx.execute(
-                """
-                insert into alert_reader (person_id, quiet_from, quiet_until) values (\(reader), \(from.iso)::time, \(until.iso)::time)
-                on conflict (person_id) do update set quiet_from = excluded.quiet_from, quiet_until = excluded.quiet_until
-                """)
-        }
-        return .seeOther("/notifier/subscription?saved=1")
     }
 }

@@ -29,13 +29,7 @@ struct AnnouncementPage: Page {
 extension AnnouncementPage {
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let id = try visit.uuid("announcement")
-        let found = try await database.transaction { tx -> Found in
-            let found = try Found(id, for: visit, in: tx)
-            if found.isTold, found.announcement.readAt == nil {
-                try Announcement.note(id, readBy: visit.viewer.personID, isConfirmed: false, at: visit.now, in: tx)
-            }
-            return found
-        }
+        let found = try await WriteAnnouncement.open(by: visit, database)
         let told = found.announcement
         let address = "/notifier/announcements/\(id.text)"
         let isAsked = told.asksConfirmation && found.isTold
@@ -52,7 +46,7 @@ extension AnnouncementPage {
                     sentence: visit.tr("Families and colleagues will not see it any more."),
                     action: "\(address)/end", decision: visit.tr("Take back")) : nil,
             withdrawn: told.isWithdrawn ? visit.tr("It was taken back: nobody else sees it.") : nil,
-            done: visit.query("done") == nil ? nil : visit.tr("It is published."))
+            done: visit.isAsked(.done) ? visit.tr("It is published.") : nil)
     }
 
     /// An announcement with what it is to its reader; *not found* for everybody else.

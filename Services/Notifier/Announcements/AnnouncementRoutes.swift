@@ -15,9 +15,9 @@ struct AnnouncementRoutes: Sendable {
             try await WriteAnnouncementPage(for: $0, database)
         }
         book.form(
-            "/notifier/announcements", .writeAnnouncements, about: .anySchool,
+            "/notifier/announcements", .writeAnnouncements, about: .anySchool, inputs: WriteAnnouncement.inputs,
             again: { try await WriteAnnouncementPage(for: $0, database, wrong: $1) }, { try await writing.publish($0) })
-        book.page("/notifier/announcements/{announcement}", .readMessages, about: .oneself) {
+        book.page("/notifier/announcements/{announcement}", .readMessages, about: .oneself, inputs: Input<Bool>.done) {
             try await AnnouncementPage(for: $0, database, catalogue)
         }
         book.post("/notifier/announcements/{announcement}/confirmation", .readMessages, about: .oneself) { try await writing.confirm($0) }

@@ -1,7 +1,6 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -22,6 +21,7 @@ struct WriteAnnouncementPage: Page {
     let wrongPeople: String?
     /// None where there is nothing to choose.
     let classes: [Box]
+    let wrongClasses: String?
     let hasClasses: Bool
     let isNarrowed: Bool
     let place: String?
@@ -34,37 +34,27 @@ struct WriteAnnouncementPage: Page {
 
 extension WriteAnnouncementPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let typed = visit.method == .post ? try await visit.form() : nil
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), WriteAnnouncement.inputs)
         let places = try await database.read { try AnnouncementPlaces(of: visit.viewer, in: $0) }
-        let (people, chosen) = (Set(typed?.all("people") ?? [Audience.People.guardians.rawValue]), Set(typed?.all("class") ?? []))
+        let (people, chosen) = (form.reader.map { $0[inputs.people] ?? [] } ?? [.guardians], form.reader?[inputs.classes] ?? [])
         let only = places.classes.count == 1 && places.schools.isEmpty ? places.classes.first : nil
         self.init(
             title: visit.tr("New announcement"),
             people: places.kinds.map {
                 Box(
-                    id: "people-\($0.rawValue)", value: $0.rawValue, title: visit.name(of: $0), isTicked: people.contains($0.rawValue))
-            }, wrongPeople: wrong["people"],
+                    id: "people-\($0.rawValue)", value: $0.rawValue, title: visit.name(of: $0), isTicked: people.contains($0))
+            }, wrongPeople: wrong[inputs.people],
             classes: only == nil
                 ? places.classes.map {
-                    Box(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id.text))
+                    Box(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id))
                 }
                 : [],
+            wrongClasses: wrong[inputs.classes],
             hasClasses: only == nil && !places.classes.isEmpty, isNarrowed: !chosen.isEmpty, place: only?.name.text,
             school: places.schools.count > 1
-                ? .choice(
-                    "school", visit.tr("School"),
-                    places.schools.map { .init($0.id.text, $0.name, isChosen: typed?["school"] == $0.id.text) }) : nil,
-            headline: .text(
-                "headline", visit.tr("Headline"), value: typed?["headline"] ?? "",
-                hint: visit.tr("What it is about: it stands in lists and letters."), wrong: wrong["headline"],
-                most: WriteAnnouncement.longestTitle, isRequired: true),
-            text: .area(
-                "text", visit.tr("Text"), value: typed?["text"] ?? "", wrong: wrong["text"], most: WriteAnnouncement.longestText,
-                isRequired: true),
-            until: .day(
-                "until", visit.tr("News until"), value: typed?["until"] ?? (visit.today + 14).iso,
-                hint: visit.tr("After this day it is among the past ones."), wrong: wrong["until"], isRequired: true),
-            asksConfirmation: typed?["confirm"] != nil)
+                ? form.field(inputs.school, among: places.schools.map { (value: $0.id, title: $0.name) }) : nil,
+            headline: form.field(inputs.headline), text: form.field(inputs.text), until: form.field(inputs.lastDay, visit.today + 14),
+            asksConfirmation: form.reader?.has(inputs.asksConfirmation) ?? false)
     }
 }
 

@@ -66,7 +66,7 @@ extension LettersPage {
                 let day = visit.today.monday.adding(days: number - 1)
                 return Choice(value: "\(number)", label: visit.format.weekday(day), isChosen: number == choice.weekday)
             }, email: email, addressNote: note, stopped: stopped.map { $0.words(visit) }, missing: missing, hasWithdrawn: isSilent,
-            isSaved: visit.query("saved") != nil, error: error, past: past, hasPast: !past.isEmpty)
+            isSaved: visit.isAsked(.saved), error: error, past: past, hasPast: !past.isEmpty)
     }
 
     private static func past(of visit: Visit, in tx: borrowing Transaction) throws -> [Past] {
@@ -76,42 +76,5 @@ extension LettersPage {
             order by until desc limit \(Digests.keptDays)
             """, as: UUID.self, String.self
         ).map { Past(href: "/notifier/letters/\($0.0.text)", subject: $0.1) }
-    }
-}
-
-struct LetterForm: Sendable {
-    let database: Database
-
-    static func choice(of person: UUID, in tx: borrowing Transaction) throws -> LetterChoice {
-        guard
-            let (rhythm, at, weekday) = try tx.first(
-                "select rhythm, send_at::text, weekday from letter_choice where person_id = \(person)", as: String.self, String.self,
-                Int.self)
-        else { return .unchosen }
-        return LetterChoice(
-            rhythm: Rhythm(rawValue: rhythm) ?? .daily, sendAt: TimeOfDay(String(at.prefix(5))) ?? LetterChoice.unchosen.sendAt,
-            weekday: weekday)
-    }
-
-    func choose(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let rhythm = form["rhythm"].flatMap(Rhythm.init), let hour = form["hour"].flatMap({ Int($0) }), (0...23).contains(hour),
-            let at = TimeOfDay(hour: hour, minute: 0), let weekday = form["weekday"].flatMap({ Int($0) }), (1...7).contains(weekday)
-        else {
-            let page = try await LettersPage(for: visit, database, error: visit.tr("Choose how often, the hour and the day from the lists."))
-            return .page(page, .unprocessableContent)
-        }
-        let person = visit.viewer.personID
-        try await database.transaction { tx in
-            _ = try tx.execute(
-                """
-                insert into letter_choice (person_id, rhythm, send_at, weekday, unsubscribe_token)
-                values (\(person), \(rhythm.rawValue), \(at.iso)::time, \(weekday), \(UUID()))
-                on conflict (person_id) do update set rhythm = excluded.rhythm, send_at = excluded.send_at,
-                    weekday = excluded.weekday, changed_at = now()
-                """)
-            if rhythm == .never { try Digests.withdraw(from: [person], in: tx) }
-        }
-        return .seeOther("/notifier/letters?saved=1")
     }
 }

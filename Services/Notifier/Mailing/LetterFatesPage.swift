@@ -53,11 +53,20 @@ private struct LetterFate: Sendable {
 }
 
 extension LetterFatesPage {
+    struct Query: Inputs {
+        /// Also the letters that have arrived.
+        let all = Input.box("all", value: "1")
+        let words = Input.search(.tr("Name or address"))
+        let done = Input<Bool>.done
+    }
+
+    static let query = Query()
     private static let most = 100
     private static let days = 14
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (isAll, words) = (visit.query("all") != nil, visit.query("words") ?? "")
+        let search = Search(Self.query.words, for: visit)
+        let (isAll, words) = (visit.queryReader.has(Self.query.all), search.words)
         let today = visit.today
         let read = try await database.read {
             tx -> (fates: [LetterFate], silent: [(UUID, ReturnedAddresses.Stopped)], people: Correspondents) in
@@ -86,7 +95,7 @@ extension LetterFatesPage {
                     .init(visit.tr("Not arrived"), "/notifier/fates", isCurrent: !isAll),
                     .init(visit.tr("All of two weeks"), "/notifier/fates?all=1", isCurrent: isAll),
                 ]),
-            isAll: isAll, words: .text("words", visit.tr("Name or address"), value: words, type: "search", most: 200),
+            isAll: isAll, words: search.field,
             silent: read.silent.map { person, stopped in
                 Silent(
                     who: read.people.line(person, visit), address: stopped.address, reason: stopped.reason,
@@ -97,7 +106,7 @@ extension LetterFatesPage {
                 : words.isEmpty
                     ? .empty(visit.tr("Every letter has arrived"), visit.tr("Those of the last two weeks that did not would stand here."))
                     : .empty(visit.tr("Nothing was found"), visit.tr("No letter went to such a name or address in two weeks.")),
-            done: visit.query("done") == nil ? nil : visit.tr("Letters go there again."))
+            done: visit.isAsked(.done) ? visit.tr("Letters go there again.") : nil)
     }
 
     /// Everybody to whom the schools of the reader write: guardians and staff.
@@ -163,27 +172,5 @@ extension Visit {
         case "sending": .plain(tr("is on its way"))
         default: .wait(fate.attempts == 0 ? tr("waits for its hour") : tr("again at %@", format.moment(fate.nextAt, now: now)))
         }
-    }
-}
-
-/// Lets letters go again to an address that has been mended.
-struct WriteAgain: Sendable {
-    let database: Database
-
-    /// The reader's own.
-    func own(_ visit: Visit) async throws -> Answer {
-        try await database.transaction { try ReturnedAddresses.forget(visit.viewer.personID, in: $0) }
-        return .seeOther("/notifier/letters?saved=1")
-    }
-
-    /// Somebody's of the reader's school.
-    func somebodys(_ visit: Visit) async throws -> Answer {
-        let person = try visit.uuid("person")
-        try await database.transaction { tx in
-            guard try LetterFatesPage.people(of: visit, in: tx).contains(person) else { throw Problem.notFound }
-            let schools = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
-            try ReturnedAddresses.forget(person, at: schools, in: tx)
-        }
-        return .seeOther("/notifier/fates?done=1")
     }
 }

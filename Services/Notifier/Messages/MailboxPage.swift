@@ -41,12 +41,23 @@ struct MailboxPage: Page {
 }
 
 extension MailboxPage {
+    struct Query: Inputs {
+        let isSent = Input<Bool>.choice(
+            "box", among: [(text: "received", value: false, title: nil), (text: "sent", value: true, title: nil)]
+        ).or(false)
+        let order = Input.choice("order", .tr("Order"), of: Mailbox.Order.allCases)
+        let words = Input.search(.tr("Search"))
+        /// The first is 0.
+        let page = Input.whole("page", in: 0...10_000)
+    }
+
+    static let query = Query()
     private static let most = 50
 
     init(for visit: Visit, _ database: Database) async throws {
-        let isSent = visit.query("box") == "sent"
-        let order = visit.query("order").flatMap(Mailbox.Order.init) ?? .date
-        let (words, page) = (visit.query("words") ?? "", max(0, min(10_000, visit.query("page").flatMap { Int($0) } ?? 0)))
+        let (isSent, order) = (visit.query(Self.query.isSent) ?? false, visit.query(Self.query.order) ?? .date)
+        let search = Search(Self.query.words, for: visit)
+        let (words, page) = (search.words, visit.query(Self.query.page) ?? 0)
         let box = Mailbox(owner: visit.viewer.personID)
         let today = visit.today
         let read = try await database.read {
@@ -90,8 +101,7 @@ extension MailboxPage {
         self.init(
             title: visit.tr("Messages"),
             boxes: visit.boxes(isSent ? .sent : .received, unread: read.unread, waiting: read.waiting), box: isSent ? "sent" : "received",
-            words: .text("words", visit.tr("Search"), value: words, type: "search", most: 200),
-            order: Self.orders(order, isSent: isSent, visit),
+            words: search.field, order: Self.orders(order, isSent: isSent, visit),
             rows: rows, hasRows: !rows.isEmpty, isSent: isSent,
             pager: page == 0 && !isMore
                 ? nil
@@ -108,7 +118,7 @@ extension MailboxPage {
     }
 
     private static func orders(_ chosen: Mailbox.Order, isSent: Bool, _ visit: Visit) -> Field {
-        let all: [(Mailbox.Order, String)] =
+        let all: [(value: Mailbox.Order, title: String)] =
             isSent
             ? [
                 (.date, visit.tr("newest first")), (.unread, visit.tr("not viewed first")), (.read, visit.tr("viewed first")),
@@ -118,7 +128,7 @@ extension MailboxPage {
                 (.date, visit.tr("newest first")), (.unread, visit.tr("unread first")), (.read, visit.tr("read first")),
                 (.files, visit.tr("with files first")), (.person, visit.tr("by sender")),
             ]
-        return .choice("order", visit.tr("Order"), all.map { .init($0.0.rawValue, $0.1, isChosen: $0.0 == chosen) })
+        return FormRenderer(for: visit, typed: nil).field(query.order, chosen, among: all)
     }
 }
 

@@ -44,37 +44,31 @@ struct MessagePage: Page {
 }
 
 extension MessagePage {
-    static func opened(by visit: Visit, _ database: Database) async throws -> MessagePage {
-        let id = try visit.uuid("message")
-        let (reader, today) = (visit.viewer.personID, visit.today)
-        let box = Mailbox(owner: reader)
-        return try await database.transaction { tx -> MessagePage in
-            guard let message = try box.message(id, in: tx) else { throw Problem.notFound }
-            if !message.isOwn, message.readAt == nil { try box.mark([id], .read, at: visit.now, in: tx) }
-            let chain = try box.chain(before: message, in: tx)
-            let people = try Correspondents(of: Set([message.writtenBy] + chain.map(\.writtenBy)), for: visit, in: tx)
-            let files = try AttachedFile.on([id], in: tx)[id] ?? []
-            let mayAnswer =
-                try !message.isOwn
-                && AddressBook(of: visit.viewer, at: visit.now, in: tx)
-                    .addressees(answering: message, as: visit.viewer, at: visit.now, on: today, in: tx) != nil
-            let opened = message.isOwn ? try Mailbox.readers(of: [id], in: tx)[id] : nil
-            return MessagePage(
-                title: message.subject, id: id, box: message.isOwn ? "sent" : "received",
-                who: message.isOwn
-                    ? visit.tr("To: %@", try Addressed([message], on: today, in: tx).line(message, most: 40, visit))
-                    : people.line(message.writtenBy, visit), time: visit.format.moment(message.sentAt, now: visit.now), text: message.text,
-                said: TextPiece.all(of: message.text), link: message.link.flatMap(WebLink.address), signature: message.signature,
-                files: files.map { $0.link(below: "/notifier/messages/\(id.text)", for: visit) },
-                hasFiles: !files.isEmpty, answer: mayAnswer ? "/notifier/messages/new?answers=\(id.text)" : nil,
-                silence: message.isOwn || mayAnswer ? nil : try silence(about: message, visit, in: tx),
-                readers: opened.map { visit.tr("Read by %@ of %@", $0.read, $0.all) },
-                earlier: chain.map {
-                    Earlier(
-                        who: people.name($0.writtenBy, visit), time: visit.format.moment($0.sentAt, now: visit.now), text: $0.text,
-                        said: TextPiece.all(of: $0.text), address: "/notifier/messages/\($0.id.text)")
-                }, hasEarlier: !chain.isEmpty, done: visit.query("done") == nil ? nil : visit.tr("It is sent."))
-        }
+    static func of(_ message: Message, for visit: Visit, in tx: borrowing Transaction) throws -> MessagePage {
+        let (id, today, box) = (message.id, visit.today, Mailbox(owner: visit.viewer.personID))
+        let chain = try box.chain(before: message, in: tx)
+        let people = try Correspondents(of: Set([message.writtenBy] + chain.map(\.writtenBy)), for: visit, in: tx)
+        let files = try AttachedFile.on([id], in: tx)[id] ?? []
+        let mayAnswer =
+            try !message.isOwn
+            && AddressBook(of: visit.viewer, at: visit.now, in: tx)
+                .addressees(answering: message, as: visit.viewer, at: visit.now, on: today, in: tx) != nil
+        let opened = message.isOwn ? try Mailbox.readers(of: [id], in: tx)[id] : nil
+        return MessagePage(
+            title: message.subject, id: id, box: message.isOwn ? "sent" : "received",
+            who: message.isOwn
+                ? visit.tr("To: %@", try Addressed([message], on: today, in: tx).line(message, most: 40, visit))
+                : people.line(message.writtenBy, visit), time: visit.format.moment(message.sentAt, now: visit.now), text: message.text,
+            said: TextPiece.all(of: message.text), link: message.link.flatMap(WebLink.address), signature: message.signature,
+            files: files.map { $0.link(below: "/notifier/messages/\(id.text)", for: visit) },
+            hasFiles: !files.isEmpty, answer: mayAnswer ? "/notifier/messages/new?answers=\(id.text)" : nil,
+            silence: message.isOwn || mayAnswer ? nil : try silence(about: message, visit, in: tx),
+            readers: opened.map { visit.tr("Read by %@ of %@", $0.read, $0.all) },
+            earlier: chain.map {
+                Earlier(
+                    who: people.name($0.writtenBy, visit), time: visit.format.moment($0.sentAt, now: visit.now), text: $0.text,
+                    said: TextPiece.all(of: $0.text), address: "/notifier/messages/\($0.id.text)")
+            }, hasEarlier: !chain.isEmpty, done: visit.isAsked(.done) ? visit.tr("It is sent.") : nil)
     }
 
     /// A pupil writes to no other family's parents; his own have the message where it was sent to them too.

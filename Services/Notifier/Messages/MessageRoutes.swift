@@ -6,28 +6,53 @@ import Web
 
 /// Messages: everybody has his own box, and nobody reads another's.
 struct MessageRoutes: Sendable {
+    /// The fields of the form that marks messages.
+    struct Marking: Inputs {
+        let mark = Input.choice("act", of: Mailbox.Mark.allCases)
+        let messages = Input.identifier("message").many
+        /// Where one comes back to.
+        let box = MailboxPage.query.isSent
+    }
+
+    static let marking = Marking()
     let database: Database
     let copies: SendCopies
 
     func add(to book: inout RouteBook) {
         let (database, sending) = (database, SendMessage(database: database, copies: copies))
-        book.page("/notifier/messages", .readMessages, about: .oneself) { try await MailboxPage(for: $0, database) }
-        book.page("/notifier/messages/new", .readMessages, about: .oneself) { try await WriteMessagePage(for: $0, database) }
+        book.page("/notifier/messages", .readMessages, about: .oneself, inputs: MailboxPage.query) {
+            try await MailboxPage(for: $0, database)
+        }
+        book.page("/notifier/messages/new", .readMessages, about: .oneself, inputs: WriteMessagePage.query) {
+            try await WriteMessagePage(for: $0, database)
+        }
         book.form(
-            "/notifier/messages", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
+            "/notifier/messages", .readMessages, about: .oneself, most: AttachedFile.mostOfForm, inputs: SendMessage.inputs,
             again: { try await WriteMessagePage(for: $0, database, wrong: $1) }, { try await sending.send($0) })
-        book.post("/notifier/messages/marked", .readMessages, about: .oneself) { try await mark($0) }
-        book.page("/notifier/messages/log", .seeCorrespondence, about: .anySchool) { try await CorrespondencePage(for: $0, database) }
-        book.page("/notifier/messages/{message}", .readMessages, about: .oneself) { try await MessagePage.opened(by: $0, database) }
+        book.post("/notifier/messages/marked", .readMessages, about: .oneself, inputs: Self.marking) { try await mark($0) }
+        book.page("/notifier/messages/log", .seeCorrespondence, about: .anySchool, inputs: CorrespondencePage.day) {
+            try await CorrespondencePage(for: $0, database)
+        }
+        book.page("/notifier/messages/{message}", .readMessages, about: .oneself, inputs: Input<Bool>.done) { try await open($0) }
         book.get("/notifier/messages/{message}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
     }
 
+    /// Whoever opens a message has read it.
+    private func open(_ visit: Visit) async throws -> MessagePage {
+        let (id, box) = (try visit.uuid("message"), Mailbox(owner: visit.viewer.personID))
+        return try await database.transaction { tx in
+            guard let message = try box.message(id, in: tx) else { throw Problem.notFound }
+            if !message.isOwn, message.readAt == nil { try box.mark([id], .read, at: visit.now, in: tx) }
+            return try MessagePage.of(message, for: visit, in: tx)
+        }
+    }
+
     private func mark(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let mark = Mailbox.Mark(rawValue: form["act"] ?? "") else { throw Problem.badRequest }
-        let (messages, box) = (form.all("message").compactMap { UUID(uuidString: $0) }, Mailbox(owner: visit.viewer.personID))
+        let (reader, inputs) = (try await visit.formReader(), Self.marking)
+        let (mark, messages) = try reader.read(inputs.mark, inputs.messages)
+        let box = Mailbox(owner: visit.viewer.personID)
         try await database.transaction { try box.mark(messages, mark, at: visit.now, in: $0) }
-        return .seeOther(form["box"] == "sent" ? "/notifier/messages?box=sent" : "/notifier/messages")
+        return .seeOther(reader[inputs.box] == true ? "/notifier/messages?box=sent" : "/notifier/messages")
     }
 
     /// Whoever has the message has its files.

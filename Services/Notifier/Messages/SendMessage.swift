@@ -10,8 +10,7 @@ struct SendMessage: Sendable {
     let database: Database
     let copies: SendCopies
 
-    static let longestSubject = 150
-    static let longestText = 10_000
+    static let inputs = MessageInputs()
     /// The most people whom a family writes to at once.
     private static let mostOfFamily = 40
 
@@ -19,35 +18,30 @@ struct SendMessage: Sendable {
         do {
             return try await deliver(visit)
         } catch let reached as WritingRate.Reached {
-            return try await reached.answer(visit) { try await WriteMessagePage(for: visit, database, wrong: $0) }
+            return try await reached.answer(visit, beside: Self.inputs.text) { try await WriteMessagePage(for: visit, database, wrong: $0) }
         }
     }
 
     private func deliver(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let files = form.files["files"] ?? []
-        let text = (form["text"] ?? "").replacing("\r\n", with: "\n").trimmingCharacters(in: .whitespacesAndNewlines)
-        let subject = (form["subject"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        let typed = (form["link"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        let link = WebLink.typed(typed)
-        var wrong = FieldErrors()
-        if link == nil, !typed.isEmpty { wrong["link"] = visit.tr("Write an address as a browser shows it: https://example.ru") }
-        if text.isEmpty, files.isEmpty, typed.isEmpty { wrong["text"] = visit.tr("Write something, or attach a file.") }
-        if text.count > Self.longestText { wrong["text"] = visit.tr("Write up to %@ characters.", Self.longestText) }
-        if subject.count > Self.longestSubject { wrong["subject"] = visit.tr("Write up to %@ characters.", Self.longestSubject) }
-        let chosen = form.all("to").compactMap(Recipient.init(key:))
-        let answers = form["answers"].flatMap { UUID(uuidString: $0) }
-        if chosen.isEmpty, answers == nil { wrong["to"] = visit.tr("Choose whom you write to.") }
-        try wrong.throwIfAny()
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        var errors = FieldErrors()
+        let link = reader.read(inputs.link, noting: &errors)
+        if reader[inputs.text] == "", reader[inputs.files] == [], link == nil, errors[inputs.link] == nil {
+            errors[inputs.text] = visit.tr("Write something, or attach a file.")
+        }
+        let answers = reader[inputs.answers]
+        let chosen = answers == nil ? reader.read(inputs.recipients, noting: &errors) ?? [] : []
+        if chosen.isEmpty, answers == nil { errors[inputs.recipients] = visit.tr("Choose whom you write to.") }
+        let (subject, text, files) = try reader.read(inputs.subject, inputs.text, inputs.files, besides: errors)
         let id = UUID.v7(at: visit.now)
         let title = subject.isEmpty ? Self.title(text, files, link) : subject
         let copies = copies
         let words = [text, link].compactMap(\.self).filter { !$0.isEmpty }.joined(separator: "\n\n")
         try await database.transaction { tx in
             let to = try Self.addressees(chosen, answering: answers, visit, in: tx)
-            guard !to.people.isEmpty else { throw FieldErrors(["to": visit.tr("Nobody of them can be reached now.")]) }
+            guard !to.people.isEmpty else { throw FieldErrors(inputs.recipients, visit.tr("Nobody of them can be reached now.")) }
             try WritingRate.messages.admit(visit.viewer.personID, at: visit.now, in: tx)
-            let kept = try AttachedFile.keep(files, from: "files", on: id, for: visit, in: tx)
+            let kept = try AttachedFile.keep(files, from: inputs.files.name, on: id, for: visit, in: tx)
             try Self.write(id, title, text, link, kept, to, answers: answers, visit, in: tx)
             let said = SendCopies.Said(
                 id: id, kind: .message, title: title, text: words, from: try Self.name(of: visit.viewer.personID, in: tx),
@@ -86,7 +80,7 @@ struct SendMessage: Sendable {
         guard var to = try book.addressees(chosen, on: today, in: tx) else { throw Problem.notFound }
         to.people[writer.personID] = nil
         if to.audiences.isEmpty, to.people.count > mostOfFamily {
-            throw FieldErrors(["to": visit.tr("Write to %@ people at most at once.", mostOfFamily)])
+            throw FieldErrors(inputs.recipients, visit.tr("Write to %@ people at most at once.", mostOfFamily))
         }
         return to
     }

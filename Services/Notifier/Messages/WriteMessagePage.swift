@@ -1,6 +1,5 @@
 import Directory
 import Foundation
-import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -49,35 +48,29 @@ struct WriteMessagePage: Page {
 }
 
 extension WriteMessagePage {
+    /// The audience whose people are shown one by one.
+    private static let opened = Input.line("open", maximumLength: 100)
+    static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened)
     /// Up to so many audiences show their people at once.
     private static let most = 12
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let typed = visit.method == .post ? try await visit.form() : nil
-        let answers = (typed?["answers"] ?? visit.query("answers")).flatMap { UUID(uuidString: $0) }
-        let ticked = Set(typed?.all("to") ?? visit.queries.all("to"))
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), SendMessage.inputs)
+        let sent = form.reader ?? visit.queryReader
+        let (answers, ticked) = (sent[inputs.answers], Set((sent[inputs.recipients] ?? []).map(\.key)))
         let read = try await database.read { tx -> Reading in
             try Reading(for: visit, answering: answers, ticked: ticked, most: Self.most, in: tx)
         }
-        let isAgain = typed != nil
         self.init(
             title: read.receiver == nil ? visit.tr("New message") : visit.tr("Answer"),
             receiver: read.receiver.map { visit.tr("To: %@", $0) },
             copied: read.isCopied ? visit.tr("What you write to a child of another family, its parents read too.") : nil,
             answers: answers?.text, school: read.sections.filter { !$0.isFurther }.map(\.section),
             further: read.sections.filter(\.isFurther).map(\.section), hasFurther: read.sections.contains(where: \.isFurther),
-            wrongPeople: wrong["to"],
-            subject: .text(
-                "subject", visit.tr("Subject"), value: typed?["subject"] ?? read.subject ?? "", wrong: wrong["subject"],
-                most: SendMessage.longestSubject),
-            text: .area("text", visit.tr("Message"), value: typed?["text"] ?? "", wrong: wrong["text"], most: SendMessage.longestText),
-            files: .file(
-                "files", visit.tr("Files"), isMany: true,
-                hint: isAgain ? visit.tr("Choose the files once more: a browser does not keep them.") : visit.tr("Up to 10 MB each."),
-                wrong: wrong["files"]),
-            link: .text(
-                "link", visit.tr("A page on the web"), value: typed?["link"] ?? "", wrong: wrong["link"], autocomplete: "off",
-                inputMode: "url", placeholder: "https://", most: WebLink.longest), signature: read.signature)
+            wrongPeople: wrong[inputs.recipients], subject: form.field(inputs.subject, read.subject), text: form.field(inputs.text),
+            files: form.field(
+                inputs.files, hint: form.typed == nil ? nil : visit.tr("Choose the files once more: a browser does not keep them.")),
+            link: form.field(inputs.link), signature: read.signature)
     }
 
     private struct Reading: Sendable {
@@ -101,7 +94,7 @@ extension WriteMessagePage {
                 return
             }
             let names = try AudienceNames(of: Set(book.entries.map(\.audience)), in: tx)
-            let opened = visit.query("open")
+            let opened = visit.query(WriteMessagePage.opened)
             for (index, entry) in book.entries.enumerated() {
                 let (audience, key) = (entry.audience, entry.audience.key)
                 let isShown = !entry.isWhole || book.entries.count <= most || opened == key || ticked.contains { $0.hasPrefix(key + " ") }

@@ -18,9 +18,11 @@ enum WritingRate: Sendable, CaseIterable {
         let until: Date
 
         /// The form once more, with what was typed and with when it can be sent.
-        func answer(_ visit: Visit, _ again: (FieldErrors) async throws -> some Page) async throws -> Answer {
+        func answer(
+            _ visit: Visit, beside text: Input<String>, _ again: (FieldErrors) async throws -> some Page
+        ) async throws -> Answer {
             let time = visit.format.moment(until.addingTimeInterval(60), now: visit.now)
-            let wrong = FieldErrors(["text": visit.tr("You have written much in a short time. This can be sent later: %@.", time)])
+            let wrong = FieldErrors(text, visit.tr("You have written much in a short time. This can be sent later: %@.", time))
             return Answer.page(try await again(wrong), .tooManyRequests)
                 .with(.retryAfter, "\(max(1, Int(until.timeIntervalSince(visit.now))))")
         }

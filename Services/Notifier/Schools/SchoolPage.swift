@@ -30,15 +30,4 @@ struct SchoolPage: Sendable, Equatable {
     static func open(in tx: borrowing Transaction) throws -> [UUID] {
         try tx.rows("select school_id from school_page where is_open", as: UUID.self)
     }
-
-    func save(in tx: borrowing Transaction) throws {
-        let shows = shows.map(\.rawValue).sorted()
-        try tx.execute(
-            """
-            insert into school_page (school_id, is_open, address, about, shows)
-            values (\(schoolID), \(isOpen), \(address), \(about), \(shows))
-            on conflict (school_id) do update set is_open = excluded.is_open, address = excluded.address, about = excluded.about,
-                shows = excluded.shows
-            """)
-    }
 }

@@ -9,9 +9,10 @@ enum SchoolRoutes {
         book.open(.get, "/notifier/schools") { .page(try await PublicSchoolsPage(for: $0, database)) }
         book.open(.get, "/notifier/schools/{school}") { .page(try await PublicSchoolPage(for: $0, database)) }
         let (edit, school) = ("/notifier/schools/{school}/page", RouteSubject.school(parameter: "school"))
-        book.page(edit, .publishNews, about: school) { try await EditSchoolPage(for: $0, database) }
-        book.form(edit, .publishNews, about: school, again: { try await EditSchoolPage(for: $0, database, wrong: $1) }) {
-            try await EditSchoolPage.save($0, database)
-        }
+        book.page(edit, .publishNews, about: school, inputs: Input<Bool>.saved) { try await EditSchoolPage(for: $0, database) }
+        book.form(
+            edit, .publishNews, about: school, inputs: EditSchoolForm.inputs,
+            again: { try await EditSchoolPage(for: $0, database, wrong: $1) }
+        ) { try await EditSchoolForm(database: database).save($0) }
     }
 }

@@ -1,7 +1,6 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -25,6 +24,7 @@ struct ApplicationPage: Page {
     let email: Field
     let day: Field
     let wishes: [Box]
+    let wrongWishes: String?
     /// For an application that stands.
     let end: Confirmation?
 }
@@ -46,7 +46,7 @@ struct ApplicationWish: Sendable, Equatable {
 extension ApplicationPage {
     init(for visit: Visit, _ database: Database, _ offered: OfferedChannels, wrong: FieldErrors = FieldErrors()) async throws {
         let person = try visit.uuid("person")
-        let typed = visit.method == .post ? try await visit.form() : nil
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), ApplicationRoutes.inputs)
         let today = visit.today
         let read = try await database.read {
             tx -> (children: [ChildRecord], known: InformationApplication?, people: Correspondents, choices: AlertChoices) in
@@ -57,7 +57,7 @@ extension ApplicationPage {
                 try Correspondents(of: [person], at: schools, on: today, in: tx), try AlertChoices(of: [person], in: tx)
             )
         }
-        let on = typed.map { Set($0.all("on")) }
+        let on = form.reader?[inputs.wishes]
         func isOn(_ wish: ApplicationWish) -> Bool {
             if let on { return on.contains(wish.value) }
             // Entry and exit are what one applies for.
@@ -71,21 +71,13 @@ extension ApplicationPage {
                 child.name.map { [$0.listed, child.className?.text].compactMap(\.self).joined(separator: ", ") }
             }
             .joined(separator: "; "), address: address,
-            phone: .text(
-                "phone", visit.tr("Telephone"), value: typed?["phone"] ?? read.known?.phone ?? "", wrong: wrong["phone"], type: "tel",
-                autocomplete: "off", most: 40, isRequired: true),
-            email: .text(
-                "email", visit.tr("E-mail"), value: typed?["email"] ?? read.known?.email ?? "",
-                hint: visit.tr("An address that the parent has confirmed in the cabinet goes before this one."), wrong: wrong["email"],
-                type: "email", autocomplete: "off", most: 254, isRequired: true),
-            day: .day(
-                "day", visit.tr("Date of the application"), value: typed?["day"] ?? (read.known?.day ?? today).iso, wrong: wrong["day"],
-                isRequired: true),
+            phone: form.field(inputs.phone, read.known?.phone), email: form.field(inputs.email, read.known?.email),
+            day: form.field(inputs.day, read.known?.day ?? today),
             wishes: ApplicationWish.all(by: offered.all).map { wish in
                 Box(
                     id: "on-\(wish.kind.rawValue)-\(wish.channel.rawValue)", value: wish.value,
                     title: "\(visit.name(of: wish.kind)), \(offered.name(of: wish.channel, visit))", isTicked: isOn(wish))
-            },
+            }, wrongWishes: wrong[inputs.wishes],
             end: read.known == nil
                 ? nil
                 : Confirmation(

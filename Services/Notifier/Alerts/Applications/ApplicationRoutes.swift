@@ -7,32 +7,27 @@ import Web
 
 /// The responsible employee records who asked to be informed (AX-07).
 struct ApplicationRoutes: Sendable {
+    static let inputs = ApplicationInputs()
     let database: Database
     let offered: OfferedChannels
 
     func add(to book: inout RouteBook) {
         let (database, offered) = (database, offered)
-        book.page("/notifier/applications", .managePeople, about: .anySchool) { try await ApplicationsPage(for: $0, database) }
+        book.page("/notifier/applications", .managePeople, about: .anySchool, inputs: ApplicationsPage.query) {
+            try await ApplicationsPage(for: $0, database)
+        }
         book.page("/notifier/applications/{person}", .managePeople, about: .anySchool) {
             try await ApplicationPage(for: $0, database, offered)
         }
         book.form(
-            "/notifier/applications/{person}", .managePeople, about: .anySchool,
+            "/notifier/applications/{person}", .managePeople, about: .anySchool, inputs: Self.inputs,
             again: { try await ApplicationPage(for: $0, database, offered, wrong: $1) }, { try await record($0) })
         book.post("/notifier/applications/{person}/end", .managePeople, about: .anySchool) { try await end($0) }
     }
 
     private func record(_ visit: Visit) async throws -> Answer {
-        let (person, form) = (try visit.uuid("person"), try await visit.form())
-        let (phone, email) = (InformationApplication.phone(form["phone"] ?? ""), InformationApplication.email(form["email"] ?? ""))
-        let day = Day(form["day"] ?? "")
-        var wrong = FieldErrors()
-        if phone == nil { wrong["phone"] = visit.tr("Write a number like +7 916 123-45-67.") }
-        if email == nil { wrong["email"] = visit.tr("Write an address like name@example.org.") }
-        if day.map({ $0 > visit.today || $0 < visit.today - 3660 }) ?? true { wrong["day"] = visit.tr("Choose a day up to today.") }
-        try wrong.throwIfAny()
-        guard let phone, let email, let day else { throw Problem.badRequest }
-        let on = Set(form.all("on"))
+        let (person, inputs) = (try visit.uuid("person"), Self.inputs)
+        let (phone, email, day, on) = try await visit.formReader().read(inputs.phone, inputs.email, inputs.day, inputs.wishes)
         let wishes = ApplicationWish.all(by: offered.all)
         try await database.transaction { tx in
             guard let children = try Applicants(for: visit, in: tx).children[person] else { throw Problem.notFound }

@@ -54,11 +54,18 @@ struct Applicants: Sendable {
 }
 
 extension ApplicationsPage {
+    struct Query: Inputs {
+        let words = Input.search(.tr("Surname of the child or the parent"))
+        /// Whether an application has just ended, or was recorded.
+        let hasEnded = Input<Bool>.choice("done", among: [(text: "1", value: false, title: nil), (text: "end", value: true, title: nil)])
+    }
+
+    static let query = Query()
     private static let most = 50
 
     init(for visit: Visit, _ database: Database) async throws {
-        let words = visit.query("words") ?? ""
-        let today = visit.today
+        let search = Search(Self.query.words, for: visit)
+        let (words, today) = (search.words, visit.today)
         let read = try await database.read { tx -> (found: [UUID], all: [InformationApplication], people: Correspondents) in
             let applicants = try Applicants(for: visit, in: tx)
             let found = words.isEmpty ? [] : Array(try applicants.called(words, in: tx).prefix(Self.most))
@@ -86,10 +93,10 @@ extension ApplicationsPage {
                 ? .empty(visit.tr("No applications yet"), visit.tr("Find the parent who has brought one.")) : nil
         self.init(
             title: visit.tr("Applications to be informed"),
-            words: .text("words", visit.tr("Surname of the child or the parent"), value: words, type: "search", most: 200), found: found,
+            words: search.field, found: found,
             hasFound: !found.isEmpty, rows: rows, hasRows: !rows.isEmpty, empty: empty,
-            done: visit.query("done").map {
-                $0 == "end" ? visit.tr("The application has ended.") : visit.tr("The application is recorded.")
+            done: visit.query(Self.query.hasEnded).map {
+                $0 ? visit.tr("The application has ended.") : visit.tr("The application is recorded.")
             })
     }
 }

@@ -7,16 +7,24 @@ import Web
 
 /// «Подписка»: a browser tells its reader from now on, or no longer.
 struct ChooseDevices: Sendable {
+    struct Fields: Inputs {
+        let address = Input.secret("address", maximumLength: PushAddress.longest)
+        /// This and `secret` are in base64url.
+        let key = Input.secret("key", maximumLength: 200)
+        let secret = Input.secret("secret", maximumLength: 200)
+    }
+
+    static let inputs = Fields()
     let database: Database
     let push: PushService?
 
     /// `subscribe.js` fills in what the browser's push service has given it.
     func add(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let push, let address = PushAddress(form["address"] ?? "", among: push.hosts) else {
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        guard let push, let address = PushAddress(reader[inputs.address] ?? "", among: push.hosts) else {
             throw Problem(.unprocessableContent, "The push service of this browser is not one of those that the school uses")
         }
-        guard let publicKey = Data(base64URL: form["key"] ?? ""), let secret = Data(base64URL: form["secret"] ?? ""),
+        guard let publicKey = Data(base64URL: reader[inputs.key] ?? ""), let secret = Data(base64URL: reader[inputs.secret] ?? ""),
             let keys = PushDevice.Keys(publicKey: publicKey, secret: secret)
         else { throw Problem.badRequest }
         let device = PushDevice(

@@ -26,7 +26,7 @@ struct PushAddress: Sendable, Equatable {
     /// Whom our signature is for.
     let origin: String
 
-    private static let longest = 2000
+    static let longest = 2000
 
     init?(_ text: String, among hosts: PushHosts) {
         // Read strictly, so that nobody who reads it after us finds another host in it.

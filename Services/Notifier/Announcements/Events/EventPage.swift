@@ -40,7 +40,7 @@ extension EventPage {
                     sentence: visit.tr("It stays on the page with the words «will not take place», so that nobody comes in vain."),
                     action: "\(address)/end", decision: visit.tr("Call off")) : nil,
             cancelled: event.isCancelled ? visit.tr("The event will not take place.") : nil,
-            done: visit.query("done") == nil ? nil : visit.tr("Everybody can read it now."))
+            done: visit.isAsked(.done) ? visit.tr("Everybody can read it now.") : nil)
     }
 
     /// An event with the school that holds it.

@@ -30,8 +30,11 @@ struct EventsPage: Page {
 }
 
 extension EventsPage {
+    /// Whose events; everybody's where none is named.
+    static let school = Input.identifier("from", .tr("Who holds it"))
+
     init(for visit: Visit, _ database: Database) async throws {
-        let chosen = visit.query("from").flatMap { UUID(uuidString: $0) }
+        let chosen = visit.query(Self.school)
         let read = try await database.read { tx in
             Reading(
                 coming: try SchoolEvent.coming(of: chosen, at: visit.now, in: tx),
@@ -50,10 +53,8 @@ extension EventsPage {
             title: visit.tr("Events"), tabs: visit.newsTabs("/notifier/events"),
             from: read.schools.count < 2
                 ? nil
-                : .choice(
-                    "from", visit.tr("Who holds it"),
-                    [Field.Choice("", visit.tr("All organisations"))]
-                        + read.schools.map { Field.Choice($0.id.text, $0.name, isChosen: $0.id == chosen) }),
+                : FormRenderer(for: visit, typed: nil).field(
+                    Self.school, chosen, among: read.schools.map { (value: $0.id, title: $0.name) }, blank: visit.tr("All organisations")),
             coming: read.coming.map(row), past: read.past.map(row), hasPast: !read.past.isEmpty, mayPublish: read.mayPublish,
             empty: read.coming.isEmpty
                 ? .empty(visit.tr("Nothing is planned"), visit.tr("What schools invite to stands here, with day and place.")) : nil)

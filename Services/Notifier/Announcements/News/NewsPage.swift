@@ -36,9 +36,16 @@ struct NewsPage: Page {
 }
 
 extension NewsPage {
+    struct Query: Inputs {
+        let publisher = Input.identifier("from", .tr("Who tells it"))
+        /// The last story of the page before.
+        let before = Input.identifier("before")
+    }
+
+    static let query = Query()
+
     init(for visit: Visit, _ database: Database) async throws {
-        let chosen = visit.query("from").flatMap { UUID(uuidString: $0) }
-        let before = visit.query("before").flatMap { UUID(uuidString: $0) }
+        let (chosen, before) = (visit.query(Self.query.publisher), visit.query(Self.query.before))
         let (stories, publishers, right) = try await database.read { tx in
             (
                 try NewsStory.all(of: chosen, before: before, in: tx), try Publisher.all(in: tx),
@@ -51,10 +58,9 @@ extension NewsPage {
             title: visit.tr("News"), tabs: visit.newsTabs("/notifier/news"),
             from: publishers.count < 2
                 ? nil
-                : .choice(
-                    "from", visit.tr("Who tells it"),
-                    [Field.Choice("", visit.tr("All organisations"))]
-                        + publishers.map { Field.Choice($0.id.text, $0.name, isChosen: $0.id == chosen) }),
+                : FormRenderer(for: visit, typed: nil).field(
+                    Self.query.publisher, chosen, among: publishers.map { (value: $0.id, title: $0.name) },
+                    blank: visit.tr("All organisations")),
             rows: shown.map { one in
                 Row(
                     id: one.id, title: one.title,

@@ -32,7 +32,7 @@ extension StoryPage {
                     sentence: visit.tr("Nobody will find it any more."), action: "/notifier/news/\(id.text)/end",
                     decision: visit.tr("Take back")) : nil,
             withdrawn: story.isWithdrawn ? visit.tr("The news was taken back: nobody else sees it.") : nil,
-            done: visit.query("done") == nil ? nil : visit.tr("The news is published."))
+            done: visit.isAsked(.done) ? visit.tr("The news is published.") : nil)
     }
 
     /// - Throws: *not found* for what was taken back, but for those who may publish there.

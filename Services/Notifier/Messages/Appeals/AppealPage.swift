@@ -1,7 +1,6 @@
 import Directory
 import Files
 import Foundation
-import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -32,33 +31,23 @@ struct AppealPage: Page {
 }
 
 extension AppealPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let id = try visit.uuid("appeal")
-        let typed = visit.method == .post ? try await visit.form() : nil
-        let (found, said) = try await database.transaction { tx -> (Found, [Said]) in
-            let found = try Found(id, for: visit, in: tx)
-            if found.isOwn { try found.appeal.noteSeen(at: visit.now, in: tx) }
-            let entries = try found.appeal.entries(in: tx)
-            try SendCopies.withdraw(entries.map(\.id), from: [visit.viewer.personID], in: tx)
-            let people = try Correspondents(of: Set(entries.map(\.writtenBy)), at: [found.appeal.schoolID], on: visit.today, in: tx)
-            let files = try AttachedFile.on(entries.map(\.id), in: tx)
-            let said = entries.map { entry in
-                Said(
-                    who: people.line(entry.writtenBy, visit), time: visit.format.moment(entry.saidAt, now: visit.now), text: entry.text,
-                    files: (files[entry.id] ?? []).map { $0.link(below: "/notifier/appeals/\(id.text)/\(entry.id.text)", for: visit) })
-            }
-            return (found, said)
+    init(_ found: Found, _ entries: [Appeal.Entry], _ form: FormRenderer, in tx: borrowing Transaction) throws {
+        let (visit, appeal) = (form.visit, found.appeal)
+        let address = "/notifier/appeals/\(appeal.id.text)"
+        let people = try Correspondents(of: Set(entries.map(\.writtenBy)), at: [appeal.schoolID], on: visit.today, in: tx)
+        let files = try AttachedFile.on(entries.map(\.id), in: tx)
+        let said = entries.map { entry in
+            Said(
+                who: people.line(entry.writtenBy, visit), time: visit.format.moment(entry.saidAt, now: visit.now), text: entry.text,
+                files: (files[entry.id] ?? []).map { $0.link(below: "\(address)/\(entry.id.text)", for: visit) })
         }
-        let appeal = found.appeal
         self.init(
             title: appeal.subject, note: [visit.tr("No. %@", appeal.number), visit.name(of: appeal.addressee)].joined(separator: " · "),
-            state: visit.tag(of: appeal), said: said, address: "/notifier/appeals/\(id.text)",
-            text: .area(
-                "text", found.isOwn ? visit.tr("Add something") : visit.tr("The answer"), value: typed?["text"] ?? "", wrong: wrong["text"],
-                most: SendMessage.longestText, isRequired: true),
-            files: .file("files", visit.tr("Files"), isMany: true, hint: visit.tr("Up to 10 MB each."), wrong: wrong["files"]),
+            state: visit.tag(of: appeal), said: said, address: address,
+            text: form.field(AppealInputs.words.text, label: found.isOwn ? visit.tr("Add something") : visit.tr("The answer")),
+            files: form.field(AppealInputs.words.files),
             isAnswering: !found.isOwn, mayTake: !found.isOwn && appeal.state == .asked, mayClose: found.isOwn && appeal.state != .closed,
-            done: visit.query("done") == nil ? nil : visit.tr("It is sent."))
+            done: visit.isAsked(.done) ? visit.tr("It is sent.") : nil)
     }
 
     /// An appeal with what it is to its reader; *not found* for everybody else.

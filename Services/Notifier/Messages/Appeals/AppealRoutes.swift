@@ -15,54 +15,54 @@ struct AppealRoutes: Sendable {
         let database = database
         book.open(.get, "/notifier/rules") { .page(RulesPage(for: $0)) }
         book.page("/notifier/appeals", .readMessages, about: .oneself) { try await AppealsPage(for: $0, database) }
-        book.page("/notifier/appeals/new", .readMessages, about: .oneself) { try await AskPage(for: $0, database) }
+        book.page("/notifier/appeals/new", .readMessages, about: .oneself, inputs: AppealInputs.question.addressee) {
+            try await AskPage(for: $0, database)
+        }
         book.form(
             "/notifier/appeals", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
+            inputs: AppealInputs.question.and(AppealInputs.words),
             again: { try await AskPage(for: $0, database, wrong: $1) }, { try await ask($0) })
-        book.page("/notifier/appeals/{appeal}", .readMessages, about: .oneself) { try await AppealPage(for: $0, database) }
+        book.page("/notifier/appeals/{appeal}", .readMessages, about: .oneself, inputs: Input<Bool>.done) { try await open($0) }
         book.form(
-            "/notifier/appeals/{appeal}", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
-            again: { try await AppealPage(for: $0, database, wrong: $1) }, { try await answer($0) })
-        book.post("/notifier/appeals/{appeal}/state", .readMessages, about: .oneself) { try await change($0) }
+            "/notifier/appeals/{appeal}", .readMessages, about: .oneself, most: AttachedFile.mostOfForm, inputs: AppealInputs.words,
+            again: { try await open($0, wrong: $1) }, { try await answer($0) })
+        book.post("/notifier/appeals/{appeal}/state", .readMessages, about: .oneself, inputs: AppealInputs.state) { try await change($0) }
         book.get("/notifier/appeals/{appeal}/{entry}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
     }
 
-    private static func text(_ form: Form, _ visit: Visit, _ wrong: inout FieldErrors) -> String {
-        let text = (form["text"] ?? "").replacing("\r\n", with: "\n").trimmingCharacters(in: .whitespacesAndNewlines)
-        if text.isEmpty { wrong["text"] = visit.tr("Write what you have to say.") }
-        if text.count > SendMessage.longestText { wrong["text"] = visit.tr("Write up to %@ characters.", SendMessage.longestText) }
-        return text
+    /// Whoever opens an appeal has seen what was said in it, and needs no copy by mail.
+    private func open(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> AppealPage {
+        let (id, form) = (try visit.uuid("appeal"), try await FormRenderer(for: visit, errors: wrong))
+        return try await database.transaction { tx in
+            let found = try AppealPage.Found(id, for: visit, in: tx)
+            if found.isOwn { try found.appeal.noteSeen(at: visit.now, in: tx) }
+            let entries = try found.appeal.entries(in: tx)
+            try SendCopies.withdraw(entries.map(\.id), from: [visit.viewer.personID], in: tx)
+            return try AppealPage(found, entries, form, in: tx)
+        }
     }
 
     private func ask(_ visit: Visit) async throws -> Answer {
         do {
             return try await begin(visit)
         } catch let reached as WritingRate.Reached {
-            return try await reached.answer(visit) { try await AskPage(for: visit, database, wrong: $0) }
+            return try await reached.answer(visit, beside: AppealInputs.words.text) { try await AskPage(for: visit, database, wrong: $0) }
         }
     }
 
     private func begin(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        var wrong = FieldErrors()
-        let text = Self.text(form, visit, &wrong)
-        let subject = (form["subject"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        if subject.isEmpty { wrong["subject"] = visit.tr("Write what it is about.") }
-        if subject.count > SendMessage.longestSubject {
-            wrong["subject"] = visit.tr("Write up to %@ characters.", SendMessage.longestSubject)
-        }
-        try wrong.throwIfAny()
-        guard let addressee = Appeal.Addressee(rawValue: form["addressee"] ?? "") else { throw Problem.badRequest }
+        let (reader, question, words) = (try await visit.formReader(), AppealInputs.question, AppealInputs.words)
+        let (addressee, subject, text, files) = try reader.read(question.addressee, question.subject, words.text, words.files)
         let (id, copies) = (UUID.v7(at: visit.now), copies)
         try await database.transaction { tx in
             let schools = try AppealPlaces.schools(of: visit, in: tx)
-            let chosen = form["school"].flatMap { UUID(uuidString: $0) } ?? schools.first?.id
+            let chosen = reader[question.school] ?? schools.first?.id
             guard let school = schools.first(where: { $0.id == chosen }) else { throw Problem.notFound }
             try WritingRate.appeals.admit(visit.viewer.personID, at: visit.now, in: tx)
             let entry = try Appeal.ask(
                 id, subject, text, to: addressee, at: school.id, by: visit.viewer.personID, on: school.zone.day(of: visit.now),
                 at: visit.now, in: tx)
-            try AttachedFile.keep(form.files["files"] ?? [], from: "files", on: entry, for: visit, in: tx)
+            try AttachedFile.keep(files, from: words.files.name, on: entry, for: visit, in: tx)
             guard let appeal = try Appeal.one(id, in: tx) else { return }
             try Self.tell(appeal, entry, text, to: appeal.answerers(in: tx), by: copies, visit, in: tx)
         }
@@ -85,22 +85,20 @@ struct AppealRoutes: Sendable {
         do {
             return try await say(visit)
         } catch let reached as WritingRate.Reached {
-            return try await reached.answer(visit) { try await AppealPage(for: visit, database, wrong: $0) }
+            return try await reached.answer(visit, beside: AppealInputs.words.text) { try await open(visit, wrong: $0) }
         }
     }
 
     private func say(_ visit: Visit) async throws -> Answer {
-        let (id, form) = (try visit.uuid("appeal"), try await visit.form())
-        var wrong = FieldErrors()
-        let text = Self.text(form, visit, &wrong)
-        let (errors, copies) = (wrong, copies)
+        let (id, reader) = (try visit.uuid("appeal"), try await visit.formReader())
+        let (words, copies) = (AppealInputs.words, copies)
         try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
-            try errors.throwIfAny()
+            let (text, files) = try reader.read(words.text, words.files)
             try WritingRate.appealWords.admit(visit.viewer.personID, at: visit.now, in: tx)
             let entry = try found.appeal.add(
                 text, by: visit.viewer.personID, isAnswer: !found.isOwn, on: visit.today, at: visit.now, in: tx)
-            try AttachedFile.keep(form.files["files"] ?? [], from: "files", on: entry, for: visit, in: tx)
+            try AttachedFile.keep(files, from: words.files.name, on: entry, for: visit, in: tx)
             let others = try found.isOwn ? found.appeal.answerers(in: tx) : [found.appeal.writtenBy]
             try Self.tell(found.appeal, entry, text, to: others, by: copies, visit, in: tx)
         }
@@ -109,8 +107,7 @@ struct AppealRoutes: Sendable {
 
     /// Who answers takes it up; who asked closes it.
     private func change(_ visit: Visit) async throws -> Answer {
-        let (id, form) = (try visit.uuid("appeal"), try await visit.form())
-        guard let state = Appeal.State(rawValue: form["state"] ?? ""), state == .taken || state == .closed else { throw Problem.badRequest }
+        let (id, state) = (try visit.uuid("appeal"), try await visit.formReader().read(AppealInputs.state))
         try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
             guard found.isOwn == (state == .closed) else { throw Problem.notFound }

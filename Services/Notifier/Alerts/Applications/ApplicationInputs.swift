@@ -1,0 +1,18 @@
+import Kernel
+import Web
+
+/// The fields of an application to be informed.
+struct ApplicationInputs: Inputs {
+    let phone = Input.line("phone", .tr("Telephone"), maximumLength: 40).assisted(type: "tel")
+        .converted(phoneError, read: { InformationApplication.phone($0) }, written: { $0 }).explained(phoneError)
+    let email = Input.line(
+        "email", .tr("E-mail"), maximumLength: 254,
+        hint: .tr("An address that the parent has confirmed in the cabinet goes before this one.")
+    ).assisted(type: "email").converted(emailError, read: { InformationApplication.email($0) }, written: { $0 }).explained(emailError)
+    let day = Input.day("day", .tr("Date of the application")).within(days: -3660...0).explained(.tr("Choose a day up to today."))
+    /// The ticked ones of ``ApplicationWish``; one that is not offered means nothing.
+    let wishes = Input.line("on", maximumLength: 100).many
+
+    private static let phoneError = Phrase.tr("Write a number like +7 916 123-45-67.")
+    private static let emailError = Phrase.tr("Write an address like name@example.org.")
+}

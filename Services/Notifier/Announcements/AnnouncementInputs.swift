@@ -1,0 +1,31 @@
+import Foundation
+import Kernel
+import Web
+
+/// The fields of an announcement.
+struct AnnouncementInputs: Inputs {
+    /// The first of the writer's, where none is named.
+    let school = Input.identifier("school", .tr("School")).optional
+    let people = Input.choice("people", of: Audience.People.allCases).many
+        .checked(.tr("Choose whom it is for.")) { people, _ in !people.isEmpty }
+    /// None means all of the writer's.
+    let classes = Input.identifier("class").many
+    let headline = Input.headline(.tr("Headline"), hint: .tr("What it is about: it stands in lists and letters."))
+        .ifEmpty(.tr("Write what it is about."))
+    let text = Input.body(.tr("Text"))
+    let lastDay = Input.day("until", .tr("News until"), hint: .tr("After this day it is among the past ones."))
+        .within(days: 0...366).explained(.tr("Choose a day from today on, within a year."))
+    let asksConfirmation = Input.box("confirm")
+}
+
+extension Input<String> {
+    /// The title of an announcement, a piece of news or an event.
+    static func headline(_ label: Phrase, hint: Phrase? = nil) -> Input {
+        line("headline", label, maximumLength: 120, hint: hint).ifEmpty(.tr("Write a headline."))
+    }
+
+    /// What stands below such a title.
+    static func body(_ label: Phrase, hint: Phrase? = nil) -> Input {
+        text("text", label, maximumLength: 4_000, hint: hint).ifEmpty(.tr("Write what you have to say."))
+    }
+}

@@ -1,0 +1,51 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// Saves how often and when a guardian's letter comes.
+struct LetterForm: Sendable {
+    struct Fields: Inputs {
+        let rhythm = Input.choice("rhythm", of: Rhythm.allCases)
+        let hour = Input.hour("hour")
+        /// Monday is 1.
+        let weekday = Input.whole("weekday", in: 1...7)
+    }
+
+    static let inputs = Fields()
+    let database: Database
+
+    static func choice(of person: UUID, in tx: borrowing Transaction) throws -> LetterChoice {
+        guard
+            let (rhythm, at, weekday) = try tx.first(
+                "select rhythm, send_at::text, weekday from letter_choice where person_id = \(person)", as: String.self, String.self,
+                Int.self)
+        else { return .unchosen }
+        return LetterChoice(
+            rhythm: Rhythm(rawValue: rhythm) ?? .daily, sendAt: TimeOfDay(String(at.prefix(5))) ?? LetterChoice.unchosen.sendAt,
+            weekday: weekday)
+    }
+
+    func choose(_ visit: Visit) async throws -> Answer {
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        guard let rhythm = reader[inputs.rhythm], let at = reader[inputs.hour], let weekday = reader[inputs.weekday] else {
+            let page = try await LettersPage(
+                for: visit, database, error: visit.tr("Choose how often, the hour and the day from the lists."))
+            return .page(page, .unprocessableContent)
+        }
+        let person = visit.viewer.personID
+        try await database.transaction { tx in
+            _ = try tx.execute(
+                """
+                insert into letter_choice (person_id, rhythm, send_at, weekday, unsubscribe_token)
+                values (\(person), \(rhythm.rawValue), \(at.iso)::time, \(weekday), \(UUID()))
+                on conflict (person_id) do update set rhythm = excluded.rhythm, send_at = excluded.send_at,
+                    weekday = excluded.weekday, changed_at = now()
+                """)
+            if rhythm == .never { try Digests.withdraw(from: [person], in: tx) }
+        }
+        return .seeOther("/notifier/letters?saved=1")
+    }
+}

@@ -1,0 +1,21 @@
+import Foundation
+import Web
+
+/// The fields of a message.
+struct MessageInputs: Inputs {
+    /// Also a parameter of the page, which then has them ticked.
+    let recipients = Input.line("to", maximumLength: 100)
+        .converted(.tr("Choose whom you write to."), read: { Recipient(key: $0) }, written: { $0.key }).many
+    /// The message that is answered; then nobody is chosen. Also a parameter of the page.
+    let answers = Input.identifier("answers").optional
+    let subject = Input.line("subject", .tr("Subject"), maximumLength: maximumSubjectLength).or("")
+    let text = Input.text("text", .tr("Message"), maximumLength: maximumTextLength).or("")
+    let files = Input.attachments
+    let link = Input.line("link", .tr("A page on the web"), maximumLength: WebLink.longest)
+        .assisted(inputMode: "url", placeholder: .verbatim("https://"))
+        .converted(.tr("Write an address as a browser shows it: https://example.ru"), read: { WebLink.typed($0) }, written: { $0 })
+        .optional
+
+    static let maximumSubjectLength = 150
+    static let maximumTextLength = 10_000
+}
