@@ -44,7 +44,7 @@ def test_another_adult_sees_what_he_was_given_until_it_is_taken_away(visitor, de
     page.get_by_label("Дневник", exact=True).check()
     last = datetime.date.today() + datetime.timedelta(days=60)
     page.get_by_label("До какого дня").fill(last.isoformat())
-    page.get_by_label("Кто это, для себя").fill("бабушка")
+    page.get_by_label("Кого вы приглашаете").fill("бабушка")
     submit(page, "Сделать приглашение")
     code = page.locator(".sheet-number").inner_text().strip()
     # Sheets lie around: no surname.

@@ -66,6 +66,25 @@ import Testing
         }
     }
 
+    @Test("What is too long or no role is refused beside its field; two digits of a birth year mean the past")
+    func bounds() async throws {
+        try await story { browser, school, place in
+            let long = String(repeating: "я", count: 301)
+            let staff = try await browser.post(
+                "\(place)/staff/new", ["surname": "Кедрова Юлия Олеговна", "role": "wizard", "subject": long, "number": long])
+            #expect(staff.status == .unprocessableContent && staff.body.contains(long))
+            for field in ["role", "subject", "number"] { #expect(staff.body.contains("id=\"\(field)-wrong\""), "\(field)") }
+            let curator = try await school.id("S1")
+            let data = "/identity/people/\(curator.text)/data"
+            let wrong = try await browser.post(data, ["surname": "Савина Инна Петровна", "birth": "вчера"])
+            #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"birth-wrong\""))
+            #expect(try await browser.post(data, ["surname": "Савина Инна Петровна", "birth": "14.05.49"]).status == .seeOther)
+            #expect(
+                try await school.database.rows("select birth_on::text from person where id = \(curator)", as: String.self) == ["1949-05-14"]
+            )
+        }
+    }
+
     @Test("A name is corrected, a pupil leaves and is taken back; staff come with their roles, a class is opened")
     func whole() async throws {
         try await story { browser, school, place in

@@ -130,6 +130,34 @@ import Web
         }
     }
 
+    @Test("ID-31: an account number opens the cabinet however its digits are grouped")
+    func groupedNumber() async throws {
+        try await story { client, school in
+            let child = try await school.id("P1")
+            try await school.database.execute("update pupil set account_number = '1577720574' where person_id = \(child)")
+            _ = try await browser(client, "olga").post("/identity/children/\(child.text)/pin", ["pin": "4096", "repeated": "4096"])
+            let terminal = try await terminal(client, by: try await browser(client, "savina"))
+            for typed in ["1577720574", "1577-720-574", "№ 1577\u{a0}720 574"] {
+                let entered = try await terminal.post("/identity/kiosk/sign-in", ["account": typed, "pin": "4096"])
+                #expect(entered.location == "/identity/kiosk/cabinet", "\(typed)")
+                _ = try await terminal.post("/identity/kiosk/exit")
+            }
+            let wrong = try await terminal.post("/identity/kiosk/sign-in", ["account": "1577-720-574", "pin": "0001"])
+            #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"1577720574\""))
+        }
+    }
+
+    @Test("A terminal's name that is too long is refused and shown again, and a school that is not the reader's is named as wrong")
+    func refusedTerminal() async throws {
+        try await story { client, school in
+            let name = String(repeating: "я", count: 81)
+            let refused = try await browser(client, "savina").post("/identity/terminals", ["name": name, "school": UUID.v7().text])
+            #expect(refused.status == .unprocessableContent)
+            for text in [name, "не больше 80 знаков", "id=\"school-wrong\""] { #expect(refused.body.contains(text), "\(text)") }
+            #expect(try await school.database.rows("select count(*) from terminal", as: Int.self) == [0])
+        }
+    }
+
     @Test("ID-31: only a registered terminal; taken out of service it opens nothing, and a new PIN ends what the old one opened")
     func registered() async throws {
         try await story { client, school in

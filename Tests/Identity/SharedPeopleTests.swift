@@ -30,7 +30,12 @@ import Testing
                 #expect(try await here.get(path).body.contains("Анна"), "\(path)")
             }
             #expect(try await !there.get(person).body.contains(person + "/password"))
-            #expect(try await there.post(person + "/password").status == .forbidden)
+            let refused = try await there.post(person + "/password")
+            #expect(refused.status == .forbidden)
+            for page in [refused.body, try await there.get(person).body, try await here.get(person).body] {
+                #expect(page.contains("связан и с другой школой") && page.contains("Забыли пароль?") && page.contains("у оператора"))
+            }
+            #expect(try await !here.get("/identity/people/\(try await school.id("S1").text)").body.contains("с другой школой"))
 
             let list = """
                 school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email
@@ -45,6 +50,41 @@ import Testing
                 "select c.email from contact c join person p on p.id = c.person_id where p.roster_number in ('G1', 'X2') order by 1",
                 as: String.self)
             #expect(addresses == ["lugov@example.org", "olga@example.org"])
+        }
+    }
+
+    @Test("A list's page names the parent whose contacts it skips, before it is loaded and afterwards")
+    func skippedContacts() async throws {
+        try await TwoSchools(school: school).open()
+        try await school.give("S1", login: "savina")
+        try await school.give("X1", login: "gornaya")
+        let ids = Dictionary(try await school.database.read { try $0.rows("select code, id from school", as: String.self, UUID.self) }) {
+            $1
+        }
+        let (own, other) = (try #require(ids.first { $0.key != "other" }?.value), try #require(ids["other"]))
+        try await school.withPages { [school] client in
+            let (there, here) = (Browser(client), Browser(client))
+            _ = try await there.post("/identity/sign-in", ["login": "gornaya", "password": "gz7mtk4q"])
+            _ = try await here.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
+            _ = try await there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"])
+            let list = """
+                pupil_number,guardian_number,relation,surname,given_name,patronymic,gender,phone,email
+                P1,G1,мать,Ветрова,Ольга,Игоревна,f,+79160000099,typed@example.org
+                P1,G77,бабушка,Лосева,Нина,,f,+79160000077,nina@example.org
+
+                """
+            let brought = try await here.post(
+                "/identity/schools/\(own.text)/lists", [:], file: "file", named: "parents.csv", Data(list.utf8))
+            let address = try #require(brought.location)
+            let sentence = "из списка не берутся: Ветрова Ольга Игоревна. Они связаны и с другой школой"
+            #expect(try await here.get(address).body.contains(sentence))
+            #expect(try await here.post(address).status == .seeOther)
+            let loaded = try await here.get(address).body
+            #expect(loaded.contains("Список загружен") && loaded.contains(sentence))
+            let addresses = try await school.database.rows(
+                "select c.email from contact c join person p on p.id = c.person_id where p.roster_number in ('G1', 'G77') order by 1",
+                as: String.self)
+            #expect(addresses == ["nina@example.org", "olga@example.org"])
         }
     }
 }

@@ -86,7 +86,7 @@ struct FamilyPage: Page {
             Child(
                 id: child.id, name: child.name.listed, given: child.name.given, accent: child.accent.rawValue,
                 place: [child.className?.description, child.schoolName].compactMap(\.self).joined(separator: ", "),
-                own: visit.topics(child.own.terms), until: visit.until(child.own.terms),
+                own: visit.topics(child.own.terms).lowercased(), until: visit.until(child.own.terms),
                 giver: child.own.giver.map { visit.tr("Let in by: %@", $0.full) }, isMine: child.isMine,
                 looks: child.isMine ? "/identity/children/\(child.id.text)/looks" : nil,
                 adults: child.others.map { adult in
@@ -128,7 +128,7 @@ extension FamilyPage.Form {
             "until", visit.tr("Until which day"), value: String((typed?["until"] ?? "").prefix(20)),
             hint: visit.tr("That day included. Left empty: until you take it away."), wrong: wrong["until"].map(visit.sentence))
         label = .text(
-            "label", visit.tr("Who it is, for yourself"), value: String((typed?["label"] ?? "").prefix(200)),
+            "label", visit.tr("Whom you invite"), value: String((typed?["label"] ?? "").prefix(200)),
             hint: visit.tr("For example: grandmother."), wrong: wrong["label"].map(visit.sentence), autocomplete: "off", most: 60)
     }
 }
@@ -199,9 +199,9 @@ struct FamilySheetPage: Page {
 }
 
 extension Visit {
-    /// «Дневник, питание», or «Всё».
+    /// «Дневник, питание», or «Все разделы».
     func topics(_ terms: GrantTerms) -> String {
-        if terms.topics.count == Topic.allCases.count { return tr("Everything") }
+        if terms.topics.count == Topic.allCases.count { return tr("All topics") }
         let names = terms.listed.map { tr($0.english) }
         return names.enumerated().map { $0.offset == 0 ? $0.element : $0.element.lowercased() }.joined(separator: ", ")
     }

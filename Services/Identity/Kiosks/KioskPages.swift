@@ -29,11 +29,9 @@ struct KioskSetupPage: Page {
     let section = ""
     let code: Field
 
-    init(_ visit: Visit, typed: String = "", wrong: String? = nil) {
+    init(_ visit: Visit, typed: Form? = nil, wrong: String? = nil) {
         title = visit.tr("Terminal")
-        code = .text(
-            "code", visit.tr("Code of the terminal"), value: typed, hint: visit.tr("The administrator has it from the page of terminals."),
-            wrong: wrong, autocomplete: "off", placeholder: "XXXX-XXXX-XXXX", most: 20, isRequired: true)
+        code = FormRenderer(for: visit, typed: typed, errors: wrong.map { FieldErrors(KioskInputs.code, $0) }).field(KioskInputs.code)
     }
 }
 
@@ -74,8 +72,7 @@ struct TerminalsPage: Page {
     let address: String
 
     init(
-        _ visit: Visit, _ schools: [(id: UUID, name: String)], _ terminals: [Terminal.Listed], publicAddress: String, typed: Form? = nil,
-        errors: FieldErrors = FieldErrors()
+        _ visit: Visit, _ schools: [(id: UUID, name: String)], _ terminals: [Terminal.Listed], publicAddress: String, form: FormRenderer
     ) {
         title = visit.tr("Terminals")
         self.schools = schools.map { school in
@@ -93,14 +90,11 @@ struct TerminalsPage: Page {
             }
             return Place(id: school.id, name: school.name, terminals: rows, hasTerminals: !rows.isEmpty)
         }
-        nameField = .text(
-            "name", visit.tr("Name of the terminal"), value: typed?["name"].map { String($0.prefix(80)) } ?? "", hint: visit.tr("Where it stands: «hall, left»."),
-            wrong: errors["name"], most: 80, isRequired: true)
+        let inputs = TerminalRoutes.inputs
+        nameField = form.field(inputs.name)
         schoolField =
-            schools.count > 1
-            ? .choice(
-                "school", visit.tr("School"), schools.map { .init($0.id.text, $0.name, isChosen: $0.id.text == typed?["school"]) }, wrong: errors["school"])
-            : nil
+            schools.count > 1 || form.errors[inputs.school] != nil
+            ? form.field(inputs.school, among: schools.map { (value: $0.id, title: $0.name) }) : nil
         onlySchool = schools.first?.id.text ?? ""
         address = publicAddress + "/identity/kiosk"
     }

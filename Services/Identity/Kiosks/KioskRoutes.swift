@@ -19,10 +19,10 @@ struct KioskRoutes: Sendable {
     }
 
     func add(to book: inout RouteBook) {
-        book.open(.get, "/identity/kiosk") { try await show($0) }
-        book.open(.post, "/identity/kiosk/setup") { try await setUp($0) }
-        book.open(.post, "/identity/kiosk/sign-in") { try await signIn($0) }
-        book.open(.get, "/identity/kiosk/renewal") { try await renew($0) }
+        book.open(.get, "/identity/kiosk", inputs: KioskInputs.hasLeft) { try await show($0) }
+        book.open(.post, "/identity/kiosk/setup", inputs: KioskInputs.code) { try await setUp($0) }
+        book.open(.post, "/identity/kiosk/sign-in", inputs: KioskInputs.signIn) { try await signIn($0) }
+        book.open(.get, "/identity/kiosk/renewal", inputs: KioskInputs.destination) { try await renew($0) }
         book.open(.post, "/identity/kiosk/exit") { try await leave($0) }
         book.kiosk("/identity/kiosk/cabinet") { visit, guest in
             KioskHomePage(title: visit.tr("Cabinet"), code: guest.code)
@@ -42,20 +42,20 @@ struct KioskRoutes: Sendable {
     private func show(_ visit: Visit) async throws -> Answer {
         guard try await terminal(visit) != nil else { return .page(KioskSetupPage(visit)) }
         if await guest(visit) != nil { return .seeOther("/identity/kiosk/cabinet") }
-        let notice = visit.query("why") == "out" ? visit.tr("You have left the cabinet.") : nil
+        let notice = visit.isAsked(KioskInputs.hasLeft) ? visit.tr("You have left the cabinet.") : nil
         return .page(KioskPage(visit, notice: notice)).with(.cacheControl, "no-store")
     }
 
     private func setUp(_ visit: Visit) async throws -> Answer {
-        let code = String(((try await visit.form())["code"] ?? "").prefix(40))
-        let command = SetUpTerminal(code: code, address: visit.address, now: visit.now)
+        let reader = try await visit.formReader()
+        let command = SetUpTerminal(code: reader[KioskInputs.code] ?? "", address: visit.address, now: visit.now)
         let outcome = try await cabinet.database.transaction { try command.run(in: $0) }
         switch outcome {
         case .ready(let key):
             return .seeOther("/identity/kiosk").settingCookie(Terminal.cookie, key.text, seconds: Terminal.cookieLife)
         case .unknown:
             return .page(
-                KioskSetupPage(visit, typed: code, wrong: visit.tr("There is no such code, or it is used or a day old.")), .unprocessableContent)
+                KioskSetupPage(visit, typed: reader.form, wrong: visit.tr("There is no such code, or it is used or a day old.")), .unprocessableContent)
         case .wait(let until):
             return .page(
                 KioskSetupPage(visit, wrong: visit.tr("Too many attempts. Try again at %@.", visit.format.time(until.addingTimeInterval(60)))),
@@ -66,9 +66,10 @@ struct KioskRoutes: Sendable {
     private func signIn(_ visit: Visit) async throws -> Answer {
         // A stranger's browser is not told whether a number or PIN is right: it cannot even ask.
         guard let terminal = try await terminal(visit) else { return .page(KioskSetupPage(visit), .forbidden) }
-        let form = try await visit.form()
-        let account = String((form["account"] ?? "").prefix(20))
-        let command = TerminalSignIn(terminal: terminal, accountNumber: account, pin: form["pin"] ?? "", now: visit.now)
+        let (reader, inputs) = (try await visit.formReader(), KioskInputs.signIn)
+        let typed = reader[inputs.account] ?? ""
+        let account = typed.groupedDigits ?? typed
+        let command = TerminalSignIn(terminal: terminal, accountNumber: account, pin: reader[inputs.pin] ?? "", now: visit.now)
         do {
             switch try await command.run(cabinet.database, cabinet.bench, language: visit.language.rawValue) {
             case .entered(let guest): return try await enter(.seeOther("/identity/kiosk/cabinet"), guest, visit.now)
@@ -89,15 +90,12 @@ struct KioskRoutes: Sendable {
 
     /// A key is touched: a new token, if the visit goes on, and on to where the key leads.
     private func renew(_ visit: Visit) async throws -> Answer {
-        let to = Self.places.first { $0 == visit.query("to") } ?? "/identity/kiosk/cabinet"
+        let to = visit.query(KioskInputs.destination) ?? KioskInputs.cabinet
         let now = visit.now
         guard try await terminal(visit) != nil, let guest = await guest(visit) else { return cleared("/identity/kiosk") }
         let goesOn = try await cabinet.database.transaction { try TouchVisit(session: guest.session, now: now).run(in: $0) }
         return goesOn ? try await enter(.seeOther(to), guest, now) : cleared("/identity/kiosk")
     }
-
-    /// Where a terminal's keys lead.
-    static let places = ["/identity/kiosk/cabinet", "/ledger/kiosk", "/canteen/kiosk", "/journal/kiosk"]
 
     private func leave(_ visit: Visit) async throws -> Answer {
         let now = visit.now

@@ -7,6 +7,14 @@ import Web
 
 /// «Терминалы»: registered, given a new code, taken out of service.
 struct TerminalRoutes: Sendable {
+    struct Fields: Inputs {
+        let name = Input.line("name", .tr("Name of the terminal"), maximumLength: 80, hint: .tr("Where it stands: «hall, left»."))
+            .ifEmpty(.tr("The terminal needs a name."))
+        /// Whoever looks after one school only need not name it.
+        let school = Input.identifier("school", .tr("School")).optional
+    }
+
+    static let inputs = Fields()
     let cabinet: Cabinet
 
     private static let terminal = RouteSubject.resolved { visit, transaction in
@@ -18,19 +26,17 @@ struct TerminalRoutes: Sendable {
     func add(to book: inout RouteBook) {
         book.page("/identity/terminals", .manageDevices, about: .anySchool) { try await page($0) }
         book.form(
-            "/identity/terminals", .manageDevices, about: .anySchool,
-            again: { visit, errors in try await page(visit, typed: visit.form(), errors: errors) }
+            "/identity/terminals", .manageDevices, about: .anySchool, inputs: Self.inputs,
+            again: { try await page($0, errors: $1) }
         ) { visit in
-            let form = try await visit.form()
+            let reader = try await visit.formReader()
             let (viewer, now) = (visit.viewer, visit.now)
             let mine = try await cabinet.database.read { try Directory.schools(of: viewer, .manageDevices, in: $0) }
             var errors = FieldErrors()
-            let name = String((form["name"] ?? "").trimmed.prefix(80))
-            if name.isEmpty { errors["name"] = visit.tr("The terminal needs a name.") }
-            let asked = form["school"].flatMap(UUID.init(uuidString:)) ?? (mine.count == 1 ? mine.first?.id : nil)
+            let asked = reader[Self.inputs.school] ?? (mine.count == 1 ? mine.first?.id : nil)
             let school = mine.first { $0.id == asked }
-            if school == nil { errors["school"] = visit.tr("Choose the school.") }
-            try errors.throwIfAny()
+            if school == nil { errors[Self.inputs.school] = visit.tr("Choose the school.") }
+            let name = try reader.read(Self.inputs.name, besides: errors)
             guard let school else { throw Problem.notFound }
             let id = UUID.v7(at: now)
             let command = RegisterTerminal(id: id, schoolID: school.id, name: name, by: viewer.personID, now: now)
@@ -68,13 +74,13 @@ struct TerminalRoutes: Sendable {
         ).with(.cacheControl, "no-store")
     }
 
-    private func page(_ visit: Visit, typed: Form? = nil, errors: FieldErrors = FieldErrors()) async throws -> TerminalsPage {
+    private func page(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> TerminalsPage {
         let viewer = visit.viewer
         let found = try await cabinet.database.read { transaction -> ([SchoolRecord], [Terminal.Listed]) in
             let mine = try Directory.schools(of: viewer, .manageDevices, in: transaction)
             return (mine, try Terminal.all(of: mine.map(\.id), in: transaction))
         }
         return TerminalsPage(
-            visit, found.0.map { ($0.id, $0.name) }, found.1, publicAddress: cabinet.publicAddress, typed: typed, errors: errors)
+            visit, found.0.map { ($0.id, $0.name) }, found.1, publicAddress: cabinet.publicAddress, form: try await FormRenderer(for: visit, errors: errors))
     }
 }

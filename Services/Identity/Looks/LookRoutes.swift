@@ -8,13 +8,17 @@ import Web
 ///
 /// The rule names the first parent. The other one answers for the child as well, so he reads the same.
 struct LookRoutes: Sendable {
+    /// `?month=2026-11`, as its first day.
+    static let month = Input.line("month", maximumLength: 7)
+        .converted(.tr("Choose one."), read: { LooksMonth.day($0) }, written: { LooksMonth.text($0) })
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
-        book.page("/identity/children/{child}/looks", .seeLooks, about: .child(parameter: "child")) { visit in
+        book.page("/identity/children/{child}/looks", .seeLooks, about: .child(parameter: "child"), inputs: Self.month) { visit in
             let (id, reader, now) = (try visit.uuid("child"), visit.viewer.personID, visit.now)
             // An unreadable month is this one.
-            let month = LooksMonth.first(of: visit.query("month").flatMap(LooksMonth.day) ?? visit.today)
+            let month = LooksMonth.first(of: visit.query(Self.month) ?? visit.today)
             let found = try await cabinet.database.read { transaction -> ([FamilyAccess.Child], Day?, [WhoLooked.Look]) in
                 (
                     try FamilyAccess.read(for: reader, now: now, in: transaction).children.filter(\.isMine),

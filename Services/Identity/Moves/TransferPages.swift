@@ -32,7 +32,8 @@ struct ChildTransferPage: Page {
     let past: [TransferCard]
     let hasPast: Bool
 
-    init(_ visit: Visit, _ read: Reading, done: String? = nil, typed: Form? = nil, errors: FieldErrors = FieldErrors()) {
+    init(_ visit: Visit, _ read: Reading, done: String? = nil, form: FormRenderer) {
+        let inputs = TransferInputs.request
         title = visit.tr("Transfer")
         child = read.child
         accent = read.accent
@@ -52,15 +53,12 @@ struct ChildTransferPage: Page {
             : nil
         let school = read.schools.first { $0.id == read.chosen } ?? read.schools.first
         // An error beside the field is shown even where the form is closed: a second wish was sent from an old page.
-        if let school, !waits || errors["class"] != nil {
-            let schools = read.schools.map { Field.Choice($0.id.text, $0.name, isChosen: $0.id == school.id) }
-            let chosen = typed?["class"]
-            let classes = read.classes.map { Field.Choice($0.id.text, $0.name.description, isChosen: $0.id.text == chosen) }
+        if let school, !waits || form.errors[inputs.schoolClass] != nil {
+            let schools = form.field(inputs.school, school.id, among: read.schools.map { (value: $0.id, title: $0.name) })
+            let classes = read.classes.map { (value: $0.id, title: $0.name.description) }
             wish = Wish(
-                school: schools.count > 1 ? .choice("school", visit.tr("School"), schools) : nil, schoolID: school.id.text,
-                schoolName: school.name,
-                schoolClass: classes.isEmpty
-                    ? nil : .choice("class", visit.tr("Class"), [.init("", visit.tr("choose"))] + classes, wrong: errors["class"]))
+                school: read.schools.count > 1 ? schools : nil, schoolID: school.id.text, schoolName: school.name,
+                schoolClass: classes.isEmpty ? nil : form.field(inputs.schoolClass, among: classes, blank: visit.tr("choose")))
         } else {
             wish = nil
         }
@@ -163,10 +161,7 @@ struct TransferPage: Page {
     /// Where the services that are missing are asked once more; nil while none is, or while they have just been asked.
     let reminder: String?
 
-    init(
-        _ visit: Visit, _ record: TransferRecord, done: String? = nil, refused: String? = nil, typed: Form? = nil,
-        errors: FieldErrors = FieldErrors()
-    ) {
+    init(_ visit: Visit, _ record: TransferRecord, done: String? = nil, refused: String? = nil, form: FormRenderer) {
         title = visit.tr("Transfer")
         card = TransferCard(record, seesMoney: false, decides: true, visit)
         self.done = done
@@ -182,11 +177,6 @@ struct TransferPage: Page {
                 sentence: visit.tr("%@ learns in %@ from now on. The school he leaves does not see him any more.", record.childName.full, card.to),
                 action: "/identity/transfers/\(record.id.text)/confirmation", decision: visit.tr("Take in"))
             : nil
-        refusal =
-            waits || errors["reason"] != nil
-            ? .area(
-                "reason", visit.tr("Reason for a refusal"), value: typed?["reason"].map { String($0.prefix(500)) } ?? "",
-                hint: visit.tr("The family reads it."), wrong: errors["reason"], most: 500, isRequired: true)
-            : nil
+        refusal = waits || form.errors[TransferInputs.reason] != nil ? form.field(TransferInputs.reason) : nil
     }
 }

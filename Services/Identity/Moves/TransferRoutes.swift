@@ -18,22 +18,21 @@ struct TransferRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let child = RouteSubject.child(parameter: "child")
-        book.page("/identity/children/{child}/transfer", .askTransfer, about: child) { visit in
-            try await childPage(visit, done: visit.query("done").flatMap { Self.done[$0] }.map { visit.tr($0) })
+        let request = TransferInputs.request
+        book.page("/identity/children/{child}/transfer", .askTransfer, about: child, inputs: request.school.and(TransferInputs.done)) { visit in
+            try await childPage(visit, done: visit.query(TransferInputs.done).map { visit.tr($0) })
         }
         book.form(
-            "/identity/children/{child}/transfer", .askTransfer, about: child,
-            again: { visit, errors in try await childPage(visit, typed: visit.form(), errors: errors) }
+            "/identity/children/{child}/transfer", .askTransfer, about: child, inputs: request,
+            again: { try await childPage($0, errors: $1) }
         ) { visit in
             let (id, by, now, outbox) = (try visit.uuid("child"), visit.viewer.personID, visit.now, cabinet.outbox)
-            guard let target = (try await visit.form())["class"].flatMap(UUID.init(uuidString:)) else {
-                throw FieldErrors(["class": visit.tr(TransferRefused.noSuchClass.text)])
-            }
+            let target = try await visit.formReader().read(request.schoolClass)
             do {
                 let command = AskTransfer(childID: id, classID: target, by: by, now: now)
                 _ = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             } catch let refused as TransferRefused {
-                throw FieldErrors(["class": visit.tr(refused.text)])
+                throw FieldErrors(request.schoolClass, visit.tr(refused.text))
             }
             return .seeOther("/identity/children/\(id.text)/transfer?done=asked")
         }
@@ -55,8 +54,8 @@ struct TransferRoutes: Sendable {
             }
             return TransfersPage(visit, found.0, mine: Set(found.1))
         }
-        book.page("/identity/transfers/{transfer}", .confirmTransfers, about: Self.receiver) { visit in
-            try await transferPage(visit, done: visit.query("done").flatMap { Self.done[$0] }.map { visit.tr($0) })
+        book.page("/identity/transfers/{transfer}", .confirmTransfers, about: Self.receiver, inputs: TransferInputs.done) { visit in
+            try await transferPage(visit, done: visit.query(TransferInputs.done).map { visit.tr($0) })
         }
         book.post("/identity/transfers/{transfer}/confirmation", .confirmTransfers, about: Self.receiver) { visit in
             let (id, outbox) = (try visit.uuid("transfer"), cabinet.outbox)
@@ -79,16 +78,16 @@ struct TransferRoutes: Sendable {
             return .seeOther("/identity/transfers/\(id.text)?done=reminded")
         }
         book.form(
-            "/identity/transfers/{transfer}/refusal", .confirmTransfers, about: Self.receiver,
-            again: { visit, errors in try await transferPage(visit, typed: visit.form(), errors: errors) }
+            "/identity/transfers/{transfer}/refusal", .confirmTransfers, about: Self.receiver, inputs: TransferInputs.reason,
+            again: { try await transferPage($0, errors: $1) }
         ) { visit in
             let (id, outbox) = (try visit.uuid("transfer"), cabinet.outbox)
-            let reason = (try await visit.form())["reason"] ?? ""
+            let reason = try await visit.formReader().read(TransferInputs.reason)
             let command = RefuseTransfer(id: id, reason: reason, by: visit.viewer.personID, now: visit.now)
             do {
                 try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             } catch TransferRefused.noReason {
-                throw FieldErrors(["reason": visit.tr(TransferRefused.noReason.text)])
+                throw FieldErrors(TransferInputs.reason, visit.tr(TransferRefused.noReason.text))
             } catch let refused as TransferRefused {
                 return .page(try await transferPage(visit, refused: visit.tr(refused.text)), .conflict)
             }
@@ -105,22 +104,23 @@ struct TransferRoutes: Sendable {
     ]
 
     private func childPage(
-        _ visit: Visit, done: String? = nil, typed: Form? = nil, errors: FieldErrors = FieldErrors()
+        _ visit: Visit, done: String? = nil, errors: FieldErrors = FieldErrors()
     ) async throws -> ChildTransferPage {
         let (child, viewer, today) = (try visit.uuid("child"), visit.viewer, visit.today)
-        let school = (typed?["school"] ?? visit.query("school")).flatMap(UUID.init(uuidString:))
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let school = (form.reader ?? visit.queryReader)[TransferInputs.request.school]
         let read = try await cabinet.database.read {
             try ChildTransferPage.Reading.read(child, school: school, for: viewer, on: today, in: $0)
         }
         guard let read else { throw Problem.notFound }
-        return ChildTransferPage(visit, read, done: done, typed: typed, errors: errors)
+        return ChildTransferPage(visit, read, done: done, form: form)
     }
 
     private func transferPage(
-        _ visit: Visit, done: String? = nil, refused: String? = nil, typed: Form? = nil, errors: FieldErrors = FieldErrors()
+        _ visit: Visit, done: String? = nil, refused: String? = nil, errors: FieldErrors = FieldErrors()
     ) async throws -> TransferPage {
         let id = try visit.uuid("transfer")
         guard let record = try await cabinet.database.read({ try TransferRecord.one(id, in: $0) }) else { throw Problem.notFound }
-        return TransferPage(visit, record, done: done, refused: refused, typed: typed, errors: errors)
+        return TransferPage(visit, record, done: done, refused: refused, form: try await FormRenderer(for: visit, errors: errors))
     }
 }

@@ -59,8 +59,10 @@ enum TransferRule {
         return from.classID == target.classID ? .isThere : nil
     }
 
+    static let maximumReasonLength = 500
+
     /// A reason says something: a family reads it.
-    static func isReason(_ text: String) -> Bool { text.count >= 3 && text.count <= 500 }
+    static func isReason(_ text: String) -> Bool { text.count >= 3 && text.count <= maximumReasonLength }
 }
 
 /// Why a step of a transfer was not taken.

@@ -74,17 +74,23 @@ struct PeopleRoutes: Sendable {
     func page(_ visit: Visit, refusal: String? = nil) async throws -> PersonPage {
         let id = try visit.uuid("person")
         let viewer = visit.viewer.personID
-        let found = try await cabinet.database.read { transaction -> (PersonCard, Bool, PersonSafety)? in
+        let found = try await cabinet.database.read { transaction -> (PersonCard, Bool, Bool, PersonSafety)? in
             let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
             guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
             let curates = Set(try SchoolsOf.keeper(viewer, [.curator], in: transaction))
             let safety = try PersonSafety.read(id, for: viewer, in: transaction)
             let isShared = try !SchoolsOf.shared([id], beyond: Array(curates), in: transaction).isEmpty
-            return (card, try !isShared && !curates.isDisjoint(with: SchoolsOf.person(id, in: transaction)), safety)
+            return (card, try !curates.isDisjoint(with: SchoolsOf.person(id, in: transaction)), isShared, safety)
         }
-        guard let (card, mayPassword, safety) = found else { throw Problem.notFound }
+        guard let (card, isCurator, isShared, safety) = found else { throw Problem.notFound }
+        let mayPassword = isCurator && !isShared
+        let shared =
+            isCurator && isShared && card.login != nil
+            ? visit.tr(
+                "Another school knows this person too. A one-time password would open that school's data as well, so neither school gives one. The person gets a new password by e-mail: «Forgotten the password?» on the sign-in page. If no letter comes, ask the operator of the system for a one-time password."
+            ) : nil
         return PersonPage(
-            visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: refusal,
+            visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? refusal,
             hasPortal: cabinet.snils != nil && mayPassword)
     }
 }

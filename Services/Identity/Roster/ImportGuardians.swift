@@ -50,10 +50,13 @@ struct ImportGuardians: Sendable {
 
         var touched = TouchedPeople()
         touched.people = people.touched
-        touched.contacts = try UpsertContacts(
+        let contacts = try UpsertContacts(
             entries: firsts.filter { !people.merged.contains($0.person.number) }
                 .compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
         ).run(in: transaction)
+        touched.contacts = contacts.changed
+        step.report.noteSkippedContacts(
+            of: firsts.filter { people.ids[$0.person.number].map(contacts.skipped.contains) ?? false }.map(\.person.name.full))
 
         let children = Array(Set(good.map(\.child)))
         let hadGuardian: [UUID] = try transaction.rows(

@@ -37,6 +37,12 @@ struct ImportRoster: Sendable {
         var guardians = Count()
         var staff = Count()
         var badLines: [BadLine] = []
+        /// The names of those whose contacts were not taken, because another school knows them too; nil when there is nobody.
+        private(set) var skippedContacts: [String]?
+
+        mutating func noteSkippedContacts(of names: [String]) {
+            if !names.isEmpty { skippedContacts = (skippedContacts ?? []) + names }
+        }
     }
 
     /// In steps of their own, so that a long import holds nobody up; what is done stays done.
@@ -194,6 +200,7 @@ struct ImportStep: Sendable {
         add(\.guardians)
         add(\.staff)
         whole.badLines += report.badLines
+        whole.noteSkippedContacts(of: report.skippedContacts ?? [])
     }
 }
 

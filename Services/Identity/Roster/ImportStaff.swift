@@ -58,9 +58,12 @@ struct ImportStaff: Sendable {
 
         var touched = TouchedPeople()
         touched.people = people.touched
-        touched.contacts = try UpsertContacts(
+        let contacts = try UpsertContacts(
             entries: firsts.compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
         ).run(in: transaction)
+        touched.contacts = contacts.changed
+        step.report.noteSkippedContacts(
+            of: firsts.filter { people.ids[$0.person.number].map(contacts.skipped.contains) ?? false }.map(\.person.name.full))
 
         let grown = try appoint(good, people.ids, in: transaction).subtracting(people.added)
         try transaction.execute(

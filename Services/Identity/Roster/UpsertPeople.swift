@@ -70,12 +70,13 @@ struct UpsertContacts {
     /// Of a list that is brought on a page: it leaves the contacts of whoever has to do with another school too.
     var scope: ImportScope?
 
-    /// - Returns: whose contact is another now.
-    func run(in transaction: borrowing Transaction) throws -> Set<UUID> {
-        let shared = try scope.map { try SchoolsOf.shared(self.entries.map(\.person), beyond: [$0.school], in: transaction) } ?? []
-        let entries = entries.filter { ($0.contact.phone != nil || $0.contact.email != nil) && !shared.contains($0.person) }
-        guard !entries.isEmpty else { return [] }
-        return Set(
+    /// - Returns: whose contact is another now, and whose was skipped because another school knows him too.
+    func run(in transaction: borrowing Transaction) throws -> (changed: Set<UUID>, skipped: Set<UUID>) {
+        let given = entries.filter { $0.contact.phone != nil || $0.contact.email != nil }
+        let skipped = try scope.map { try SchoolsOf.shared(given.map(\.person), beyond: [$0.school], in: transaction) } ?? []
+        let entries = given.filter { !skipped.contains($0.person) }
+        guard !entries.isEmpty else { return ([], skipped) }
+        let changed = Set<UUID>(
             try transaction.rows(
                 """
                 insert into contact as c (person_id, phone, email, email_from_school, roster_line)
@@ -91,5 +92,6 @@ struct UpsertContacts {
                 returning c.person_id
                 """,
                 as: UUID.self))
+        return (changed, skipped)
     }
 }

@@ -17,16 +17,19 @@ struct ListRoutes: Sendable {
         let school = RouteSubject.school(parameter: "school")
         book.page("/identity/schools/{school}/lists", .managePeople, about: school) { try await newPage($0) }
         book.form(
-            "/identity/schools/{school}/lists", .managePeople, about: school, most: 10 << 20, again: { try await newPage($0, wrong: $1) }
+            "/identity/schools/{school}/lists", .managePeople, about: school, most: 10 << 20, inputs: UploadInputs.file,
+            again: { try await newPage($0, wrong: $1) }
         ) { try await bring($0) }
         book.page("/identity/schools/{school}/lists/{upload}", .managePeople, about: school) { try await page($0) }
         book.form(
-            "/identity/schools/{school}/lists/{upload}", .managePeople, about: school,
-            again: { try await page($0, typed: try await $0.form(), wrong: $1) }
+            "/identity/schools/{school}/lists/{upload}", .managePeople, about: school, inputs: UploadInputs.loading,
+            again: { try await page($0, wrong: $1) }
         ) { try await take($0) }
         let list = "/identity/schools/{school}/lists/{upload}"
-        book.page(list + "/columns", .managePeople, about: school) { try await columns($0) }
-        book.form(list + "/columns", .managePeople, about: school, again: { try await columns($0, wrong: $1) }) { try await name($0) }
+        book.page(list + "/columns", .managePeople, about: school, inputs: ColumnQuestion.inputs.kind) { try await columns($0) }
+        book.form(
+            list + "/columns", .managePeople, about: school, inputs: ColumnQuestion.inputs, again: { try await columns($0, wrong: $1) }
+        ) { try await name($0) }
         book.live(list + "/loading", .managePeople, about: school) { visit in
             let (_, upload) = try await upload(visit)
             return LoadingNow.live(upload.id, for: visit, cabinet.database, pages)
@@ -52,20 +55,21 @@ struct ListRoutes: Sendable {
 
     /// A list is read at once, so that one that is none is refused beside its field.
     private func bring(_ visit: Visit) async throws -> Answer {
-        guard let file = try await visit.form().file("file") else { throw FieldErrors(["file": visit.tr("Choose the file.")]) }
+        let input = UploadInputs.file
+        let file = try await visit.formReader().read(input)
         let (school, viewer, now) = (try visit.uuid("school"), visit.viewer.personID, visit.now)
         let names = try await cabinet.database.read { try ColumnNames.of(school, in: $0) }
         let table: TableFile
         do { table = try await TableFile.read(file.content, name: file.name) } catch let refused as FileRefused {
-            throw FieldErrors(["file": visit.tr(refused.sentence)])
+            throw FieldErrors(input, visit.tr(refused.sentence))
         }
         var roster: Roster?
         do throws(FileRefused) { roster = try Roster(table, as: ListUpload.kinds, names: names) } catch {
             // Where only its titles are strange, they are asked about.
-            guard Self.question(school, names).isWorthAsking(about: table) else { throw FieldErrors(["file": visit.tr(error.sentence)]) }
+            guard Self.question(school, names).isWorthAsking(about: table) else { throw FieldErrors(input, visit.tr(error.sentence)) }
         }
         if let roster, !roster.tables.contains(where: { !$0.rows.isEmpty || !$0.damage.isEmpty }) {
-            throw FieldErrors(["file": visit.tr("Below the names of the columns there is nothing.")])
+            throw FieldErrors(input, visit.tr("Below the names of the columns there is nothing."))
         }
         let id = try await cabinet.database.transaction { try ListUpload.keep(file, at: school, by: viewer, now: now, in: $0) }
         return .seeOther("/identity/schools/\(school.text)/lists/\(id.text)" + (roster == nil ? "/columns" : ""))
@@ -110,7 +114,7 @@ struct ListRoutes: Sendable {
         }
     }
 
-    private func page(_ visit: Visit, typed: Form = Form(values: [:]), wrong: FieldErrors = FieldErrors()) async throws -> ListPage {
+    private func page(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> ListPage {
         let (school, upload, roster) = try await read(visit)
         let (loading, failure) = try await cabinet.database.read { tx in
             (try LoadingNow.of(upload.id, for: visit, in: tx), try LoadingNow.failure(of: upload.id, in: tx))
@@ -122,30 +126,29 @@ struct ListRoutes: Sendable {
         }
         return ListPage(
             visit, school: school, upload, roster, tried: tried, loading: upload.report == nil ? loading : nil,
-            alarm: upload.report == nil ? failure : nil, typed: typed, wrong: wrong)
+            alarm: upload.report == nil ? failure : nil, form: try await FormRenderer(for: visit, errors: wrong))
     }
 
     private func take(_ visit: Visit) async throws -> Answer {
         let (school, upload, roster) = try await read(visit)
-        let form = try await visit.form()
-        let isComplete = form["complete"] == "yes"
+        let (reader, inputs) = (try await visit.formReader(), UploadInputs.loading)
+        let isComplete = reader[inputs.isComplete] ?? false
         let command = TakeList(
             upload: upload.id, school: school.id,
             list: ImportRoster(
                 roster: roster, isComplete: isComplete,
-                scope: ImportScope(school: school.id, by: visit.viewer.personID, renumbers: form["renumber"] == "yes")),
-            leaving: isComplete ? Int((form["leaving"] ?? "").trimmed) : nil, now: visit.now)
+                scope: ImportScope(school: school.id, by: visit.viewer.personID, renumbers: reader[inputs.renumbers] ?? false)),
+            leaving: isComplete ? reader[inputs.leaving] : nil, now: visit.now)
         let (database, outbox) = (cabinet.database, cabinet.outbox)
         let failed = visit.tr("Something went wrong on our side. Nothing was loaded.")
         let rows = roster.tables.map(\.rows.count).reduce(0, +)
-        try await LongLoading(upload.id, rows: rows, database).run(failure: { ($0 as? FieldErrors)?["leaving"] ?? failed }) { done in
+        try await LongLoading(upload.id, rows: rows, database).run(failure: { ($0 as? FieldErrors)?[inputs.leaving] ?? failed }) { done in
             do {
                 try await database.transaction { try command.run(in: $0, outbox) { done.add($0) } }
             } catch TakeList.Refused.confirm(let count) {
-                throw FieldErrors([
-                    "leaving": visit.tr(
-                        "By this list %@ pupils would leave. Write this number, or say that the list is not complete.", count)
-                ])
+                throw FieldErrors(
+                    inputs.leaving,
+                    visit.tr("By this list %@ pupils would leave. Write this number, or say that the list is not complete.", count))
             }
         }
         return .seeOther("/identity/schools/\(school.id.text)/lists/\(upload.id.text)")

@@ -33,12 +33,7 @@ struct ListsPage: Page {
         self.school = school.name
         let place = "/identity/schools/\(school.id.text)"
         action = place + "/lists"
-        file = .file(
-            "file", visit.tr("A list of pupils, parents, staff or classes"), accept: ".csv,.txt,.xlsx,.xls,.ods",
-            hint: visit.tr(
-                "Excel, LibreOffice or CSV, as the school has it; it may be dropped here. Nothing changes before you have seen what it would do."
-            ),
-            wrong: wrong["file"], isRequired: true)
+        file = FormRenderer(for: visit, typed: nil, errors: wrong).field(UploadInputs.file)
         examples = ExampleList.kinds.map { Example(title: visit.tr($0.title), address: "\(place)/list-examples/\($0.rawValue)") }
         let timetable = "/journal/schools/\(school.id.text)"
         let all: [(section: String, title: String, address: String, note: String)] = [
@@ -126,6 +121,8 @@ struct ListPage: Page {
     /// «Учащиеся: 812 строк».
     let kinds: String
     let notes: [String]
+    /// Whose telephone and address the list does not change, and why.
+    let skippedContacts: String?
     let counts: [Count]
     let groups: [Group]
     let bad: [Line]
@@ -135,11 +132,12 @@ struct ListPage: Page {
     let leaving: Leaving?
     /// The question whether pupils with other numbers are the same.
     let renumbers: String?
+    let isRenumberingTicked: Bool
     let mayTake: Bool
 
     init(
         _ visit: Visit, school: (id: UUID, name: String), _ upload: ListUpload, _ roster: Roster, tried: TriedList?, loading: LoadingNow?,
-        alarm: String?, typed: Form, wrong: FieldErrors
+        alarm: String?, form: FormRenderer
     ) {
         let report = upload.report ?? tried?.report ?? ImportRoster.Report()
         let place = "/identity/schools/\(school.id.text)/lists"
@@ -160,6 +158,11 @@ struct ListPage: Page {
             return "\(title): \(visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows"))"
         }.joined(separator: ", ")
         notes = roster.tables.flatMap(\.notes).map { visit.tr($0) }
+        skippedContacts = report.skippedContacts.map { names in
+            visit.tr(
+                "Telephone and e-mail are not taken from the list for: %@. Another school knows these people too, and one school does not decide where the letters of both go. They enter their contacts themselves, at registration or in the profile.",
+                Set(names).sorted().joined(separator: ", "))
+        }
         let sums = [report.pupils, report.guardians, report.staff, report.classes]
         counts =
             loading != nil
@@ -183,7 +186,7 @@ struct ListPage: Page {
                 : visit.trn(lines.count, "%d row cannot be loaded", "%d rows cannot be loaded")
         badMore = lines.count > Self.shownLines ? visit.tr("These are the first %@. All of them are in the file.", Self.shownLines) : nil
         refused = lines.isEmpty ? nil : "\(place)/\(upload.id.text)/refused"
-        leaving = tried.flatMap { visit.leaving($0, typed: typed, wrong: wrong) }
+        leaving = tried.flatMap { visit.leaving($0, form) }
         let others = lines.count { $0.why.text == WhoIsMeant.otherNumber }
         renumbers =
             isDone || others == 0
@@ -191,6 +194,7 @@ struct ListPage: Page {
             : visit.trn(
                 others, "%d pupil has another number than before: it is the same person",
                 "%d pupils have other numbers than before: they are the same people")
+        isRenumberingTicked = form.reader?[UploadInputs.loading.renumbers] ?? false
         mayTake = !isDone && (sums.contains { $0.added + $0.changed > 0 } || others > 0 || leaving != nil)
     }
 
@@ -236,7 +240,7 @@ extension Visit {
     }
 
     /// What is asked about those whom the list does not have; nil when it has everybody.
-    fileprivate func leaving(_ tried: TriedList, typed: Form, wrong: FieldErrors) -> ListPage.Leaving? {
+    fileprivate func leaving(_ tried: TriedList, _ form: FormRenderer) -> ListPage.Leaving? {
         let ended = [tried.report.pupils, tried.report.guardians, tried.report.staff].map(\.ended).reduce(0, +)
         guard ended > 0 else { return nil }
         let pupils = tried.report.pupils.ended
@@ -249,12 +253,7 @@ extension Visit {
                 )
                 : tr("Who is not in it loses what the lists had given: a child to answer for, or a role."),
             people: tried.missing.map { [$0.name.listed, $0.className?.description].compactMap(\.self).joined(separator: ", ") },
-            isTicked: typed["complete"] == "yes",
-            leavingField: isMany
-                ? .text(
-                    "leaving", tr("More than a quarter of the school would leave. Write how many, if it is so:"),
-                    value: typed["leaving"] ?? "",
-                    hint: tr("%@ of %@ pupils", pupils, tried.pupils), wrong: wrong["leaving"], autocomplete: "off", inputMode: "numeric",
-                    most: 6) : nil)
+            isTicked: form.reader?[UploadInputs.loading.isComplete] ?? false,
+            leavingField: isMany ? form.field(UploadInputs.loading.leaving, hint: tr("%@ of %@ pupils", pupils, tried.pupils)) : nil)
     }
 }

@@ -25,7 +25,7 @@ struct ClassesPage: Page {
     let empty: StateBlock
     let classField: Field
 
-    init(_ visit: Visit, school: (id: UUID, name: String), _ found: [ListedClass], typed: String, wrong: FieldErrors) {
+    init(_ visit: Visit, school: (id: UUID, name: String), _ found: [ListedClass], form: FormRenderer) {
         title = visit.tr("Classes")
         self.school = school.name
         action = "/identity/schools/\(school.id.text)/classes"
@@ -38,9 +38,7 @@ struct ClassesPage: Page {
         }
         isEmpty = found.isEmpty
         empty = .empty(visit.tr("No classes yet"), visit.tr("Open the first one below, or load the school's lists."))
-        classField = .text(
-            "class", visit.tr("New class"), value: typed, wrong: wrong["class"], autocomplete: "off", placeholder: "7Б", most: 20,
-            isRequired: true)
+        classField = form.field(ClassAndStaffRoutes.newClass)
     }
 }
 

@@ -61,7 +61,7 @@ struct EnterStaff: Sendable {
         ).run(in: transaction)
         guard let id = written.ids[number] else { throw EntryRefused.numberTaken }
         let touched = TouchedPeople(
-            people: [id], rights: [id], contacts: try UpsertContacts(entries: [(id, contact)]).run(in: transaction))
+            people: [id], rights: [id], contacts: try UpsertContacts(entries: [(id, contact)]).run(in: transaction).changed)
         try Audit.note(.personEntered, by: by, about: id, school: schoolID, at: now, in: transaction)
         try touched.publish(to: outbox, in: transaction)
         return id

@@ -9,24 +9,24 @@ import Web
 
 /// Single people and classes, entered, corrected and dismissed on pages; whole lists have their own.
 struct EntryRoutes: Sendable {
+    static let pupil = PupilInputs()
+    static let correction = CorrectionInputs()
+    /// The pupil whom the form before this one has entered.
+    static let added = Input.identifier("added")
+    static let done = Input.tick("done")
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
         let school = RouteSubject.school(parameter: "school")
-        book.page("/identity/schools/{school}/pupils/new", .managePeople, about: school) { visit in
-            let added = visit.query("added").flatMap { UUID(uuidString: $0) }
-            return try await pupilPage(visit, typed: ["class": visit.query("class") ?? ""], added: added)
-        }
+        let (newPupil, data) = ("/identity/schools/{school}/pupils/new", "/identity/people/{person}/data")
+        book.page(newPupil, .managePeople, about: school, inputs: Self.pupil.schoolClass.and(Self.added)) { try await pupilPage($0) }
         book.form(
-            "/identity/schools/{school}/pupils/new", .managePeople, about: school,
-            again: { visit, wrong in try await pupilPage(visit, typed: TypedPerson(try await visit.form()).texts, wrong: wrong) }
+            newPupil, .managePeople, about: school, inputs: Self.pupil, again: { try await pupilPage($0, wrong: $1) }
         ) { try await enterPupil($0) }
-        book.page("/identity/people/{person}/data", .managePeople, about: PeopleRoutes.person) { visit in
-            try await dataPage(visit, done: visit.query("done") != nil)
-        }
+        book.page(data, .managePeople, about: PeopleRoutes.person, inputs: Self.done) { try await dataPage($0) }
         book.form(
-            "/identity/people/{person}/data", .managePeople, about: PeopleRoutes.person,
-            again: { visit, wrong in try await dataPage(visit, typed: TypedPerson(try await visit.form()).texts, wrong: wrong) }
+            data, .managePeople, about: PeopleRoutes.person, inputs: Self.correction, again: { try await dataPage($0, wrong: $1) }
         ) { try await correct($0) }
         book.post("/identity/people/{person}/leaving", .managePeople, about: PeopleRoutes.person) { visit in
             let command = DismissPupil(personID: try visit.uuid("person"), by: visit.viewer.personID, now: visit.now)
@@ -44,17 +44,15 @@ struct EntryRoutes: Sendable {
 
     // MARK: Pupils
 
-    private func pupilPage(
-        _ visit: Visit, typed: [String: String], wrong: FieldErrors = FieldErrors(), added: UUID? = nil
-    ) async throws -> PupilEntryPage {
-        let id = try visit.uuid("school")
-        let name = TypedPerson(Form(values: typed.mapValues { [$0] })).nameAsTyped
+    private func pupilPage(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> PupilEntryPage {
+        let (id, added) = (try visit.uuid("school"), visit.query(Self.added))
+        let form = try await FormRenderer.trimming(for: visit, errors: wrong)
+        let name = form.name(askedAbout: Self.pupil.namesake)
         typealias Added = (id: UUID, name: PersonName, classID: UUID, className: ClassName)
         let found = try await cabinet.database.read { transaction -> (String, [ListedClass], [Namesake], Added?)? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
             let classes = try ListedClass.of(id, in: transaction)
-            let namesakes =
-                wrong["namesake"] == nil ? [] : try name.map { try Namesake.find($0, kind: "pupil", at: id, in: transaction) } ?? []
+            let namesakes = try name.map { try Namesake.find($0, kind: "pupil", at: id, in: transaction) } ?? []
             // Whom the address names is read only where he is a pupil of this school.
             let last = try added.flatMap { person in
                 try transaction.first(
@@ -69,33 +67,27 @@ struct EntryRoutes: Sendable {
             return (school, classes, namesakes, last)
         }
         guard let (school, classes, namesakes, last) = found else { throw Problem.notFound }
-        return PupilEntryPage(
-            visit, school: (id, school), classes: classes, typed: typed, wrong: wrong, namesakes: namesakes, added: last)
+        return PupilEntryPage(visit, school: (id, school), classes: classes, form: form, namesakes: namesakes, added: last)
     }
 
     private func enterPupil(_ visit: Visit) async throws -> Answer {
-        let typed = TypedPerson(try await visit.form())
-        var wrong = FieldErrors()
-        let name = typed.name(visit, &wrong)
-        let gender = typed.gender(name, visit, &wrong)
-        let birthDate = typed.birthDate(visit, &wrong)
-        if birthDate == nil, wrong["birth"] == nil { wrong["birth"] = visit.tr("Write the birth date.") }
-        let classID = UUID(uuidString: typed["class"])
-        if classID == nil { wrong["class"] = visit.tr("Choose the class.") }
-        try wrong.throwIfAny()
-        guard let name, let gender, let birthDate, let classID else { throw Problem.badRequest }
+        let (reader, inputs) = (try await visit.formReader(), Self.pupil)
+        var errors = FieldErrors()
+        let name = inputs.person.name(in: reader, noting: &errors)
+        let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
+        let (birthDate, classID, number) = try reader.read(
+            Input.birth(on: visit.today), inputs.schoolClass, inputs.person.number, besides: errors)
+        guard let name, let gender else { throw Problem.badRequest }
         let command = EnterPupil(
-            schoolID: try visit.uuid("school"), classID: classID, name: name, gender: gender, birthDate: birthDate,
-            number: typed.optional("number"), namesake: Namesake.Answer(typed["namesake"]), by: visit.viewer.personID, now: visit.now)
+            schoolID: try visit.uuid("school"), classID: classID, name: name, gender: gender, birthDate: birthDate, number: number,
+            namesake: Namesake.Answer(reader[inputs.namesake]), by: visit.viewer.personID, now: visit.now)
         let id = try await take(visit) { try command.run(in: $0, $1) }
         return .seeOther("/identity/schools/\(command.schoolID.text)/pupils/new?class=\(classID.text)&added=\(id.text)")
     }
 
     // MARK: Somebody who is known
 
-    private func dataPage(
-        _ visit: Visit, typed: [String: String]? = nil, wrong: FieldErrors = FieldErrors(), done: Bool = false
-    ) async throws -> PersonDataPage {
+    private func dataPage(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> PersonDataPage {
         let id = try visit.uuid("person")
         let found = try await cabinet.database.read { transaction -> (PersonCard, String, [ListedClass])? in
             guard let card = try PersonCard.read(id, in: transaction),
@@ -106,21 +98,20 @@ struct EntryRoutes: Sendable {
             return (card, gender, try school.map { try ListedClass.of($0, in: transaction) } ?? [])
         }
         guard let (card, gender, classes) = found else { throw Problem.notFound }
-        return PersonDataPage(
-            visit, card, gender: Gender(rawValue: gender) ?? .female, classes: classes, typed: typed, wrong: wrong, done: done)
+        let form = try await FormRenderer.trimming(for: visit, errors: wrong)
+        return PersonDataPage(visit, card, gender: Gender(rawValue: gender) ?? .female, classes: classes, form: form)
     }
 
     private func correct(_ visit: Visit) async throws -> Answer {
-        let typed = TypedPerson(try await visit.form())
-        var wrong = FieldErrors()
-        let name = typed.name(visit, &wrong)
-        let gender = typed.gender(name, visit, &wrong)
-        let birthDate = typed.birthDate(visit, &wrong)
-        try wrong.throwIfAny()
+        let (reader, inputs) = (try await visit.formReader(), Self.correction)
+        var errors = FieldErrors()
+        let name = inputs.person.name(in: reader, noting: &errors)
+        let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
+        let (birthDate, number) = try reader.read(Input.birth(on: visit.today).optional, inputs.person.number, besides: errors)
         guard let name, let gender else { throw Problem.badRequest }
         let command = CorrectPerson(
-            personID: try visit.uuid("person"), name: name, gender: gender, birthDate: birthDate, classID: UUID(uuidString: typed["class"]),
-            number: typed.optional("number"), by: visit.viewer.personID, now: visit.now)
+            personID: try visit.uuid("person"), name: name, gender: gender, birthDate: birthDate, classID: reader[inputs.schoolClass],
+            number: number, by: visit.viewer.personID, now: visit.now)
         _ = try await take(visit) { try command.run(in: $0, $1) }
         return .seeOther("/identity/people/\(command.personID.text)/data?done=yes")
     }
@@ -178,13 +169,5 @@ struct EntryRoutes: Sendable {
         } catch let error as PostgresError where error.constraint == "person_roster_number_once" {
             throw FieldErrors(.numberTaken, visit)
         }
-    }
-}
-
-extension TypedPerson {
-    /// For looking up people of the name while something else is still wrong.
-    var nameAsTyped: PersonName? {
-        if self["given"].isEmpty { return PersonName(written: self["surname"]) }
-        return PersonName(surname: self["surname"], given: self["given"], patronymic: self["patronymic"])
     }
 }

@@ -18,9 +18,9 @@ struct NamesakeQuestion: Encodable, Sendable {
     let candidates: [Candidate]
 
     /// Nil when nothing is asked.
-    init?(_ visit: Visit, _ wrong: FieldErrors, _ found: [Namesake], page: String) {
-        guard let words = wrong["namesake"], !found.isEmpty else { return nil }
-        self.wrong = words
+    init?(_ visit: Visit, _ question: String?, _ found: [Namesake], page: String) {
+        guard let question, !found.isEmpty else { return nil }
+        wrong = question
         candidates = found.map { person in
             let parts = [
                 person.className?.description, person.birthDate.map { visit.tr("born %@", visit.format.date($0, thisYear: 0)) },
@@ -58,7 +58,7 @@ struct PupilEntryPage: Page {
     let hasClasses: Bool
 
     init(
-        _ visit: Visit, school: (id: UUID, name: String), classes: [ListedClass], typed: [String: String], wrong: FieldErrors,
+        _ visit: Visit, school: (id: UUID, name: String), classes: [ListedClass], form: FormRenderer,
         namesakes: [Namesake], added: (id: UUID, name: PersonName, classID: UUID, className: ClassName)?
     ) {
         title = visit.tr("New pupil")
@@ -71,14 +71,12 @@ struct PupilEntryPage: Page {
                 sentence: visit.tr("%@ is in %@ now.", person.name.listed, person.className.description),
                 person: "/identity/people/\(person.id.text)", invitations: "/identity/classes/\(person.classID.text)/invitations")
         }
-        self.namesakes = NamesakeQuestion(visit, wrong, namesakes, page: "")
-        classField = .choice(
-            "class", visit.tr("Class"),
-            classes.map { .init($0.id.text, $0.name.description, isChosen: $0.id.text == typed["class"]) }, wrong: wrong["class"])
-        birth = .day("birth", visit.tr("Born"), value: typed["birth"] ?? "", wrong: wrong["birth"], isRequired: true)
-        person = PersonFields(
-            visit, typed, wrong, isNew: true,
-            numberHint: visit.tr("May stay empty: the next list of the school brings it."))
+        let inputs = EntryRoutes.pupil
+        self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes, page: "")
+        classField = form.field(
+            inputs.schoolClass, visit.query(inputs.schoolClass), among: classes.map { (value: $0.id, title: $0.name.description) })
+        birth = form.field(inputs.birth)
+        person = PersonFields(form, numberHint: visit.tr("May stay empty: the next list of the school brings it."))
     }
 }
 
@@ -97,31 +95,23 @@ struct PersonDataPage: Page {
     let birth: Field?
     let leaving: Confirmation?
 
-    init(
-        _ visit: Visit, _ card: PersonCard, gender: Gender, classes: [ListedClass], typed: [String: String]?, wrong: FieldErrors, done: Bool
-    ) {
+    init(_ visit: Visit, _ card: PersonCard, gender: Gender, classes: [ListedClass], form: FormRenderer) {
         title = visit.tr("Correct the data")
         id = card.id
         name = card.name.full
-        self.done = done ? visit.tr("Saved. All parts of the system know it in a moment.") : nil
-        let known = [
-            "surname": card.name.surname, "given": card.name.given, "patronymic": card.name.patronymic ?? "", "gender": gender.rawValue,
-            "number": card.rosterNumber ?? "", "birth": card.birthDate?.iso ?? "", "class": card.classID?.text ?? "",
-        ]
-        let values = typed ?? known
+        done = visit.isAsked(EntryRoutes.done) ? visit.tr("Saved. All parts of the system know it in a moment.") : nil
+        let inputs = EntryRoutes.correction
         person = PersonFields(
-            visit, values, wrong, isNew: false,
+            form, known: (card, gender),
             numberHint: visit.tr("By it the school's lists know who is meant: change it only together with them."))
         let isPupil = card.kind == .pupil
         classField =
-            isPupil
-            ? .choice(
-                "class", visit.tr("Class"),
-                classes.map { .init($0.id.text, $0.name.description, isChosen: $0.id.text == values["class"]) }, wrong: wrong["class"])
-            : nil
-        birth =
-            isPupil || card.birthDate != nil
-            ? .day("birth", visit.tr("Born"), value: values["birth"] ?? "", wrong: wrong["birth"], isRequired: isPupil) : nil
+            isPupil ? form.field(inputs.schoolClass, card.classID, among: classes.map { (value: $0.id, title: $0.name.description) }) : nil
+        if isPupil {
+            birth = form.field(EntryRoutes.pupil.birth, card.birthDate)
+        } else {
+            birth = card.birthDate != nil || form.errors[inputs.birth] != nil ? form.field(inputs.birth, card.birthDate) : nil
+        }
         leaving =
             isPupil
             ? Confirmation(

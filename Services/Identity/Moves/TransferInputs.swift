@@ -1,0 +1,20 @@
+import Foundation
+import Web
+
+/// The fields of the forms about transfers, and the parameters of their pages.
+enum TransferInputs {
+    struct Request: Inputs {
+        /// Whose classes are offered.
+        let school = Input.identifier("school", .tr("School")).optional
+        let schoolClass = Input.identifier("class", .tr("Class")).explained(.tr(TransferRefused.noSuchClass.text))
+    }
+
+    static let request = Request()
+    static let reason = Input.text(
+        "reason", .tr("Reason for a refusal"), maximumLength: TransferRule.maximumReasonLength, hint: .tr("The family reads it.")
+    ).ifEmpty(.tr(TransferRefused.noReason.text))
+
+    /// The step that was just taken, read as the English sentence about it.
+    static let done = Input<String>.choice(
+        "done", among: TransferRoutes.done.sorted { $0.key < $1.key }.map { (text: $0.key, value: $0.value, title: nil) })
+}

@@ -1,0 +1,101 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// The fields in which somebody is typed, the same in every form that has them.
+struct PersonInputs: Inputs {
+    /// The surname, or the whole name.
+    let surname = Input.line("surname", .tr("Surname"), maximumLength: 3 * maximumNameLength + 2).ifEmpty(.tr("Write the surname."))
+    let given = Input.line("given", .tr("Name"), maximumLength: maximumNameLength).or("")
+    let patronymic = Input.line("patronymic", .tr("Patronymic"), maximumLength: maximumNameLength).or("")
+    let gender = Input<Gender>.choice("gender", .tr("Gender"), of: [.female, .male]).optional
+    let number = Input.line("number", .tr("Number in the lists"), maximumLength: 300).optional
+
+    private static let maximumNameLength = 80
+
+    /// The name, taken apart where it was pasted whole. One that is wrong is given too, so that more can be said of it.
+    func name(in reader: FormReader, noting errors: inout FieldErrors) -> PersonName? {
+        let visit = reader.visit
+        let last = reader.read(surname, noting: &errors)
+        let (first, middle) = (reader.read(given, noting: &errors), reader.read(patronymic, noting: &errors))
+        guard let first, let middle else { return nil }
+        var name = PersonName(surname: last ?? "", given: first, patronymic: middle)
+        if let last, first.isEmpty, middle.isEmpty, last.contains(" ") {
+            guard let whole = PersonName(written: last) else {
+                errors[surname] = visit.tr("Write surname, name and patronymic each into its own field.")
+                return nil
+            }
+            name = whole
+        }
+        if name.given.isEmpty { errors[given] = visit.tr("Write the name.") }
+        for (input, word) in [(surname, name.surname), (given, name.given), (patronymic, name.patronymic ?? "")] {
+            if word.contains(where: { $0.isNumber || "@;,<>".contains($0) }) { errors[input] = visit.tr("Only letters stand in a name.") }
+            if word.count > Self.maximumNameLength { errors[input] = visit.tr("This is too long for a name.") }
+        }
+        return name
+    }
+
+    /// The one that was chosen, else the one that the name says.
+    func gender(of name: PersonName?, in reader: FormReader, noting errors: inout FieldErrors) -> Gender? {
+        if let chosen = reader[gender] { return chosen }
+        guard let name else { return nil }
+        if let told = Gender(of: name) { return told }
+        errors[gender] = reader.visit.tr("The name does not say it: choose.")
+        return nil
+    }
+}
+
+/// The form of a new pupil.
+struct PupilInputs: Inputs {
+    let person = PersonInputs()
+    let schoolClass = Input.identifier("class", .tr("Class")).explained(.tr("Choose the class."))
+    let birth = Input.birth
+    let namesake = Input.namesake
+}
+
+/// The form that corrects what is known of somebody. Class and birth date may be left out.
+struct CorrectionInputs: Inputs {
+    let person = PersonInputs()
+    let schoolClass = Input.identifier("class", .tr("Class")).optional
+    let birth = Input.birth.optional
+}
+
+/// The form of a new member of staff.
+struct StaffInputs: Inputs {
+    let person = PersonInputs()
+    let phone = Input.line("phone", .tr("Mobile phone"), maximumLength: 40).assisted(type: "tel")
+        .converted(.tr("Write a number like +7 916 123-45-67."), read: { PhoneNumber($0)?.text }, written: { $0 }).optional
+    let email = Input.line("email", .tr("E-mail"), maximumLength: 254).assisted(type: "email")
+        .converted(.tr("Write an address like name@example.org."), read: { EmailAddress($0)?.text }, written: { $0 }).optional
+    let roles = Input<Role>.choice("role", of: Role.allCases).many
+        .checked(.tr("Choose what the person does at the school.")) { roles, _ in !roles.isEmpty }
+    let className = Input.line("class", .tr("Class, for a class teacher or tutor"), maximumLength: 40).or("")
+    let subjects = Input.line(
+        "subject", .tr("Subjects, for a teacher"), maximumLength: 300, hint: .tr("Several with commas between them.")
+    ).or("")
+    let namesake = Input.namesake
+}
+
+extension Input<String> {
+    /// The answer to the question about people of the same name, as ``Namesake/Answer`` reads it.
+    fileprivate static var namesake: Input { line("namesake", maximumLength: 36).or("") }
+}
+
+extension Input<Day> {
+    /// The field of a birth date, for pages; handlers read ``birth(on:)``.
+    static var birth: Input { day("birth", .tr("Born")) }
+
+    /// A birth date, written as in the school's lists: two digits of a year never mean the future.
+    static func birth(on today: Day) -> Input {
+        Input<String>.line(birth.name, maximumLength: 60)
+            .converted(.tr("Write a day like 14.05.2013."), read: { try? WrittenDay($0, lastYear: today.year).day }, written: { $0.iso })
+            .checked(.tr("Nobody was born on this day who learns or works here.")) { day, _ in day < today && today.year - day.year < 120 }
+            .ifEmpty(.tr("Write the birth date."))
+    }
+}
+
+extension FieldErrors {
+    /// What a command refused, beside its field.
+    init(_ refused: EntryRefused, _ visit: Visit) { self.init([refused.field: visit.tr(refused.text)]) }
+}

@@ -1,0 +1,30 @@
+import Web
+
+/// The fields of the forms that bring a list of people and load it.
+enum UploadInputs {
+    struct Loading: Inputs {
+        /// Whoever is not in the list has left.
+        let isComplete = Input.confirmation("complete")
+        /// Pupils under other numbers than before are the same people.
+        let renumbers = Input.confirmation("renumber")
+        /// How many pupils leave, where they are many.
+        let leaving = Input.whole(
+            "leaving", .tr("More than a quarter of the school would leave. Write how many, if it is so:"), in: 0...999_999
+        ).optional
+    }
+
+    static let loading = Loading()
+    static let file = Input.file(
+        "file", .tr("A list of pupils, parents, staff or classes"), accept: ".csv,.txt,.xlsx,.xls,.ods",
+        hint: .tr(
+            "Excel, LibreOffice or CSV, as the school has it; it may be dropped here. Nothing changes before you have seen what it would do."
+        )
+    ).ifEmpty(.tr("Choose the file."))
+}
+
+extension Input<Bool> {
+    /// A box with grave consequences, which nothing but `yes` ticks.
+    fileprivate static func confirmation(_ name: String) -> Input {
+        choice(name, among: [(text: "yes", value: true, title: nil)]).or(false)
+    }
+}
