@@ -22,7 +22,7 @@ import Web
     static func main() async { await run() }
 
     static let settings = PortalSettings.keys + [
-        SecretBox.setting,
+        SecretBox.setting, SecretBox.previousSetting,
         Setting("contract.agent", "Name of the payment agent in printed contracts (SC-08)", default: Cabinet.standardAgent)
     ]
 
@@ -85,6 +85,6 @@ import Web
 
     static let commands: [any AsyncParsableCommand.Type] = [
         FoundSchoolCommand.self, ImportRosterCommand.self, InviteCommand.self, SetPasswordCommand.self,
-        ImportSnilsCommand.self, WaitingTransfersCommand.self,
+        ImportSnilsCommand.self, ResealSecretsCommand.self, WaitingTransfersCommand.self,
     ]
 }

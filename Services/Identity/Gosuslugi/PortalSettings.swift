@@ -57,7 +57,7 @@ struct PortalSettings: Sendable, Equatable {
         Setting("gosuslugi.timeoutSeconds", "how long an answer of the portal is waited for", .number, default: "10"),
         Setting(
             "gosuslugi.snilsKey",
-            "secret under which СНИЛС are stored, 16 signs or more; never change it, numbers entered before would not be found again",
+            "secret under which СНИЛС are stored, 16 signs or more; after a change all numbers have to be imported again",
             default: "", isSecret: true),
     ]
 

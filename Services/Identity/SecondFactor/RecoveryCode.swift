@@ -39,6 +39,9 @@ enum RecoveryCodes {
             let code = RecoveryCode.random()
             if !codes.contains(code) { codes.append(code) }
         }
+        // New codes need no key from before a rotation.
+        try transaction.execute("update second_factor set codes_key = null where person_id = \(personID)")
+        let box = try marking(for: personID, box, in: transaction)
         try transaction.execute("delete from recovery_code where person_id = \(personID)")
         try transaction.execute(
             """
@@ -52,11 +55,20 @@ enum RecoveryCodes {
     static func use(
         _ code: RecoveryCode, of personID: UUID, _ box: SecretBox, now: Date, in transaction: borrowing Transaction
     ) throws -> Bool {
-        try transaction.execute(
+        let box = try marking(for: personID, box, in: transaction)
+        return try transaction.execute(
             """
             update recovery_code set used_at = \(now)
             where person_id = \(personID) and code_hash = \(box.mark(code.signs, of: personID)) and used_at is null
             """) == 1
+    }
+
+    /// The box by which this person's codes are hashed.
+    private static func marking(for personID: UUID, _ box: SecretBox, in transaction: borrowing Transaction) throws -> SecretBox {
+        let row = try transaction.first(
+            "select secret, codes_key from second_factor where person_id = \(personID)", as: Data.self, Data?.self)
+        guard let (secret, codesKey) = row else { return box }
+        return try box.forCodes(of: personID, secret: secret, codesKey: codesKey)
     }
 
     static func left(of personID: UUID, in transaction: borrowing Transaction) throws -> Int {

@@ -39,7 +39,7 @@ struct Cabinet: Sendable {
         portal = ConfiguredPortal.openOrSay(parts)
         snils = PortalSettings.book(parts.configuration)
         logger = parts.logger
-        box = SecretBox(key: parts.configuration.string(forKey: "secrets.key", isSecret: true) ?? "")
+        box = SecretBox(parts.configuration)
     }
 }
 
