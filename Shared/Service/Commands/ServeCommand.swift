@@ -80,6 +80,7 @@ func serviceGroup<S: SchoolService>(
     ]
     services += loops.map(\.loop)
     services += S.work(parts)
+    services.append(BackupMetrics(database: parts.database, logger: parts.logger))
     services.append(pages)
     var configuration = ServiceGroupConfiguration(
         services: services, gracefulShutdownSignals: signals, logger: parts.logger)

@@ -1,0 +1,40 @@
+import Foundation
+import Logging
+import Metrics
+import Postgres
+
+/// Shows in the metrics how the last backup and the last drill went. Both run as processes of their own and leave a row each.
+struct BackupMetrics: RepeatedWork {
+    static let name = "backups reported"
+
+    let database: Database
+    let logger: Logger
+    var pause: Duration { .seconds(60) }
+
+    /// All zero before the first attempt, so that an alert on the age also fires where nothing was ever backed up.
+    private struct Outcome {
+        var lastFailed = false
+        var succeededAt: Date?
+        var sizeBytes: Int64?
+        var durationSeconds: Double?
+    }
+
+    func round() async throws -> Int {
+        let rows = try await database.rows(
+            "select task, last_failed, succeeded_at, size_bytes, duration_seconds from backup_outcome",
+            as: String.self, Bool.self, Date?.self, Int64?.self, Double?.self)
+        var outcomes: [String: Outcome] = [:]
+        for (task, lastFailed, succeededAt, sizeBytes, durationSeconds) in rows {
+            outcomes[task] = Outcome(
+                lastFailed: lastFailed, succeededAt: succeededAt, sizeBytes: sizeBytes, durationSeconds: durationSeconds)
+        }
+        let (backup, drill) = (outcomes["backup"] ?? Outcome(), outcomes["drill"] ?? Outcome())
+        Gauge(label: "zvonok_backup_success_timestamp_seconds").record(backup.succeededAt?.timeIntervalSince1970 ?? 0)
+        Gauge(label: "zvonok_backup_failed").record(backup.lastFailed ? 1 : 0)
+        Gauge(label: "zvonok_backup_size_bytes").record(backup.sizeBytes ?? 0)
+        Gauge(label: "zvonok_drill_success_timestamp_seconds").record(drill.succeededAt?.timeIntervalSince1970 ?? 0)
+        Gauge(label: "zvonok_drill_failed").record(drill.lastFailed ? 1 : 0)
+        Gauge(label: "zvonok_drill_duration_seconds").record(drill.durationSeconds ?? 0)
+        return 0
+    }
+}
