@@ -62,6 +62,7 @@ actor PrivateNode {
         ssl_options.cacertfile = \(folder.path)/ca.pem
         ssl_options.certfile = \(folder.path)/server.pem
         ssl_options.keyfile = \(folder.path)/server.key
+        distribution.listener.interface = 127.0.0.1
         management.tcp.ip = 127.0.0.1
         management.tcp.port = \(managementPort)
         load_definitions = \(folder.path)/definitions.json

@@ -144,6 +144,7 @@ def prepare_broker(layout: Layout, definitions: Path | None, administrator: str)
     lines = [
         f"listeners.tcp.1 = 127.0.0.1:{ports.amqp}",
         f"mqtt.listeners.tcp.1 = 127.0.0.1:{ports.mqtt}",
+        "distribution.listener.interface = 127.0.0.1",
         "mqtt.exchange = school.edge",
         "mqtt.allow_anonymous = false",
         "mqtt.durable_queue_type = quorum",

@@ -13,7 +13,8 @@ SHOP = "100500"
 
 
 def secret_names() -> list[str]:
-    return ["postgres", "rabbitmq", "gosuslugi.snilsKey", "acquirer"] + [f"{kind}.{name}" for name in SERVICES for kind in ("postgres", "rabbitmq")]
+    shared = ["postgres", "rabbitmq", "rabbitmq.observer", "gosuslugi.snilsKey", "acquirer"]
+    return shared + [f"{kind}.{name}" for name in SERVICES for kind in ("postgres", "rabbitmq")]
 
 
 def connection(layout: Layout, user: str, password: str, database: str = DATABASE) -> str:
@@ -37,10 +38,12 @@ def settings(layout: Layout, service: str) -> list[dict]:
 def values(layout: Layout, service: str, secrets: dict[str, str]) -> dict[str, object]:
     """What an installation on one machine says for each key it knows of."""
     ports = layout.ports
+    # Access makes the users of turnstiles. The others only read what a queue is bound to.
+    manager = f"admin:{secrets['rabbitmq']}" if service == "access" else f"observer:{secrets['rabbitmq.observer']}"
     return {
         "postgres.url": connection(layout, service, secrets[f"postgres.{service}"]),
         "rabbitmq.url": f"amqp://{service}:{secrets[f'rabbitmq.{service}']}@127.0.0.1:{ports.amqp}",
-        "rabbitmq.management": f"http://admin:{secrets['rabbitmq']}@127.0.0.1:{ports.management}",
+        "rabbitmq.management": f"http://{manager}@127.0.0.1:{ports.management}",
         "http.host": "127.0.0.1",
         "http.port": ports.http[service],
         "http.publicAddress": layout.public_address,
@@ -103,7 +106,7 @@ def yaml_lines(tree: dict, depth: int) -> list[str]:
 
 
 def definitions(layout: Layout, secrets: dict[str, str]) -> dict:
-    """All broker objects: what the services say of themselves, put together, with the administrator."""
+    """All broker objects: what the services say of themselves, put together, with the administrator and the observer."""
     command = [
         str(ROOT / "deploy" / "topology"), "print", "--programs", str(layout.binary(SERVICES[0]).parent),
         "--configs", str(layout.config)]
@@ -114,6 +117,10 @@ def definitions(layout: Layout, secrets: dict[str, str]) -> dict:
     administrator = servers.fresh_definitions(secrets["rabbitmq"])
     for kind in ("users", "permissions"):
         merged[kind] = administrator[kind] + merged[kind]
+    merged["users"].append({
+        "name": "observer", "password_hash": secrets_file.broker_hash(secrets["rabbitmq.observer"], "observer"),
+        "hashing_algorithm": "rabbit_password_hashing_sha256", "tags": ["management"]})
+    merged["permissions"].append({"user": "observer", "vhost": "/", "configure": "^$", "write": "^$", "read": "^$"})
     return merged
 
 
