@@ -38,6 +38,20 @@ public struct Subscription: Sendable {
     /// Carries out what was read, each by `read`, for messages of a queue.
     let handle: @Sendable ([any Sendable], _ queue: String, borrowing Transaction, Outbox) throws -> Void
     let endUnnamed: (@Sendable (UUID, borrowing Transaction) throws -> Void)?
+    var table: String?
+
+    /// Names the table that holds nothing but these states, each with its `Received.version` in the column `version`. Once the owner has
+    /// republished all of them, a row of an earlier epoch is one that the owner has lost, and is deleted.
+    public func kept(in table: String) -> Subscription {
+        var kept = self
+        kept.table = table
+        return kept
+    }
+
+    func dropForgotten(before epoch: Int64, in transaction: borrowing Transaction) throws {
+        guard let table else { return }
+        try transaction.execute("delete from \(unescaped: table) where version < \(Envelope.packed(epoch: epoch, version: 0))")
+    }
 
     /// A message with what the hearing found out about it.
     struct Arrived: Sendable {

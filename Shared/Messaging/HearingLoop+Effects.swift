@@ -113,7 +113,7 @@ extension HearingLoop {
             let opened = try Envelope.decode(taken.delivery.body, as: RepublicationOpened.self, with: decoder).event
             try Republication.open(opened, queue: hearing.queue, in: transaction)
         case RepublicationClosed.name:
-            let closed = try Envelope.decode(taken.delivery.body, as: RepublicationClosed.self, with: decoder).event
+            let closed = try Envelope.decode(taken.delivery.body, as: RepublicationClosed.self, with: decoder)
             try Republication.close(closed, hearing: hearing, in: transaction)
         default: return false
         }

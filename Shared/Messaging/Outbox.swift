@@ -14,8 +14,9 @@ import Synchronization
 public struct Outbox: Sendable {
     /// `ledger`: the first word of everything it says.
     public let service: String
-    /// The owner's epoch (see `owner_epoch`).
-    public let epoch: Int64
+    /// The owner's epoch (see `owner_epoch`); it can grow while the service runs.
+    public var epoch: Int64 { sharedEpoch.value.load(ordering: .relaxed) }
+    private var sharedEpoch: SharedEpoch
     /// Put before the names of exchanges; empty but in tests.
     public let prefix: String
     /// Fired by every commit that published something.
@@ -23,7 +24,7 @@ public struct Outbox: Sendable {
 
     public init(service: String, epoch: Int64 = 1, prefix: String = "") {
         self.service = service
-        self.epoch = epoch
+        sharedEpoch = SharedEpoch(epoch)
         self.prefix = prefix
         signal = CommitSignal()
     }
@@ -32,6 +33,16 @@ public struct Outbox: Sendable {
     public static func open(service: String, prefix: String = "", in database: Database) async throws -> Outbox {
         let epochs: [Int64] = try await database.rows("select epoch from owner_epoch", as: Int64.self)
         return Outbox(service: service, epoch: epochs.first ?? 1, prefix: prefix)
+    }
+
+    /// From now on this outbox and all its copies publish under a higher epoch; a lower one changes nothing.
+    public func adopt(epoch: Int64) { sharedEpoch.value.max(epoch, ordering: .relaxed) }
+
+    /// The same outbox under an epoch of its own, which ``adopt(epoch:)`` on this one leaves alone.
+    public func fixed(atEpoch epoch: Int64) -> Outbox {
+        var fixed = self
+        fixed.sharedEpoch = SharedEpoch(epoch)
+        return fixed
     }
 
     /// Says one event or sends one command.
@@ -58,14 +69,17 @@ public struct Outbox: Sendable {
         try write(events.map { ($0, cause) }, to: nil, isRepublished: true, in: transaction)
     }
 
-    /// Says state again to one queue only; marked, so that it raises no alert.
+    /// Says state again; marked, so that it raises no alert.
     ///
-    /// - Parameter run: the republication, which is the story that all its messages belong to.
+    /// - Parameters:
+    ///   - queue: the only one that gets it; nil for every reader of `state`.
+    ///   - state: for the markers of a run, the name of what it republishes.
+    ///   - run: the republication, which is the story that all its messages belong to.
     func republish<E: Event>(
-        _ events: [E], to queue: String, run: UUID, in transaction: borrowing Transaction
+        _ events: [E], to queue: String?, about state: String = E.name, run: UUID, in transaction: borrowing Transaction
     ) throws {
         let cause = Cause(correlationID: run.text)
-        try write(events.map { ($0, cause) }, to: queue, isRepublished: true, in: transaction)
+        try write(events.map { ($0, cause) }, to: queue, key: state, isRepublished: true, in: transaction)
     }
 
     /// What fits into a property of AMQP: 255 bytes of whole characters. The envelope keeps all of it.
@@ -77,10 +91,11 @@ public struct Outbox: Sendable {
     }
 
     private func write<E: Event>(
-        _ events: [(E, Cause?)], to queue: String?, isRepublished: Bool = false, in transaction: borrowing Transaction
+        _ events: [(E, Cause?)], to queue: String?, key: String = E.name, isRepublished: Bool = false,
+        in transaction: borrowing Transaction
     ) throws {
         guard !events.isEmpty else { return }
-        let now = Date()
+        let (now, epoch) = (Date(), epoch)
         let encoder = EventCoding.encoder
         var ids: [UUID] = []
         var bodies: [Bytes] = []
@@ -101,7 +116,7 @@ public struct Outbox: Sendable {
         try transaction.execute(
             """
             insert into outbox (event_id, exchange, routing_key, type, body, correlation_id, partition_key)
-            select id, \(prefix + exchange), \(queue ?? E.name), \(E.name), body, correlation, key
+            select id, \(prefix + exchange), \(queue ?? key), \(E.name), body, correlation, key
             from unnest(\(ids), \(bodies), \(correlations), \(keys))
                 with ordinality as said (id, body, correlation, key, position)
             order by position
@@ -118,6 +133,13 @@ public struct Outbox: Sendable {
         guard let trace = carrier["traceparent"] else { return cause }
         return Cause(correlationID: cause?.correlationID, causationID: cause?.causationID, traceParent: trace)
     }
+}
+
+/// The epoch that all copies of one outbox share.
+private final class SharedEpoch: Sendable {
+    let value: Atomic<Int64>
+
+    init(_ epoch: Int64) { value = Atomic(epoch) }
 }
 
 private struct TextInjector: Injector {

@@ -3,14 +3,14 @@ public import Foundation
 import Kernel
 public import Postgres
 
-/// What an owner can say again: its present state, to fill one reader's queue.
+/// What an owner can say again: its present state, to fill one reader's queue or to correct all readers.
 ///
 /// Between an opening and a closing marker everything that exists is named, ended things included where they are kept as
 /// such; what was not named has ended.
 public struct Republication: Sendable {
     /// The name of the event that is said again.
     public let name: String
-    let say: @Sendable (Outbox, Database, String, DateInterval?) async throws -> Int
+    let say: @Sendable (Outbox, Database, _ queue: String?, DateInterval?) async throws -> Int
 
     /// How many states are read and said in one transaction.
     private static let page = 500
@@ -22,7 +22,7 @@ public struct Republication: Sendable {
         Republication(name: E.name) { outbox, database, queue, _ in
             let run = UUID.v7()
             try await database.transaction { transaction in
-                try outbox.republish([RepublicationOpened(run: run, event: E.name)], to: queue, run: run, in: transaction)
+                try outbox.republish([RepublicationOpened(run: run, event: E.name)], to: queue, about: E.name, run: run, in: transaction)
             }
             var after: UUID?
             var count = 0
@@ -36,11 +36,12 @@ public struct Republication: Sendable {
                 count += events.count
                 guard let end = events.last, events.count == Self.page else { break }
                 after = end.aggregate
+                if queue == nil { try await Self.makeWay(in: database) }
             }
             let named = count
             try await database.transaction { transaction in
                 try outbox.republish(
-                    [RepublicationClosed(run: run, event: E.name, count: named)], to: queue, run: run, in: transaction)
+                    [RepublicationClosed(run: run, event: E.name, count: named)], to: queue, about: E.name, run: run, in: transaction)
             }
             return named
         }
@@ -81,6 +82,23 @@ public struct Republication: Sendable {
         return said
     }
 
+    /// Republishes every state to every queue that listens to it, under one epoch and while the service works; gives how many.
+    ///
+    /// The markers travel under the routing key of their state, so nobody needs to know the readers' queues.
+    public static func broadcast(_ all: [Republication], outbox: Outbox, database: Database) async throws -> Int {
+        let fixed = outbox.fixed(atEpoch: outbox.epoch)
+        var count = 0
+        for one in all { count += try await one.say(fixed, database, nil, nil) }
+        return count
+    }
+
+    /// Waits half a second, and until the last page has left: the answer to a sale then stands behind one page at most.
+    private static func makeWay(in database: Database) async throws {
+        repeat {
+            try await Task.sleep(for: .milliseconds(500))
+        } while try await database.rows("select exists (select from outbox offset \(page - 1))", as: Bool.self) == [true]
+    }
+
     /// How long a closing marker waits for states that were named and have not been handled.
     private static let longestRun: TimeInterval = 86400
 
@@ -119,8 +137,9 @@ public struct Republication: Sendable {
     /// - Throws: ``NotYet`` while another copy is still handling what was named, or a name waits at a retry level;
     ///   ``Unacceptable`` when that has lasted a day.
     static func close(
-        _ closed: RepublicationClosed, hearing: Hearing, in transaction: borrowing Transaction
+        _ marker: Received<RepublicationClosed>, hearing: Hearing, in transaction: borrowing Transaction
     ) throws {
+        let closed = marker.event
         let key = "\(hearing.queue)/\(closed.event)"
         let named = try transaction.first(
             """
@@ -135,6 +154,7 @@ public struct Republication: Sendable {
         }
         let subscription = hearing.subscriptions.first { $0.name == closed.event }
         try subscription?.endUnnamed?(closed.run, transaction)
+        try subscription?.dropForgotten(before: marker.epoch, in: transaction)
         try transaction.execute("delete from republished where run_id = \(closed.run) and queue = \(key)")
     }
 }

@@ -34,9 +34,13 @@ public protocol SchoolService: Sendable {
     static func routes(_ parts: Parts) -> RouteBook
     /// What it can say again from its present state.
     static var republications: [Republication] { get }
+    /// Runs once after the database has gone back in time or was restored, in the transaction that records it.
+    ///
+    /// - Parameter period: what was written in it may be lost.
+    static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws
     /// Loops that run beside requests and messages; each ends when graceful shutdown begins.
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service]
-    /// What `check` looks at beside configuration, database and broker.
+    /// What `check` looks at beside configuration, database and broker; one that is not vital gives a warning.
     static func checks(_ parts: Parts) -> [ReadinessCheck]
     /// What `/ready` says beside what no service can do without; the service goes on serving when one of them is wrong.
     static func concerns(_ parts: Parts) -> [ReadinessCheck]
@@ -48,6 +52,7 @@ extension SchoolService {
     public static var borrowedMigrations: [Migrations] { [] }
     public static var settings: [Setting] { [] }
     public static var republications: [Republication] { [] }
+    public static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {}
     public static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] { [] }
     public static func checks(_ parts: Parts) -> [ReadinessCheck] { [] }
     public static func concerns(_ parts: Parts) -> [ReadinessCheck] { [] }

@@ -34,7 +34,11 @@ struct CheckCommand<S: SchoolService>: AsyncParsableCommand {
             ] + S.checks(parts), limit: .seconds(20))
         await opened.database.close()
         print("")
-        for finding in readiness.checks { print("\(finding.ok ? "ok    " : "FAULT ") \(finding.name): \(finding.detail)") }
+        let warnings = Set(S.checks(parts).filter { !$0.isVital }.map(\.name))
+        for finding in readiness.checks {
+            let mark = finding.ok ? "ok    " : warnings.contains(finding.name) ? "WARN  " : "FAULT "
+            print("\(mark) \(finding.name): \(finding.detail)")
+        }
         if !readiness.ready { throw ExitCode.failure }
     }
 

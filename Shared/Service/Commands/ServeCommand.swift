@@ -56,7 +56,12 @@ func serviceGroup<S: SchoolService>(
     let loops = hearings.map {
         (queue: $0.queue, loop: HearingLoop($0, outbox: parts.outbox, database: heard, broker: parts.broker, logger: parts.logger))
     }
-    let checks = readinessChecks(S.self, parts, relay: relay, loops: loops) + S.concerns(parts)
+    let watch = DatabaseWatch(database: parts.database, outbox: parts.outbox, logger: parts.logger) { period, transaction, outbox in
+        try S.afterLosing(period, in: transaction, outbox: outbox)
+    }
+    let republishing = RepublishStates(
+        republications: S.republications, copyID: watch.copyID, database: parts.database, outbox: parts.outbox, logger: parts.logger)
+    let checks = readinessChecks(S.self, parts, relay: relay, loops: loops) + [watch.concern] + S.concerns(parts)
     let health = Application(
         router: HealthServer(checks: checks, metrics: ProcessWide.metrics).router(),
         configuration: ApplicationConfiguration(
@@ -78,6 +83,7 @@ func serviceGroup<S: SchoolService>(
         health, ClosingDatabase(database: parts.database), ClosingDatabase(database: heard), relay, looks,
         SweepInbox(database: parts.database, logger: parts.logger), MeasureReadiness(checks: checks, logger: parts.logger),
     ]
+    services += [watch, republishing]
     services += loops.map(\.loop)
     services += S.work(parts)
     services.append(BackupMetrics(database: parts.database, logger: parts.logger))
