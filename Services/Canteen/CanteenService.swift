@@ -31,40 +31,44 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
             DirectoryParts.hearing(queue: "canteen.directory"), WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
-            HealthConsent.hearing,
-            Hearing(queue: "canteen.subsidies", [.each(SubsidyChanged.self) { heard, tx, _ in try KnownSubsidy.remember(heard, in: tx) }]),
+            HealthConsent.hearing, CompareSales.hearing,
+            Hearing(
+                queue: "canteen.subsidies",
+                [.each(SubsidyChanged.self) { heard, tx, _ in try KnownSubsidy.remember(heard, in: tx) }.kept(in: "known_subsidy")]),
             Hearing(
                 queue: "canteen.absences", afterBatch: { await ordersChanged.tell($0) },
                 [.each(AbsenceNoteChanged.self) { try WhenChildIsAway.react(to: $0, in: $1, $2) }]),
             Hearing(
-                queue: "canteen.cards", [.batch(CardChanged.self) { changes, tx, _ in try KnownCard.remember(changes, in: tx) }]),
+                queue: "canteen.cards",
+                [.batch(CardChanged.self) { changes, tx, _ in try KnownCard.remember(changes, in: tx) }.kept(in: "known_card")]),
             Hearing(
                 queue: "canteen.ledger",
                 afterBatch: { await salesEnded.tell($0) },
                 [
                     .batch(ChargeAccepted.self) { answers, tx, outbox in
                         try WhenLedgerAnswers.accepted(answers, in: tx, outbox: outbox)
-                        try WhenLedgerAnswers.remember(answers.map(\.event.account), in: tx)
+                        try WhenLedgerAnswers.remember(answers.map { ($0.event.account, $0.epoch) }, in: tx)
                     },
                     .each(ChargeDeclined.self) { answer, tx, outbox in
                         try WhenLedgerAnswers.declined(answer, in: tx, outbox: outbox)
                     },
                     .each(ChargeWithdrawn.self) { answer, tx, outbox in
                         try WhenLedgerAnswers.withdrawn(answer, in: tx, outbox: outbox)
-                        if let account = answer.event.account { try WhenLedgerAnswers.remember([account], in: tx) }
+                        if let account = answer.event.account { try WhenLedgerAnswers.remember([(account, answer.epoch)], in: tx) }
                     },
                     .batch(AccountChanged.self) { changes, tx, _ in
-                        try WhenLedgerAnswers.remember(changes.map(\.event.account), in: tx)
-                    },
+                        try WhenLedgerAnswers.remember(changes.map { ($0.event.account, $0.epoch) }, in: tx)
+                    }.kept(in: "account_hint"),
                     .batch(RefundPosted.self) { refunds, tx, _ in
-                        try WhenLedgerAnswers.remember(refunds.map(\.event.account), in: tx)
+                        try WhenLedgerAnswers.remember(refunds.map { ($0.event.account, $0.epoch) }, in: tx)
                         try KnownCharges.remember(refunds, in: tx)
                     },
-                    .each(DayBooked.self) { heard, tx, _ in try BookedDay.remember(heard, in: tx) },
+                    .each(DayBooked.self) { heard, tx, _ in try BookedDay.remember(heard, in: tx) }.kept(in: "booked_day"),
+                    .each(BooksRewound.self) { heard, tx, _ in try CompareSales.react(to: heard.event, in: tx) },
                     .batch(ChargesBooked.self) { heard, tx, _ in try BookedCharges.remember(heard, in: tx) },
-                    .each(AllowanceChanged.self) { heard, tx, _ in try KnownAllowance.remember(heard, in: tx) },
+                    .each(AllowanceChanged.self) { heard, tx, _ in try KnownAllowance.remember(heard, in: tx) }.kept(in: "known_allowance"),
                     .batch(TopUpPosted.self) { topUps, tx, _ in
-                        try WhenLedgerAnswers.remember(topUps.map(\.event.account), in: tx)
+                        try WhenLedgerAnswers.remember(topUps.map { ($0.event.account, $0.epoch) }, in: tx)
                     },
                 ]),
         ]
@@ -79,17 +83,22 @@ import Web
         .of(BansChanged.self) { tx, after, limit in try ChangeBans.published(after: after, limit: limit, in: tx) },
     ]
 
+    static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        try SalesComparison.plan(afterLosing: period, isOwn: true, in: transaction)
+    }
+
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         [
             HearingChanges(salesEnded, parts.database), HearingChanges(ordersChanged, parts.database),
             MeasureSales(database: parts.database, logger: parts.logger),
             GivingUpForgotten(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            CompareSales(database: parts.database, outbox: parts.outbox, zone: parts.zone, logger: parts.logger),
             RemindOfMenu(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetLists(parts.database, logger: parts.logger),
         ]
     }
 
     static let commands: [any AsyncParsableCommand.Type] = [
-        ImportMenuCommand.self, ImportProductsCommand.self, RegisterTillCommand.self, TillsCommand.self,
+        ImportMenuCommand.self, ImportProductsCommand.self, RegisterTillCommand.self, TillsCommand.self, CompareSalesCommand.self,
     ]
 }

@@ -20,6 +20,9 @@ enum WhatIsKept {
         KeptTable("diet", about: ["person_id"], merely: ["said_by", "confirmed_by"], .deleted),
         KeptTable("health_consent", about: ["person_id"], .deleted),
         KeptTable("unknown_charge", about: ["person_id"], isForGuardians: true, .kept("It is a document of the school's books; it names nobody.")),
+        KeptTable(
+            "sale_difference", about: ["person_id"], merely: ["checked_by"], isForGuardians: true,
+            .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("booked_charge", about: ["person_id"], isForGuardians: true, .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("known_refund", about: ["person_id"], isForGuardians: true, .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("complaint", about: ["person_id"], merely: ["said_by", "answered_by"], isForGuardians: true, .deleted),

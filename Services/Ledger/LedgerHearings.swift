@@ -9,6 +9,7 @@ enum LedgerHearings {
     static var all: [Hearing] {
         [
             directory, pupils, charges, WhenPupilIsTransferred.hearing, KnownTill.hearing, KnownBans.hearing, WhenProgrammeIsChosen.hearing,
+            ReportCharges.hearing,
         ]
     }
 

@@ -20,7 +20,13 @@ import Web
 
     static let settings = ConfiguredAcquirer.settings
 
-    static func checks(_ parts: Parts) -> [ReadinessCheck] { [ConfiguredAcquirer.check(parts)] }
+    static func checks(_ parts: Parts) -> [ReadinessCheck] { [ConfiguredAcquirer.check(parts), WatchStandbys.check(parts.database)] }
+
+    static func concerns(_ parts: Parts) -> [ReadinessCheck] { [WatchStandbys.check(parts.database)] }
+
+    static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        try outbox.publish(BooksRewound(rewindID: .v7(), from: period.start, until: period.end), in: transaction)
+    }
 
     static func main() async { await run() }
 
@@ -66,7 +72,8 @@ import Web
             ChargeSubscriptions(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             TellBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ListBookedCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            VerifyNightly(database: parts.database, logger: parts.logger), ForgetLists(parts.database, logger: parts.logger),
+            VerifyNightly(database: parts.database, zone: parts.zone, logger: parts.logger),
+            WatchStandbys(database: parts.database, logger: parts.logger), ForgetLists(parts.database, logger: parts.logger),
         ]
         if let settle = settle(parts) { work.append(AskAboutPayments(settle: settle, logger: parts.logger)) }
         return work

@@ -29,13 +29,13 @@ public enum EventCatalogue {
                 TopUpPosted.self, RefundPosted.self, BalanceLow.self, AllowanceChanged.self, AccountTransferred.self,
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self,
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
-                CertificateChanged.self,
+                CertificateChanged.self, ChargesReported.self, BooksRewound.self,
             ]),
         Publisher(
             service: "canteen",
             facts: [
                 SaleCompleted.self, SaleRefused.self, BansChanged.self, MenuPublished.self, DietTransferred.self, TillChanged.self, MealsCancelled.self,
-                SaleUndone.self, ComplaintAnswered.self, MenuDue.self,
+                SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
             ]),
         Publisher(
             service: "access",
@@ -72,7 +72,9 @@ public enum EventCatalogue {
         ),
         (
             "ledger",
-            people.filter { $0 != PersonChanged.self } + [TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self]
+            people.filter { $0 != PersonChanged.self } + [
+                TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self,
+            ]
         ),
         (
             "canteen",
@@ -80,7 +82,7 @@ public enum EventCatalogue {
                 ChargeAccepted.self, ChargeDeclined.self, ChargeWithdrawn.self, AccountChanged.self,
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
-                ConsentChanged.self,
+                ConsentChanged.self, ChargesReported.self, BooksRewound.self,
             ]
         ),
         ("access", people + [TransferChanged.self, PersonErased.self]),
@@ -96,7 +98,7 @@ public enum EventCatalogue {
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self,
-                VisitChanged.self,
+                VisitChanged.self, SalesForgotten.self,
             ]
         ),
     ]

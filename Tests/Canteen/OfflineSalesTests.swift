@@ -155,7 +155,7 @@ import Testing
                     allowanceID: .v7(), version: 1, personID: canteen.masha, day: canteen.today, amount: Money(kopecks: 8_000),
                     state: .granted))
             try await canteen.database.transaction { [account = canteen.account(version: 3, balance: 12_000, limit: 10_000)] tx in
-                try WhenLedgerAnswers.remember([account], in: tx)
+                try WhenLedgerAnswers.remember([(account, 1)], in: tx)
                 try KnownAllowance.remember(allowance, in: tx)
                 try tx.execute(
                     """

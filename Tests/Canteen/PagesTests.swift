@@ -183,7 +183,7 @@ struct Counter: Sendable {
             let till = try await counter.till()
             #expect(try await till.get("/canteen/tills/self/goods").body.contains("Булочка"))
             let hint = canteen.account(version: 1)
-            try await canteen.database.transaction { try WhenLedgerAnswers.remember([hint], in: $0) }
+            try await canteen.database.transaction { try WhenLedgerAnswers.remember([(hint, 1)], in: $0) }
             let buyer = try await till.get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)")
             #expect(buyer.body.contains(#""balance":28600"#))
             #expect(try await till.get("/canteen/tills/self/buyers?card=04FFFFFFFF").status == .notFound)
@@ -255,7 +255,7 @@ struct Counter: Sendable {
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
             let account = canteen.account(version: 5, balance: 15_000, held: 10_000)
-            try await canteen.database.transaction { try WhenLedgerAnswers.remember([account], in: $0) }
+            try await canteen.database.transaction { try WhenLedgerAnswers.remember([(account, 1)], in: $0) }
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let page = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")
             #expect(page.body.contains("data-balance=\"5000\"") && page.body.contains("150\u{a0}₽") && page.body.contains("можно потратить 50\u{a0}₽"))
@@ -308,7 +308,7 @@ struct Counter: Sendable {
             let empty = try await cashier.get("/canteen/till")
             #expect(empty.body.contains("Приложите карту") && !empty.body.contains("data-add"))
             let account = canteen.account(version: 1, limit: 15_000, spent: 6_000)
-            try await canteen.database.transaction { try WhenLedgerAnswers.remember([account], in: $0) }
+            try await canteen.database.transaction { try WhenLedgerAnswers.remember([(account, 1)], in: $0) }
             let page = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")
             Self.isWhole(page)
             for text in [

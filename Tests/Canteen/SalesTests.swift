@@ -145,7 +145,7 @@ import Testing
         try await canteen.open()
         for batch in [[3, 2], [1], [2, 4, 4], [3]] as [[Int64]] {
             let accounts = batch.map { canteen.account(version: $0, balance: $0 * 100) }
-            try await canteen.database.transaction { try WhenLedgerAnswers.remember(accounts, in: $0) }
+            try await canteen.database.transaction { try WhenLedgerAnswers.remember(accounts.map { ($0, 1) }, in: $0) }
         }
         let balances: [Int64] = try await canteen.database.rows("select balance_kopecks from account_hint", as: Int64.self)
         #expect(balances == [400])

@@ -6,7 +6,7 @@ import Postgres
 
 /// The charges of a day of which the books say another thing than Ledger told when it answered the sale.
 enum BookedCharges {
-    /// Told twice or in another order it is the same: movements never change.
+    /// Told twice or in another order it is the same. Only a movement that Ledger has lost and made again gets a later day.
     static func remember(_ heard: [Received<ChargesBooked>], in transaction: borrowing Transaction) throws {
         let lines = heard.map(\.event).flatMap { list in list.charges.map { (list, $0) } }
         guard !lines.isEmpty else { return }
@@ -14,10 +14,12 @@ enum BookedCharges {
         try transaction.execute(
             """
             insert into booked_charge (id, charge_id, sale_id, person_id, school_id, day, amount_kopecks, what, made_at)
-            select * from unnest(\(charges.map(\.movementID)), \(charges.map(\.chargeID)), \(charges.map(\.saleID)),
+            select distinct on (id) * from unnest(\(charges.map(\.movementID)), \(charges.map(\.chargeID)), \(charges.map(\.saleID)),
                 \(charges.map(\.personID)), \(lines.map(\.0.schoolID)), \(lines.map(\.0.day)), \(charges.map(\.amount)),
                 \(charges.map(\.what)), \(charges.map(\.at)))
-            on conflict (id) do nothing
+                as told (id, charge_id, sale_id, person_id, school_id, day, amount, what, made_at)
+            order by id, made_at desc
+            on conflict (id) do update set day = excluded.day, made_at = excluded.made_at where excluded.made_at > booked_charge.made_at
             """)
     }
 

@@ -21,5 +21,9 @@ extension CanteenRoutes {
             "/canteen/complaints/{complaint}", .editMenu, about: .anySchool,
             again: { try await ComplaintsPage(for: $0, database, wrong: $1) }
         ) { try await form.answer($0) }
+        book.page("/canteen/sales/differences", .seePurchases, about: .anySchool) { try await DifferencesPage(for: $0, database) }
+        book.post("/canteen/sales/differences/{sale}/checked", .topUpAtDesk, about: .anySchool) {
+            try await DifferencesPage.markChecked($0, database)
+        }
     }
 }

@@ -36,6 +36,10 @@ enum WhenLedgerAnswers {
             update sale set state = 'completed' where id in (select sale_id from ended)
             returning \(Sale.list)
             """, in: transaction)
+        if sales.count < events.count {
+            let completed = Set(sales.map(\.id))
+            try SaleDifference.settle(chargedAgain: events.filter { !completed.contains($0.saleID) }, in: transaction)
+        }
         guard !sales.isEmpty else { return }
         CanteenService.salesEnded.note(sales.map(\.id))
         let charge = Dictionary(answers.map { ($0.event.saleID, $0.event) }, uniquingKeysWith: { first, _ in first })
@@ -62,6 +66,8 @@ enum WhenLedgerAnswers {
             where charge_id = \(event.chargeID) and state in ('asked', 'withdrawing')
             """)
         guard ended == 1 else { return }
+        // A Ledger that has lost a charge may decline it while the cashier takes the sale back.
+        if try undo(event.saleID, at: event.at, in: transaction, outbox: outbox) { return }
         try refuse(
             event.saleID, reason: event.reason, available: event.available, limitLeft: event.limitLeft, at: event.at,
             in: transaction, outbox: outbox)
@@ -73,6 +79,7 @@ enum WhenLedgerAnswers {
     ) throws {
         let event = answer.event
         try lock([event.saleID], in: transaction)
+        try SaleDifference.settle([event.chargeID], [.notReturned, .undone], in: transaction)
         let ended = try transaction.execute(
             "update attempt set state = 'withdrawn' where charge_id = \(event.chargeID) and state = 'withdrawing'")
         guard ended == 1 else { return }
@@ -126,13 +133,17 @@ enum WhenLedgerAnswers {
     }
 
     /// What the till may show beside a name: the account as last heard.
-    static func remember(_ accounts: [AccountState], in transaction: borrowing Transaction) throws {
+    ///
+    /// - Parameter accounts: each with the epoch under which Ledger told it.
+    static func remember(_ accounts: [(state: AccountState, epoch: Int64)], in transaction: borrowing Transaction) throws {
         // The newest state of each account; a batch may bring several.
-        var newest: [UUID: AccountState] = [:]
-        for account in accounts where (newest[account.personID]?.version ?? -1) < account.version {
-            newest[account.personID] = account
+        var newest: [UUID: (state: AccountState, version: Int64)] = [:]
+        for (state, epoch) in accounts {
+            let version = Received(AccountChanged(account: state), id: state.accountID, epoch: epoch).version
+            if (newest[state.personID]?.version ?? -1) < version { newest[state.personID] = (state, version) }
         }
-        let states = newest.values.sorted { $0.personID.uuidString < $1.personID.uuidString }
+        let sorted = newest.values.sorted { $0.state.personID.uuidString < $1.state.personID.uuidString }
+        let states = sorted.map(\.state)
         guard !states.isEmpty else { return }
         try transaction.execute(
             """
@@ -140,7 +151,7 @@ enum WhenLedgerAnswers {
                 (person_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day, is_open, version)
             select * from unnest(\(states.map(\.personID)), \(states.map(\.balance)),
                 \(states.map { $0.held ?? .zero }), \(states.map(\.dailyLimit)), \(states.map(\.spentToday)),
-                \(states.map(\.day)), \(states.map(\.isOpen)), \(states.map(\.version)))
+                \(states.map(\.day)), \(states.map(\.isOpen)), \(sorted.map(\.version)))
             on conflict (person_id) do update set balance_kopecks = excluded.balance_kopecks, held_kopecks = excluded.held_kopecks,
                 daily_limit_kopecks = excluded.daily_limit_kopecks, spent_kopecks = excluded.spent_kopecks,
                 day = excluded.day, is_open = excluded.is_open, version = excluded.version, heard_at = now()

@@ -1,62 +1,61 @@
 import Foundation
+import Kernel
 import Logging
 import Metrics
 import Postgres
 import Service
-import Synchronization
 
-/// Recomputes the books every night and says aloud when they are wrong (BY-02).
+/// Recomputes the books once a night and logs an error when they are wrong (BY-02).
 ///
-/// A difference is an error in the log and a gauge that stays up until a night without one: a pager watches either.
-final class VerifyNightly: RepeatedWork {
+/// The result is stored, so one copy verifies for all, every copy shows it from its start on, and a night on which no copy ran is made up
+/// at the next start. The gauge stays up until a night without a difference.
+struct VerifyNightly: RepeatedWork {
     static let name = "the books checked"
-    /// 1 while the books differ from their entries, 0 while they are right.
-    private static let difference = Gauge(label: "ledger_books_differ")
-    private static let checkedAt = Gauge(label: "ledger_books_checked_timestamp_seconds")
 
-    /// How often it looks whether the night's check is due.
-    let pause = Duration.seconds(900)
+    let database: Database
+    let zone: SchoolZone
     let logger: Logger
-    private let database: Database
-    /// The night that is done with. The first check comes with the first night: a start must not read the whole ledger.
-    private let last = Atomic(VerifyNightly.night(Date()))
+    var pause: Duration { .seconds(60) }
 
-    init(database: Database, logger: Logger) {
+    private let differs = Gauge(label: "ledger_books_differ")
+    private let checkedAt = Gauge(label: "ledger_books_checked_timestamp_seconds")
+
+    init(database: Database, zone: SchoolZone, logger: Logger) {
         self.database = database
+        self.zone = zone
         self.logger = logger
     }
 
-    func round() async throws -> Int {
-        let night = Self.night(Date())
-        guard night != last.load(ordering: .relaxed) else { return 0 }
-        try await check()
-        last.store(night, ordering: .relaxed)
-        return 1
-    }
+    func round() async throws -> Int { try await verifyIfDue(at: Date()) ? 1 : 0 }
 
-    /// The number of the night that a moment belongs to; a night begins at 23:00 UTC, when schools sleep.
-    static func night(_ moment: Date) -> Int { Int((moment.timeIntervalSince1970 + 3600) / 86_400) }
-
-    /// Checks, unless another copy is at it.
-    private func check() async throws {
-        let found = try await database.read { tx -> String?? in
-            guard
-                let (mine) = try tx.first(
-                    "select pg_try_advisory_xact_lock(hashtext(current_schema() || '.verify'))", as: Bool.self), mine
-            else { return .none }
-            return .some(try VerifyBooks.firstDifference(in: tx))
+    /// - Returns: whether this copy has verified.
+    func verifyIfDue(at now: Date) async throws -> Bool {
+        let night = zone.night(at: now)
+        // First, because verifying may take long or fail.
+        try await showLastResult()
+        let result = try await database.transaction { tx -> (isVerified: Bool, difference: String?) in
+            let isMine: Bool? = try tx.first("select pg_try_advisory_xact_lock(hashtext(current_schema() || '.verify'))", as: Bool.self)
+            let isDone: Bool? = try tx.first("select exists (select from books_check where night >= \(night))", as: Bool.self)
+            guard isMine == true, isDone == false else { return (false, nil) }
+            let difference = try VerifyBooks.firstDifference(in: tx)
+            try tx.execute("insert into books_check (night, checked_at, difference) values (\(night), clock_timestamp(), \(difference))")
+            return (true, difference)
         }
-        if let found { report(found) }
-    }
-
-    /// Says what was found; nil when the books are right.
-    func report(_ found: String?) {
-        Self.difference.record(found == nil ? 0 : 1)
-        Self.checkedAt.record(Date().timeIntervalSince1970)
-        if let found {
-            logger.error("the books are wrong", metadata: ["difference": "\(found)"])
+        guard result.isVerified else { return false }
+        if let difference = result.difference {
+            logger.error("the books are wrong", metadata: ["difference": "\(difference)"])
         } else {
             logger.info("the books are right", metadata: ["claims": "\(VerifyBooks.claims.count)"])
         }
+        try await showLastResult()
+        return true
+    }
+
+    private func showLastResult() async throws {
+        let last = try await database.rows(
+            "select checked_at, difference is not null from books_check order by night desc limit 1", as: Date.self, Bool.self
+        ).first
+        differs.record(last?.1 == true ? 1 : 0)
+        checkedAt.record(last?.0.timeIntervalSince1970 ?? 0)
     }
 }

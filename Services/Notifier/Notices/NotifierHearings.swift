@@ -35,6 +35,7 @@ enum NotifierHearings {
             .batch(MenuDue.self) { received, tx, _ in try WhenMenuIsMissing.remember(received, in: tx) },
             .batch(VisitChanged.self) { received, tx, _ in try WhenVisitorComes.remember(received, in: tx) },
             told(SaleUndone.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            .each(SalesForgotten.self) { received, tx, _ in try WhenSalesAreForgotten.react(to: received, in: tx) },
             told(MealsCancelled.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(MarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(ResultChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },

@@ -1,0 +1,76 @@
+import ArgumentParser
+import Events
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Metrics
+import Postgres
+import Service
+
+/// Plans each night's comparison of sales with charges, starts those that are due, and shows how they stand.
+struct CompareSales: RepeatedWork {
+    static let name = "sales compared"
+
+    /// A queue of its own: no till waits behind a report.
+    static let hearing = Hearing(
+        queue: "canteen.comparisons", prefetch: 4, batch: 1, remembers: false,
+        [.each(ChargesReported.self) { report, tx, outbox in try SalesComparison.receive(report.event, in: tx, outbox: outbox) }])
+
+    let database: Database
+    let outbox: Outbox
+    let zone: SchoolZone
+    let logger: Logger
+    var pause: Duration { .seconds(5) }
+
+    func round() async throws -> Int { try await advance(at: Date()) ? 1 : 0 }
+
+    /// - Returns: whether a query was sent.
+    func advance(at now: Date) async throws -> Bool {
+        let (night, outbox) = (zone.night(at: now), outbox)
+        let isSent = try await database.transaction { tx in
+            try SalesComparison.plan(night: night, in: tx)
+            return try SalesComparison.advance(in: tx, outbox: outbox)
+        }
+        let standing = try await database.rows(
+            "select (select count(*) from sale_difference where \(SaleDifference.isOpen)), (select max(finished_at) from sales_comparison)",
+            as: Int.self, Date?.self)
+        if let (open, comparedAt) = standing.first {
+            Gauge(label: "canteen_sale_differences").record(open)
+            Gauge(label: "canteen_sales_compared_timestamp_seconds").record(comparedAt?.timeIntervalSince1970 ?? 0)
+        }
+        return isSent
+    }
+
+    /// Ledger's database went back in time.
+    static func react(to rewound: BooksRewound, in transaction: borrowing Transaction) throws {
+        guard rewound.from <= rewound.until else { throw Unacceptable("the period ends before it begins") }
+        // Ledger lists a movement ten seconds after it was made at the earliest, so it lists again those of the period that it still has.
+        try transaction.execute(
+            """
+            delete from booked_charge
+            where day >= \(SchoolZone.moscow.day(of: rewound.from) - 1) and made_at >= \(rewound.from + 10) and made_at < \(rewound.until)
+            """)
+        try SalesComparison.plan(afterLosing: DateInterval(start: rewound.from, end: rewound.until), isOwn: false, in: transaction)
+    }
+}
+
+/// `canteen compare-sales --since 2026-11-01`
+struct CompareSalesCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "compare-sales", abstract: "Compare sales with Ledger's charges from a day on, and settle what differs.",
+        discussion: "The running service does the work. What it finds is on the accountant's page /canteen/sales/differences.")
+
+    @OptionGroup var options: ServiceOptions
+    @Option(help: "The first day: 2026-11-01.") var since: String
+
+    func run() async throws {
+        guard let day = Day(since) else { throw ValidationError("«\(since)» is no day; one is 2026-11-21") }
+        try await withParts(of: CanteenService.self, options) { parts in
+            let start = parts.zone.start(of: day)
+            guard start <= Date() else { throw ValidationError("\(day) has not begun") }
+            try await parts.database.transaction { try SalesComparison.plan(since: start, in: $0) }
+        }
+        print("the sales since \(day) will be compared")
+    }
+}

@@ -1,0 +1,118 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the comparisons of sales with charges found, for the accountant.
+struct DifferencesPage: Page {
+    struct Row: Encodable, Sendable, Equatable {
+        let who: String
+        /// Day, goods, amount and account.
+        let what: String
+        /// What differed, and what was done or is to be done.
+        let words: String
+        /// Where it is marked as checked; nil once it is closed.
+        let address: String?
+    }
+
+    static let template = "purchases/differences"
+    static let path = "/canteen/sales/differences"
+    private static let maximumRows = 300
+
+    let title: String
+    let section = "desk"
+    /// When the last comparison ended.
+    let compared: String?
+    let open: [Row]
+    let hasOpen: Bool
+    let closed: [Row]
+    let hasClosed: Bool
+    /// Says that the list is cut.
+    let more: String?
+    let nothing: StateBlock
+}
+
+extension DifferencesPage {
+    init(for visit: Visit, _ database: Database) async throws {
+        let (listed, children, comparedAt, zone) = try await database.read { tx in
+            guard let school = try Directory.schools(of: visit.viewer, .seePurchases, in: tx).first else { throw Problem.notFound }
+            let listed = try SaleDifference.list(of: school.id, limit: Self.maximumRows + 1, in: tx)
+            let children = try Directory.children(Array(Set(listed.map(\.difference.personID))), in: tx)
+            // The row that marks where comparing begins has no `until`.
+            let comparedAt = try tx.first(
+                "select finished_at from sales_comparison where finished_at is not null and until is not null order by 1 desc limit 1",
+                as: Date.self)
+            return (listed, Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { $1 }), comparedAt, school.zone)
+        }
+        let rows = listed.prefix(Self.maximumRows).map { Row($0, child: children[$0.difference.personID], visit) }
+        title = visit.tr("Differences between sales and accounts")
+        compared = comparedAt.map { visit.tr("Last compared: %@", Format(visit.language, zone: zone).moment($0, now: visit.now)) }
+        open = rows.filter { $0.address != nil }
+        hasOpen = !open.isEmpty
+        closed = rows.filter { $0.address == nil }
+        hasClosed = !closed.isEmpty
+        more = listed.count > Self.maximumRows ? visit.tr("Older differences are not shown.") : nil
+        nothing = .empty(
+            visit.tr("No differences need checking"),
+            visit.tr("Sales are compared with the accounts every night and after a failure of the database."))
+    }
+
+    /// The accountant has dealt with a difference.
+    static func markChecked(_ visit: Visit, _ database: Database) async throws -> Answer {
+        let sale = try visit.uuid("sale")
+        try await database.transaction { tx in
+            guard let school = try Directory.schools(of: visit.viewer, .topUpAtDesk, in: tx).first else { throw Problem.notFound }
+            try SaleDifference.markChecked(sale: sale, school: school.id, by: visit.viewer.personID, in: tx)
+        }
+        return .seeOther(path)
+    }
+}
+
+extension DifferencesPage.Row {
+    fileprivate init(_ listed: SaleDifference.Listed, child: ChildRecord?, _ visit: Visit) {
+        let difference = listed.difference
+        let facts: [String?] = [
+            visit.format.date(difference.day, thisYear: visit.today.year), difference.what, visit.format.money(difference.amount),
+            child.map { visit.tr("account %@", $0.accountNumber) },
+        ]
+        let names: [String?] = [child?.name?.listed ?? child?.pupilCode, child?.className?.text]
+        let outcome =
+            listed.isSettled
+            ? difference.kind.settlement(visit) : listed.isChecked ? visit.tr("Checked by the accountant.") : difference.kind.advice(visit)
+        who = names.compactMap(\.self).joined(separator: ", ")
+        what = facts.compactMap(\.self).joined(separator: " · ")
+        words = "\(difference.kind.finding(visit)) \(outcome)"
+        address = listed.isSettled || listed.isChecked ? nil : "\(DifferencesPage.path)/\(difference.saleID.text)/checked"
+    }
+}
+
+extension SaleDifference.Kind {
+    fileprivate func finding(_ visit: Visit) -> String {
+        switch self {
+        case .notCharged: visit.tr("Sold, but the charge was missing from the account.")
+        case .notReturned: visit.tr("Refused or undone, but the account was still charged.")
+        case .undone: visit.tr("The money had been returned, but the sale still counted.")
+        case .unknownSale: visit.tr("The account was charged, but the canteen had no such sale.")
+        case .otherAmount: visit.tr("The account had this amount, and the sale another.")
+        case .refunded: visit.tr("Both the charge and its refund were missing from the account.")
+        case .notPaid: visit.tr("Sold without the network, but this charge could not be made.")
+        }
+    }
+
+    fileprivate func advice(_ visit: Visit) -> String {
+        switch self {
+        case .notCharged, .notReturned, .undone: visit.tr("A correction has been sent. If this line stays, tell the operator.")
+        case .unknownSale: visit.tr("Ask the cashier. If the child got nothing or paid twice, make a refund.")
+        case .otherAmount, .notPaid: visit.tr("Compare the statement of the account with the purchases of the child.")
+        case .refunded: visit.tr("Nothing was charged again. If the refund was partial, the rest is unpaid.")
+        }
+    }
+
+    fileprivate func settlement(_ visit: Visit) -> String {
+        switch self {
+        case .notCharged, .notReturned, .undone: visit.tr("Corrected automatically.")
+        case .unknownSale, .otherAmount, .refunded, .notPaid: visit.tr("They agree now.")
+        }
+    }
+}

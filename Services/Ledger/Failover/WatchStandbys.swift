@@ -1,0 +1,28 @@
+import Logging
+import Metrics
+import Postgres
+import Service
+
+/// Warns of a standby that is not synchronous: promoting it would lose charges and payments that tills and banks were told of.
+struct WatchStandbys: RepeatedWork {
+    static let name = "standbys"
+
+    let database: Database
+    let logger: Logger
+    var pause: Duration { .seconds(60) }
+
+    /// For `check` and `/ready`; the service works all the same.
+    static func check(_ database: Database) -> ReadinessCheck {
+        ReadinessCheck("standby", isVital: false) {
+            let standbys = try await database.read { try Standbys.read(in: $0) }
+            guard let warning = standbys.warning else { return standbys.summary }
+            throw NotReady("\(warning): a failover can lose money; see failover.md of the manual")
+        }
+    }
+
+    func round() async throws -> Int {
+        let standbys = try await database.read { try Standbys.read(in: $0) }
+        Gauge(label: "ledger_standby_not_synchronous").record(standbys.warning == nil ? 0 : 1)
+        return 0
+    }
+}
