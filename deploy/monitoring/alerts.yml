@@ -1,0 +1,186 @@
+# Alerts for one installation of Zvonok. `manual` names the page and section that says what to do.
+# critical: people cannot work, or money is at stake. warning: look at it within the working day.
+groups:
+  - name: services
+    rules:
+      - alert: ServiceDown
+        expr: max by (service) (up{job="zvonok"}) == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "No copy of {{ $labels.service }} answers."
+          manual: watching.md#a-service-is-down
+
+      - alert: CopyDown
+        expr: up{job="zvonok"} == 0 and on (service) max by (service) (up{job="zvonok"}) == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The copy of {{ $labels.service }} at {{ $labels.instance }} does not answer."
+          manual: watching.md#a-service-is-down
+
+      - alert: ServiceNotReady
+        expr: zvonok_check_ok{check=~"database|broker|outbox"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.service }} at {{ $labels.instance }} fails its check «{{ $labels.check }}»."
+          manual: watching.md#a-check-fails
+
+      - alert: CheckFailing
+        expr: min by (service, check) (zvonok_check_ok{check!~"database|broker|outbox"}) == 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }} serves, but fails its check «{{ $labels.check }}»."
+          manual: watching.md#a-check-fails
+
+      - alert: RequestsFailing
+        expr: |
+          sum by (service) (increase(hb_requests_total{job="zvonok", http_response_status_code=~"5.."}[5m]))
+            > 5 + 0.01 * sum by (service) (increase(hb_requests_total{job="zvonok"}[5m]))
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.service }} answers requests with server errors."
+          manual: watching.md#requests-fail
+
+      - alert: DatabasePoolExhausted
+        expr: sum by (service) (increase(zvonok_database_pool_exhausted_total[5m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Requests to {{ $labels.service }} wait in vain for a connection to the database."
+          manual: watching.md#requests-fail
+
+      - alert: RoundFailing
+        expr: increase(zvonok_round_failures_total[5m]) > 0 and time() - zvonok_round_ended_timestamp_seconds > 300
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The work «{{ $labels.work }}» of {{ $labels.service }} fails every time."
+          manual: watching.md#periodic-work-stands-still
+
+      # The five minutes cover the age of the last scrape, which is longer than many a pause.
+      - alert: RoundOverdue
+        expr: |
+          time() - zvonok_round_ended_timestamp_seconds > zvonok_round_pause_seconds + 300
+            unless increase(zvonok_round_failures_total[5m]) > 0
+        for: 2h
+        labels: { severity: warning }
+        annotations:
+          summary: "The work «{{ $labels.work }}» of {{ $labels.service }} is two hours overdue."
+          manual: watching.md#periodic-work-stands-still
+
+  - name: broker
+    rules:
+      - alert: BrokerNodeDown
+        expr: up{job="rabbitmq"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The broker's node at {{ $labels.instance }} does not answer."
+          manual: watching.md#a-node-of-the-broker-is-down
+
+      - alert: BrokerConnectionsUnstable
+        expr: sum by (service) (increase(zvonok_broker_connections_lost_total[10m])) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }} keeps losing its connections to the broker."
+          manual: watching.md#connections-to-the-broker-keep-breaking
+
+      - alert: DeadLetters
+        expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"dead\\..+|unrouted"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Messages that nobody could handle lie in {{ $labels.queue }}."
+          manual: watching.md#dead-letters
+
+      - alert: QueueBacklog
+        expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{queue!~"dead\\..+|unrouted|unheard"}) > 1000
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "More than 1000 messages have stood in {{ $labels.queue }} for half an hour."
+          manual: watching.md#a-queue-does-not-empty
+
+  - name: sales
+    rules:
+      - alert: SalesUnanswered
+        expr: |
+          sum(increase(canteen_till_sales_total{outcome="unanswered"}[5m]))
+            > 2 + 0.05 * sum(increase(canteen_till_sales_total[5m]))
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Tills cannot sell, because Ledger does not answer in time.
+          manual: watching.md#sales-get-no-answer
+
+      - alert: SalesPending
+        expr: max(canteen_pending_sale_age_seconds) > 600
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A sale has waited for Ledger for more than ten minutes.
+          manual: watching.md#sales-get-no-answer
+
+  - name: gates
+    rules:
+      # Readings of the last hour, for each device in service and over all copies of Access.
+      - record: device:access_readings:increase1h
+        expr: |
+          sum by (device) (increase(access_device_readings_total[1h]))
+            * on (device) group_left (school) (min by (device, school) (access_device_in_service) == 1)
+
+      # Devices send nothing while nobody passes. The same hour of last week tells an exit in the morning from a broken gate,
+      # and the school's other devices tell a holiday.
+      - alert: GateSilent
+        expr: |
+          device:access_readings:increase1h == 0
+            and device:access_readings:increase1h offset 1w >= 20
+            and on (school) sum by (school) (device:access_readings:increase1h) >= 20
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The device {{ $labels.device }} has sent nothing for an hour in which it is usually busy."
+          manual: watching.md#a-gate-is-silent
+
+      # Whoever buys lunch has come in before.
+      - alert: AllGatesSilent
+        expr: |
+          sum(increase(access_device_readings_total[12h])) == 0
+            and max(access_device_in_service) == 1
+            and sum(increase(canteen_till_sales_total[1h])) >= 20
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: Tills sell, but no device has sent a reading for twelve hours.
+          manual: watching.md#a-gate-is-silent
+
+      - alert: ReadingsUnreadable
+        expr: sum by (device) (increase(access_unreadable_messages_total[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The device {{ $labels.device }} sends what Access cannot read."
+          manual: watching.md#readings-cannot-be-read
+
+  - name: letters
+    rules:
+      - alert: LettersLate
+        expr: max(notifier_letter_delay_seconds) > 3600
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: A letter has been due for more than an hour.
+          manual: watching.md#letters-do-not-go-out
+
+      - alert: LettersRefused
+        expr: |
+          sum(increase(notifier_letter_attempts_total{outcome="refused"}[1h]))
+            > 10 + 0.1 * sum(increase(notifier_letter_attempts_total[1h]))
+        labels: { severity: warning }
+        annotations:
+          summary: The mail relay refuses more than a tenth of the letters for good.
+          manual: watching.md#letters-do-not-go-out
