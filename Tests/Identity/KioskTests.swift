@@ -137,6 +137,8 @@ import Web
             try await school.database.execute("update pupil set account_number = '1577720574' where person_id = \(child)")
             _ = try await browser(client, "olga").post("/identity/children/\(child.text)/pin", ["pin": "4096", "repeated": "4096"])
             let terminal = try await terminal(client, by: try await browser(client, "savina"))
+            // The field has room for dashes, and the keypad counts digits only.
+            #expect(try await terminal.get("/identity/kiosk").body.contains("maxlength=\"40\" data-digits=\"10\""))
             for typed in ["1577720574", "1577-720-574", "№ 1577\u{a0}720 574"] {
                 let entered = try await terminal.post("/identity/kiosk/sign-in", ["account": typed, "pin": "4096"])
                 #expect(entered.location == "/identity/kiosk/cabinet", "\(typed)")

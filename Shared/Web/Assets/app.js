@@ -382,14 +382,17 @@ for (const till of document.querySelectorAll("[data-till]")) {
 // <div data-keypad hidden> in a form: digits for fingers, where a terminal has no keyboard; a full field hands over to the next.
 for (const pad of document.querySelectorAll("[data-keypad]")) {
   const fields = [...pad.closest("form").querySelectorAll("input[maxlength]")];
+  // data-digits: how many digits fill a field that also takes dashes and spaces between them.
+  const isFull = (one) => one.value.replace(/\D/g, "").length >= (one.dataset.digits || one.maxLength);
   // After a wrong PIN the number stands there already: the digits go where something is missing.
-  let field = fields.find((one) => one.value.length < one.maxLength) || fields[0];
+  let field = fields.find((one) => !isFull(one)) || fields[0];
   pad.hidden = false;
   for (const one of fields) one.addEventListener("focus", () => { field = one; });
   for (const key of pad.querySelectorAll("button[value]")) key.addEventListener("click", () => {
-    field.value = key.value ? (field.value + key.value).slice(0, field.maxLength) : field.value.slice(0, -1);
+    if (!key.value) field.value = field.value.slice(0, -1);
+    else if (!isFull(field)) field.value += key.value;
     const next = fields[fields.indexOf(field) + 1];
-    if (next && field.value.length === field.maxLength) (field = next).focus();
+    if (next && isFull(field)) (field = next).focus();
   });
 }
 
