@@ -23,7 +23,9 @@ struct CardRoutes {
 
     private func family(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let form = LostCardForm(database: database, outbox: outbox)
-        book.page("/access/security", .seeCards, about: .oneself) { try await SecurityPage(for: $0, database) }
+        book.page("/access/security", .seeCards, about: .oneself, inputs: SecurityPage.done) {
+            try await SecurityPage(for: $0, database)
+        }
         book.post("/access/cards/{card}/lost", .blockCards, about: Self.ofCard) { try await form.say(.blocked, $0) }
         book.post("/access/cards/{card}/found", .blockCards, about: Self.ofCard) { try await form.say(.active, $0) }
     }
@@ -34,30 +36,33 @@ struct CardRoutes {
             guard let school = schools.first else { throw Problem.notFound }
             return .seeOther("/access/schools/\(school.id.text)/cards")
         }
-        book.page("/access/schools/{school}/cards", .manageCards, about: .school(parameter: "school")) {
+        book.page("/access/schools/{school}/cards", .manageCards, about: .school(parameter: "school"), inputs: SchoolCardsPage.query) {
             try await SchoolCardsPage(for: $0, database)
         }
     }
 
     private func child(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let (form, child) = (CardForm(database: database, outbox: outbox), RouteSubject.child(parameter: "child"))
-        book.page("/access/children/{child}/cards", .manageCards, about: child) { try await CardsPage(for: $0, database) }
-        book.post("/access/children/{child}/cards", .manageCards, about: child) { try await form.assign($0) }
+        book.page("/access/children/{child}/cards", .manageCards, about: child, inputs: CardsPage.done) {
+            try await CardsPage(for: $0, database)
+        }
+        book.post("/access/children/{child}/cards", .manageCards, about: child, inputs: CardForm.inputs) { try await form.assign($0) }
         book.form(
-            "/access/children/{child}/temporary-card", .manageCards, about: child,
+            "/access/children/{child}/temporary-card", .manageCards, about: child, inputs: CardForm.temporary,
             again: { try await CardsPage(for: $0, database, wrong: $1) }
         ) { try await form.giveTemporary($0) }
-        book.post("/access/cards/{card}/status", .manageCards, about: Self.ofCard) { try await form.change($0) }
+        book.post("/access/cards/{card}/status", .manageCards, about: Self.ofCard, inputs: CardForm.status) { try await form.change($0) }
     }
 
     private func temporary(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let (form, school) = (TemporaryCardsForm(database: database, outbox: outbox), RouteSubject.school(parameter: "school"))
         let ofSpare = RouteSubject.resolved { visit, tx in try SpareCard.school(of: visit.uuid("spare"), in: tx).map(Subject.school) }
         let path = "/access/schools/{school}/temporary-cards"
-        book.page(path, .manageCards, about: school) { try await TemporaryCardsPage(for: $0, database) }
-        book.form(path, .manageCards, about: school, again: { try await TemporaryCardsPage(for: $0, database, wrong: $1) }) {
-            try await form.add($0)
-        }
+        book.page(path, .manageCards, about: school, inputs: TemporaryCardsPage.label) { try await TemporaryCardsPage(for: $0, database) }
+        book.form(
+            path, .manageCards, about: school, inputs: TemporaryCardsForm.number,
+            again: { try await TemporaryCardsPage(for: $0, database, wrong: $1) }
+        ) { try await form.add($0) }
         book.post("/access/temporary-cards/{spare}/return", .manageCards, about: ofSpare) { try await form.takeBack($0, isLost: false) }
         book.post("/access/temporary-cards/{spare}/end", .manageCards, about: ofSpare) { try await form.takeBack($0, isLost: true) }
     }

@@ -23,14 +23,16 @@ struct LibraryRoutes {
 
     private func family(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let prolong = ProlongForm(database: database, outbox: outbox)
-        book.page("/access/library", .seeLoans, about: .oneself) { try await FamilyLibraryPage(for: $0, database) }
+        book.page("/access/library", .seeLoans, about: .oneself, inputs: ProlongForm.done) {
+            try await FamilyLibraryPage(for: $0, database)
+        }
         book.post(
             "/access/library-loans/{loan}/prolongation", .seeLoans,
             about: .resolved { visit, tx in
                 try Loan.person(of: visit.uuid("loan"), in: tx).map(Subject.child)
             }
         ) { try await prolong.prolong($0) }
-        book.page("/access/my-books", .seeOneself, about: .oneself) { try await OwnBooksPage(for: $0, database) }
+        book.page("/access/my-books", .seeOneself, about: .oneself, inputs: ProlongForm.done) { try await OwnBooksPage(for: $0, database) }
         book.post("/access/my-books/{loan}/prolongation", .seeOneself, about: .oneself) { try await prolong.prolongOwn($0) }
     }
 
@@ -39,16 +41,23 @@ struct LibraryRoutes {
         let form = BookForm(database: database)
         let ofBook = RouteSubject.resolved { visit, tx in try Book.school(of: visit.uuid("book"), in: tx).map(Subject.school) }
         let ofCopy = RouteSubject.resolved { visit, tx in try Copy.school(of: visit.uuid("copy"), in: tx).map(Subject.school) }
-        book.page("/access/schools/{school}/books", .searchLibrary, about: school) { try await CataloguePage(for: $0, database) }
+        book.page("/access/schools/{school}/books", .searchLibrary, about: school, inputs: CataloguePage.query) {
+            try await CataloguePage(for: $0, database)
+        }
         book.form(
-            "/access/schools/{school}/books", .keepLibrary, about: school, again: { try await CataloguePage(for: $0, database, wrong: $1) }
+            "/access/schools/{school}/books", .keepLibrary, about: school, inputs: BookForm.inputs.and(BookForm.copies),
+            again: { try await CataloguePage(for: $0, database, wrong: $1) }
         ) { try await form.add($0) }
-        book.page("/access/library-books/{book}", .keepLibrary, about: ofBook) { try await BookPage(for: $0, database) }
+        book.page("/access/library-books/{book}", .keepLibrary, about: ofBook, inputs: BookPage.done) {
+            try await BookPage(for: $0, database)
+        }
         book.form(
-            "/access/library-books/{book}", .keepLibrary, about: ofBook, again: { try await BookPage(for: $0, database, wrong: $1) }
+            "/access/library-books/{book}", .keepLibrary, about: ofBook, inputs: BookForm.inputs,
+            again: { try await BookPage(for: $0, database, wrong: $1) }
         ) { try await form.change($0) }
         book.form(
-            "/access/library-books/{book}/copies", .keepLibrary, about: ofBook, again: { try await BookPage(for: $0, database, wrong: $1) }
+            "/access/library-books/{book}/copies", .keepLibrary, about: ofBook, inputs: BookForm.copies,
+            again: { try await BookPage(for: $0, database, wrong: $1) }
         ) { try await form.addCopies($0) }
         book.post("/access/library-copies/{copy}/end", .keepLibrary, about: ofCopy) { try await form.endCopy($0) }
     }
@@ -62,13 +71,15 @@ struct LibraryRoutes {
             guard let school = schools.first else { throw Problem.notFound }
             return .seeOther("/access/schools/\(school.id.text)/library")
         }
-        book.page("/access/schools/{school}/library", .keepLibrary, about: school) { try await CounterPage(for: $0, database) }
+        book.page("/access/schools/{school}/library", .keepLibrary, about: school, inputs: CounterPage.query) {
+            try await CounterPage(for: $0, database)
+        }
         book.form(
-            "/access/schools/{school}/library/loans", .keepLibrary, about: school,
+            "/access/schools/{school}/library/loans", .keepLibrary, about: school, inputs: CounterForm.inputs,
             again: { try await CounterPage(for: $0, database, wrong: $1) }
         ) { try await form.lend($0) }
         book.form(
-            "/access/schools/{school}/library/returns", .keepLibrary, about: school,
+            "/access/schools/{school}/library/returns", .keepLibrary, about: school, inputs: CounterForm.copy,
             again: { try await CounterPage(for: $0, database, wrong: $1) }
         ) { try await form.takeBack($0) }
         book.post("/access/library-loans/{loan}/return", .keepLibrary, about: ofLoan) { try await form.takeBackOne($0) }
@@ -88,12 +99,16 @@ struct LibraryRoutes {
     private func classes(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let ofClass = RouteSubject.schoolClass(parameter: "class")
         let form = ClassTextbooksForm(database: database, outbox: outbox)
-        book.page("/access/classes/{class}/textbooks", .keepLibrary, about: ofClass) { try await ClassTextbooksPage(for: $0, database) }
+        book.page("/access/classes/{class}/textbooks", .keepLibrary, about: ofClass, inputs: ClassTextbooksPage.query) {
+            try await ClassTextbooksPage(for: $0, database)
+        }
         book.form(
-            "/access/classes/{class}/textbooks", .keepLibrary, about: ofClass,
+            "/access/classes/{class}/textbooks", .keepLibrary, about: ofClass, inputs: ClassTextbooksForm.inputs,
             again: { try await ClassTextbooksPage(for: $0, database, wrong: $1) }
         ) { try await form.lend($0) }
-        book.post("/access/classes/{class}/textbooks/return", .keepLibrary, about: ofClass) { try await form.takeBack($0) }
+        book.post("/access/classes/{class}/textbooks/return", .keepLibrary, about: ofClass, inputs: ClassTextbooksForm.loans) {
+            try await form.takeBack($0)
+        }
         book.get("/access/class-books", .seeClassBooks, about: .anySchool) { visit in
             let places = try await database.read { try Directory.places(of: visit.viewer, .seeClassBooks, in: $0) }
             guard let own = places.compactMap(\.classID).first else { throw Problem.notFound }

@@ -7,7 +7,7 @@ import Postgres
 
 /// Whoever has no card with him is let in or out by the guard: the same passage as through a gate, and marked as written down by hand.
 struct EnterByHand: Sendable {
-    enum Outcome: String, Sendable, Equatable {
+    enum Outcome: String, Sendable, CaseIterable {
         case entered, left
         /// Pressed twice, or he has just held his card to the gate as well.
         case known

@@ -9,7 +9,7 @@ struct AdmitVisitor: Sendable {
     /// So long the same pass, held to the reader again, is the same wish.
     static let sameTouch: TimeInterval = 60
 
-    enum Outcome: String, Sendable, Equatable {
+    enum Outcome: String, Sendable, CaseIterable {
         case cameIn, wentOut
         /// It is written down already.
         case known

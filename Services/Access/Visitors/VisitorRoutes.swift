@@ -19,9 +19,11 @@ struct VisitorRoutes {
         }
         ByHandForm(database: database, outbox: outbox).add(to: &book)
         let (term, school) = (VisitorTermForm(database: database), RouteSubject.school(parameter: "school"))
-        book.page("/access/schools/{school}/visitor-term", .manageDevices, about: school) { try await VisitorTermPage(for: $0, database) }
+        book.page("/access/schools/{school}/visitor-term", .manageDevices, about: school, inputs: VisitorTermPage.done) {
+            try await VisitorTermPage(for: $0, database)
+        }
         book.form(
-            "/access/schools/{school}/visitor-term", .manageDevices, about: school,
+            "/access/schools/{school}/visitor-term", .manageDevices, about: school, inputs: VisitorTermForm.days,
             again: { try await VisitorTermPage(for: $0, database, wrong: $1) }
         ) { try await term.save($0) }
     }
@@ -29,9 +31,12 @@ struct VisitorRoutes {
     /// Whoever works at the school expects somebody.
     private func hosts(_ book: inout RouteBook, _ database: Database) {
         let form = AnnounceForm(database: database)
-        book.page("/access/visitors", .announceVisitors, about: .anySchool) { try await OwnVisitorsPage(for: $0, database) }
+        book.page("/access/visitors", .announceVisitors, about: .anySchool, inputs: OwnVisitorsPage.done) {
+            try await OwnVisitorsPage(for: $0, database)
+        }
         book.form(
-            "/access/visitors", .announceVisitors, about: .anySchool, again: { try await OwnVisitorsPage(for: $0, database, wrong: $1) }
+            "/access/visitors", .announceVisitors, about: .anySchool, inputs: AnnounceForm.inputs.and(AnnounceForm.school),
+            again: { try await OwnVisitorsPage(for: $0, database, wrong: $1) }
         ) { try await form.announce($0) }
         book.page("/access/visitors/{visitor}/pass", .announceVisitors, about: .anySchool) { try await PassPage(for: $0, database) }
         book.post("/access/visitors/{visitor}/cancellation", .announceVisitors, about: .anySchool) { try await form.cancel($0) }
@@ -40,13 +45,15 @@ struct VisitorRoutes {
     private func desk(_ book: inout RouteBook, _ form: VisitorDeskForm, _ database: Database) {
         let school = RouteSubject.school(parameter: "school")
         let ofVisitor = RouteSubject.resolved { visit, tx in try Visitor.school(of: visit.uuid("visitor"), in: tx).map(Subject.school) }
-        book.page("/access/schools/{school}/visitors", .watchGate, about: school) { try await VisitorDeskPage(for: $0, database) }
+        book.page("/access/schools/{school}/visitors", .watchGate, about: school, inputs: VisitorDeskPage.query) {
+            try await VisitorDeskPage(for: $0, database)
+        }
         book.form(
-            "/access/schools/{school}/visitors", .watchGate, about: school,
+            "/access/schools/{school}/visitors", .watchGate, about: school, inputs: VisitorDeskForm.inputs,
             again: { try await VisitorDeskPage(for: $0, database, wrong: $1) }
         ) { try await form.write($0) }
         book.form(
-            "/access/schools/{school}/visitors/pass", .watchGate, about: school,
+            "/access/schools/{school}/visitors/pass", .watchGate, about: school, inputs: VisitorDeskForm.pass,
             again: { try await VisitorDeskPage(for: $0, database, wrong: $1) }
         ) { try await form.touch($0) }
         book.post("/access/visitors/{visitor}/entry", .watchGate, about: ofVisitor) { try await form.letIn($0) }

@@ -6,7 +6,6 @@ import Logging
 import Messaging
 import Postgres
 import Service
-import Web
 
 /// How long a school keeps what it has written down of its visitors.
 enum VisitorTerm {
@@ -57,46 +56,5 @@ struct ForgetVisitors: RepeatedWork {
             }
         }
         return count
-    }
-}
-
-/// Where the operator says for how long.
-struct VisitorTermPage: Page {
-    static let template = "visitors/term"
-    let title: String
-    let section = "devices"
-    let school: String
-    let back: String
-    let done: String?
-    let days: Field
-}
-
-extension VisitorTermPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let school = try visit.uuid("school")
-        let typed: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
-        let kept = try await database.read { try VisitorTerm.days(of: school, in: $0) }
-        title = visit.tr("What is kept of visitors")
-        self.school = school.text
-        back = "/access/schools/\(school.text)/devices"
-        done = visit.query("done") == nil ? nil : visit.tr("Saved.")
-        days = .text(
-            "days", visit.tr("For how many days"), value: typed?["days"] ?? "\(kept)",
-            hint: visit.tr(
-                "Usually a year, as archives keep requests for passes and the books of a guard's shifts. Your school's rules of admission may say otherwise."
-            ), wrong: wrong["days"], autocomplete: "off", inputMode: "numeric", isRequired: true)
-    }
-}
-
-struct VisitorTermForm {
-    let database: Database
-
-    func save(_ visit: Visit) async throws -> Answer {
-        let (school, form) = (try visit.uuid("school"), try await visit.form())
-        guard let days = Int((form["days"] ?? "").trimmingCharacters(in: .whitespaces)), VisitorTerm.possible.contains(days) else {
-            throw FieldErrors(["days": visit.tr("Write a number of days, from 1 to 1825.")])
-        }
-        try await database.transaction { try VisitorTerm.set(days, for: school, in: $0) }
-        return .seeOther("/access/schools/\(school.text)/visitor-term?done=1")
     }
 }

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -34,11 +33,20 @@ struct SecurityPage: Page {
 }
 
 extension SecurityPage {
-    private static let said = [
-        "blocked": "The card is blocked: nobody enters or buys anything with it.", "opened": "The card opens doors again.",
-        "later": "The card opens doors again when the temporary one is back at the school.",
-        "school": "The school has blocked this card, and only the school opens it again.",
-    ]
+    enum Done: String, CaseIterable {
+        case blocked, opened, later, school
+
+        fileprivate func words(_ visit: Visit) -> String {
+            switch self {
+            case .blocked: visit.tr("The card is blocked: nobody enters or buys anything with it.")
+            case .opened: visit.tr("The card opens doors again.")
+            case .later: visit.tr("The card opens doors again when the temporary one is back at the school.")
+            case .school: visit.tr("The school has blocked this card, and only the school opens it again.")
+            }
+        }
+    }
+
+    static let done = Input.choice("done", of: Done.allCases)
 
     init(for visit: Visit, _ database: Database) async throws {
         let viewer = visit.viewer
@@ -52,7 +60,7 @@ extension SecurityPage {
             )
         }
         title = visit.tr("Security")
-        done = visit.query("done").flatMap { Self.said[$0] }.map { visit.tr($0) }
+        done = visit.query(Self.done)?.words(visit)
         kids = read.children.map { child in
             let cards = read.cards[child.id] ?? []
             return Kid(
@@ -74,21 +82,5 @@ extension SecurityPage.Row {
         let isBlocked = card.status == .blocked
         address = mayBlock && !card.isBlockedBySchool ? "/access/cards/\(card.id.text)/\(isBlocked ? "found" : "lost")" : nil
         button = isBlocked ? visit.tr("It was found: open again") : visit.tr("Lost: block it")
-    }
-}
-
-/// A family, or the pupil himself, says that a card was lost or found.
-struct LostCardForm {
-    let database: Database
-    let outbox: Outbox
-
-    func say(_ status: CardStatus, _ visit: Visit) async throws -> Answer {
-        let (card, outbox) = (try visit.uuid("card"), outbox)
-        let change = ChangeCard(card: card, status: status, isByFamily: true)
-        let changed = try await database.transaction { try change.run(in: $0, outbox: outbox) }
-        guard let changed else { throw Problem.notFound }
-        if changed.isBlockedBySchool { return .seeOther("/access/security?done=school") }
-        let done = status == .blocked ? "blocked" : changed.status == .active ? "opened" : "later"
-        return .seeOther("/access/security?done=\(done)")
     }
 }

@@ -9,31 +9,35 @@ import Web
 
 /// What the school does with a child's cards.
 struct CardForm {
+    struct Fields: Inputs {
+        let number = CardNumberInput(.tr("Number"), hint: .tr("As printed on the card or sent by the reader; any notation will do."))
+        let kind = Input.choice("kind", .tr("Kind"), of: Carrier.allCases).or(.serviceCard)
+    }
+
+    struct TemporaryFields: Inputs {
+        let spare = Input.identifier("spare", .tr("Temporary card")).explained(.tr("Which card does he get?"))
+        let until = Input.day("until", .tr("Good until")).within(days: 0...GiveTemporaryCard.mostDays)
+            .explained(.tr("Write a day from today on, within two months."))
+    }
+
+    static let inputs = Fields()
+    static let temporary = TemporaryFields()
+    static let status = Input.choice("status", of: [CardStatus.active, .blocked, .ended])
     let database: Database
     let outbox: Outbox
 
+    /// Programs, too, get the page when a number is refused.
     func assign(_ visit: Visit) async throws -> Answer {
-        let child = try visit.uuid("child")
-        let form = try await visit.form()
-        let typed = form["number"] ?? ""
-        let kind = form["kind"].flatMap(Carrier.init(rawValue:)) ?? .serviceCard
-        // It is not shown again either: nothing of it stays here.
-        if Self.pays(typed) {
-            let words = visit.tr("This number is for paying and is not kept here. Hold the bank card to the reader.")
-            return .page(try await CardsPage(for: visit, database, kind: kind, error: words), .unprocessableContent)
+        let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
+        var errors = FieldErrors()
+        guard let (number, written) = reader.read(Self.inputs.number, noting: &errors) else {
+            return .page(try await CardsPage(for: visit, database, wrong: errors), .unprocessableContent)
         }
-        let number: CardNumber
-        do throws(CardNumberRefused) {
-            number = try CardNumber(typed)
-        } catch {
-            let words = visit.tr(error.english)
-            return .page(try await CardsPage(for: visit, database, typed: typed, kind: kind, error: words), .unprocessableContent)
-        }
+        let kind = reader[Self.inputs.kind] ?? .serviceCard
         let here = "/access/children/\(child.text)/cards"
         let words: String
         do {
             try await database.transaction { [outbox] tx in
-                let written = typed.trimmingCharacters(in: .whitespacesAndNewlines)
                 _ = try AssignCard(person: child, number: number, written: written, kind: kind).run(in: tx, outbox: outbox)
             }
             return .seeOther(here)
@@ -50,24 +54,17 @@ struct CardForm {
                 words = visit.tr("Somebody else has this temporary card: take it back first.")
             }
         }
-        return .page(try await CardsPage(for: visit, database, typed: typed, kind: kind, error: words), .unprocessableContent)
+        errors[Self.inputs.number.line] = words
+        return .page(try await CardsPage(for: visit, database, wrong: errors), .unprocessableContent)
     }
 
     func giveTemporary(_ visit: Visit) async throws -> Answer {
-        let (child, form) = (try visit.uuid("child"), try await visit.form())
-        var errors = FieldErrors()
-        let until = Day((form["until"] ?? "").trimmingCharacters(in: .whitespaces)) ?? visit.today - 1
-        if until < visit.today || until > visit.today + GiveTemporaryCard.mostDays {
-            errors["until"] = visit.tr("Write a day from today on, within two months.")
-        }
-        let spare = form["spare"].flatMap(UUID.init(uuidString:))
-        if spare == nil { errors["spare"] = visit.tr("Which card does he get?") }
-        try errors.throwIfAny()
-        guard let spare else { throw Problem.badRequest }
+        let child = try visit.uuid("child")
+        let (spare, until) = try await visit.formReader().read(Self.temporary.spare, Self.temporary.until)
         do {
             try await give(spare, to: child, until: until, visit)
         } catch GiveTemporaryCard.Refused.isAway {
-            throw FieldErrors(["spare": visit.tr("Somebody has just got this card: take another one.")])
+            throw FieldErrors(Self.temporary.spare, visit.tr("Somebody has just got this card: take another one."))
         }
         return .seeOther("/access/children/\(child.text)/cards?done=temporary")
     }
@@ -83,19 +80,11 @@ struct CardForm {
 
     func change(_ visit: Visit) async throws -> Answer {
         let card = try visit.uuid("card")
-        guard let status = try await visit.form()["status"].flatMap(CardStatus.init(rawValue:)),
-            [.active, .blocked, .ended].contains(status)
-        else { throw Problem.badRequest }
+        guard let status = try await visit.formReader()[Self.status] else { throw Problem.badRequest }
         let changed = try await database.transaction { [outbox] in
             try ChangeCard(card: card, status: status).run(in: $0, outbox: outbox)
         }
         guard let changed else { throw Problem.notFound }
         return .seeOther("/access/children/\(changed.personID.text)/cards")
-    }
-
-    /// The long number on a bank card, with which one buys. No door reads it.
-    private static func pays(_ typed: String) -> Bool {
-        let signs = typed.filter { !$0.isWhitespace && $0 != "-" }
-        return (15...19).contains(signs.count) && signs.allSatisfy(\.isNumber)
     }
 }

@@ -50,6 +50,8 @@ struct CardsPage: Page {
     let hasLate: Bool
     /// Nil while he has one, and where none lies at the school.
     let offer: Offer?
+    /// Why he got no temporary card, when none is offered any more.
+    let alarm: String?
     /// Where temporary cards are kept, when there is none to give.
     let spares: String?
     /// None for whoever has left the school.
@@ -65,10 +67,9 @@ extension CardsPage {
         var free: [SpareCard] = []
     }
 
-    init(
-        for visit: Visit, _ database: Database, typed: String = "", kind: Carrier = .serviceCard, error: String? = nil,
-        wrong: FieldErrors = FieldErrors()
-    ) async throws {
+    static let done = Input.tick("done", value: "temporary")
+
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let read = try await database.read { tx -> Read in
             guard let record = try Directory.child(child, in: tx) else { return Read(record: nil) }
@@ -88,7 +89,7 @@ extension CardsPage {
         let own = read.held.first(where: \.isOpen)
         let day = { (day: Day) in visit.format.date(day, thisYear: visit.today.year) }
         done =
-            visit.query("done") == "temporary"
+            visit.isAsked(Self.done)
             ? own.map { visit.tr("Give him card № %@: it is good until %@.", $0.label, day($0.validUntil ?? visit.today)) } : nil
         cards = read.cards.map { Row($0, label: own?.cardID == $0.id ? own?.label : nil, visit) }
         isEmpty = cards.isEmpty
@@ -101,24 +102,15 @@ extension CardsPage {
         hasLate = !late.isEmpty
         mayGet = !record.hasLeft
         let lacks = own == nil && !record.hasLeft
-        let asked: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
-        let choices = read.free.map { spare in
-            Field.Choice(spare.id.text, "№ \(spare.label) (\(spare.written))", isChosen: asked?["spare"] == spare.id.text)
-        }
+        let (form, temporary) = (try await FormRenderer(for: visit, errors: wrong), CardForm.temporary)
+        let free = read.free.map { (value: $0.id, title: "№ \($0.label) (\($0.written))") }
         let offered = Offer(
-            child: child.text, spare: .choice("spare", visit.tr("Temporary card"), choices, wrong: wrong["spare"]),
-            until: .day(
-                "until", visit.tr("Good until"), value: asked?["until"] ?? "\(visit.today)", wrong: wrong["until"], isRequired: true))
-        offer = lacks && !choices.isEmpty ? offered : nil
+            child: child.text, spare: form.field(temporary.spare, among: free), until: form.field(temporary.until, visit.today))
+        offer = lacks && !free.isEmpty ? offered : nil
+        alarm = offer == nil ? wrong[temporary.spare] ?? wrong[temporary.until] : nil
         spares = lacks && read.free.isEmpty ? "/access/schools/\(record.schoolID.text)/temporary-cards" : nil
-        let kinds = Carrier.own.map { Field.Choice($0.rawValue, visit.tr($0.english), isChosen: $0 == kind) }
-        fields = [
-            .text(
-                "number", visit.tr("Number"), value: typed,
-                hint: visit.tr("As printed on the card or sent by the reader; any notation will do."), wrong: error, autocomplete: "off",
-                isRequired: true, isFocused: true),
-            .choice("kind", visit.tr("Kind"), kinds),
-        ]
+        let kinds = Carrier.own.map { (value: $0, title: visit.tr($0.english)) }
+        fields = [CardForm.inputs.number.field(in: form), form.field(CardForm.inputs.kind, among: kinds)]
     }
 }
 

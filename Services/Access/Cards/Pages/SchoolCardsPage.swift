@@ -39,14 +39,21 @@ struct SchoolCardsPage: Page {
 }
 
 extension SchoolCardsPage {
+    struct Query: Inputs {
+        let search = Input.lookup("q", .tr("Name, class, number or card"), hint: .tr("Hold a card to the reader to learn whose it is."))
+            .assisted(type: "search").or("")
+        let schoolClass = Input.identifier("class")
+    }
+
+    static let query = Query()
     /// So many rows are read at once: a school that has just begun has nobody with a card.
     private static let most = 200
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
-        let typed = (visit.query("q") ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        let chosen = visit.query("class").flatMap(UUID.init(uuidString:))
-        let wanted: FindCards.Wanted = !typed.isEmpty ? .typed(typed) : chosen.map(FindCards.Wanted.ofClass) ?? .without
+        let asked = Search(Self.query.search, for: visit)
+        let (typed, chosen) = (asked.text ?? "", visit.query(Self.query.schoolClass))
+        let wanted: FindCards.Wanted = asked.text != "" ? .typed(typed) : chosen.map(FindCards.Wanted.ofClass) ?? .without
         let read = try await database.read { tx in
             let find = FindCards(school: school)
             let pupils = try find.pupils(in: tx)
@@ -74,9 +81,7 @@ extension SchoolCardsPage {
             nothing = .empty(visit.tr("Everybody has a card"), visit.tr("Newcomers without a card will stand here."))
         }
         if found.count == 1, let one = found.first, one.isPupil { visit.looks(at: one.id) }
-        search = .text(
-            "q", visit.tr("Name, class, number or card"), value: typed, hint: visit.tr("Hold a card to the reader to learn whose it is."),
-            type: "search", autocomplete: "off", isFocused: true)
+        search = asked.field()
         let missing = Dictionary(grouping: without, by: \.className).mapValues(\.count)
         let all = LinkRow.Link(
             visit.tr("Without a card"), here, isCurrent: wanted == .without, note: without.isEmpty ? nil : "\(without.count)")

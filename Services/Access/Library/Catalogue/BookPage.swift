@@ -30,12 +30,17 @@ struct BookPage: Page {
 }
 
 extension BookPage {
+    enum Done: String, CaseIterable {
+        case saved, ended
+    }
+
+    static let done = Input.choice("done", of: Done.allCases)
     /// So many copies are shown, those that are lent first.
     private static let most = 200
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("book")
-        let typed: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let read = try await database.read { tx -> (Book, [Copy], [UUID: Reader])? in
             guard let book = try Book.book(id, in: tx) else { return nil }
             let copies = try Copy.all(of: id, in: tx)
@@ -47,10 +52,10 @@ extension BookPage {
         counts = visit.tr("%@ of %@ are free", book.free, book.copies)
         catalogue = "/access/schools/\(book.schoolID.text)/books"
         done =
-            switch visit.query("done") {
-            case "saved": visit.tr("Saved.")
-            case "ended": visit.tr("Written off.")
-            default: nil
+            switch visit.query(Self.done) {
+            case .saved: visit.tr("Saved.")
+            case .ended: visit.tr("Written off.")
+            case nil: nil
             }
         let counter = "/access/schools/\(book.schoolID.text)/library"
         self.copies = copies.prefix(Self.most).map { copy in
@@ -70,10 +75,8 @@ extension BookPage {
         hasCopies = !copies.isEmpty
         more = copies.count > Self.most ? visit.tr("These are the first %@ of %@.", Self.most, copies.count) : nil
         address = "/access/library-books/\(id.text)"
-        let isAboutCopies = typed?["title"] == nil
-        fields = BookForm.fields(visit, typed == nil || isAboutCopies ? BookForm.Typed(book.facts) : BookForm.Typed(typed), wrong)
-        let added = BookForm.copies(visit, typed, wrong)
-        (numbersField, copiesField) = (added[0], added[1])
+        fields = BookForm.inputs.fields(in: form, book.facts)
+        (numbersField, copiesField) = (form.field(BookForm.copies.numbers), form.field(BookForm.copies.count))
     }
 }
 

@@ -41,13 +41,20 @@ struct CataloguePage: Page {
 }
 
 extension CataloguePage {
+    struct Query: Inputs {
+        let search = Input.lookup("q", .tr("Book"), hint: .tr("Title, author, subject or ISBN")).assisted(type: "search").or("")
+        let done = Input.tick("done", value: "ended")
+    }
+
+    static let query = Query()
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
-        let text = visit.query("q") ?? ""
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let search = Search(Self.query.search, for: visit)
         let (books, mayKeep) = try await database.read { tx in
             (
-                try Book.search(text, at: school, limit: Self.most + 1, in: tx),
+                try search.text.map { try Book.search($0, at: school, limit: Self.most + 1, in: tx) } ?? [],
                 try Directory.decide(visit.viewer, .keepLibrary, about: .school(school), on: visit.today, in: tx) == .allowed
             )
         }
@@ -55,9 +62,7 @@ extension CataloguePage {
         title = visit.tr("Catalogue of the library")
         section = mayKeep ? "library-desk" : isFamily ? "library" : "my-books"
         address = "/access/schools/\(school.text)/books"
-        qField = .text(
-            "q", visit.tr("Book"), value: text, hint: visit.tr("Title, author, subject or ISBN"), type: "search", autocomplete: "off",
-            isFocused: typed == nil)
+        qField = search.field(isFocused: form.typed == nil)
         back = mayKeep ? "/access/schools/\(school.text)/library" : isFamily ? "/access/library" : "/access/my-books"
         backTitle = mayKeep ? visit.tr("Library counter") : isFamily ? visit.tr("Library") : visit.tr("My books")
         count = visit.trn(min(books.count, Self.most), "%d book", "%d books")
@@ -71,14 +76,15 @@ extension CataloguePage {
         }
         hasBooks = !books.isEmpty
         nothing =
-            text.isEmpty
+            search.text == ""
             ? .empty(visit.tr("The catalogue is empty"), visit.tr("The librarian writes down here what the library has."))
             : .empty(visit.tr("There is no such book"), visit.tr("Try one word of the title, or the author's surname."))
-        done = visit.query("done") == "ended" ? visit.tr("Written off.") : nil
+        done = visit.isAsked(Self.query.done) ? visit.tr("Written off.") : nil
         self.mayKeep = mayKeep
         lists = "/access/schools/\(school.text)/book-lists"
         loans = "/access/schools/\(school.text)/loan-lists"
-        fields = mayKeep ? BookForm.fields(visit, BookForm.Typed(typed), wrong) + BookForm.copies(visit, typed, wrong) : []
+        let copies = [form.field(BookForm.copies.numbers), form.field(BookForm.copies.count)]
+        fields = mayKeep ? BookForm.inputs.fields(in: form, nil) + copies : []
     }
 }
 

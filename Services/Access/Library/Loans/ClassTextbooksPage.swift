@@ -1,8 +1,6 @@
 import Directory
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -33,6 +31,8 @@ struct ClassTextbooksPage: Page {
     let counter: String
     let catalogue: String
     let done: String?
+    /// What is wrong with a refused form and has no field to stand beside.
+    let alarm: String?
     /// Who has not brought everything, or did not get it: «Белова Маша: Алгебра».
     let missing: [String]
     let hasMissing: Bool
@@ -47,6 +47,17 @@ struct ClassTextbooksPage: Page {
 }
 
 extension ClassTextbooksPage {
+    enum Done: String, CaseIterable {
+        case lent, back
+    }
+
+    struct Query: Inputs {
+        let done = Input.choice("done", of: Done.allCases)
+        let count = Input.whole("count", in: 0...1_000_000)
+    }
+
+    static let query = Query()
+
     private struct Read {
         let record: ClassRecord
         let pupils: [ChildRecord]
@@ -57,7 +68,7 @@ extension ClassTextbooksPage {
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("class")
-        let typed: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), ClassTextbooksForm.inputs)
         let read = try await database.read { tx -> Read? in
             guard let record = try Directory.schoolClass(id, in: tx) else { return nil }
             let pupils = try Directory.pupils(of: id, in: tx)
@@ -71,12 +82,13 @@ extension ClassTextbooksPage {
         title = visit.tr("Textbooks of %@", read.record.name.text)
         counter = "/access/schools/\(read.record.schoolID.text)/library"
         catalogue = "/access/schools/\(read.record.schoolID.text)/books"
+        let ticked: [UUID]? = form.reader.map { $0[inputs.books] ?? [] }
         offers = read.books.compactMap { book in
             let need = read.pupils.count - (have[book.id]?.count ?? 0)
             guard need > 0, book.copies > 0 else { return nil }
             return Offer(
                 id: book.id.text, title: book.named, detail: visit.tr("%@ need it, %@ are free", need, book.free),
-                isTicked: book.free > 0 && (typed == nil || typed?.all("book").contains(book.id.text) == true))
+                isTicked: book.free > 0 && ticked?.contains(book.id) != false)
         }
         hasOffers = !offers.isEmpty
         nothing =
@@ -86,8 +98,8 @@ extension ClassTextbooksPage {
                 link: catalogue,
                 linkTitle: visit.tr("Catalogue of the library"))
             : .empty(visit.tr("Everybody has all textbooks"), visit.tr("Nobody of the class needs one more."))
-        let due = typed?["until"] ?? read.rules.due(.textbook, from: visit.today).iso
-        until = .day("until", visit.tr("Back by"), value: due, wrong: wrong["until"], isRequired: true)
+        until = form.field(inputs.until, read.rules.due(.textbook, from: visit.today))
+        alarm = wrong[inputs.books] ?? (hasOffers ? nil : wrong[inputs.until])
         lendAddress = "/access/classes/\(id.text)/textbooks"
         returnAddress = "/access/classes/\(id.text)/textbooks/return"
         let byPupil = Dictionary(grouping: read.loans, by: \.personID)
@@ -103,58 +115,20 @@ extension ClassTextbooksPage {
             }
         }
         hasLoans = !read.loans.isEmpty
-        let count = visit.query("count").flatMap { Int($0) } ?? 0
-        switch visit.query("done") {
-        case "lent":
+        let count = visit.query(Self.query.count) ?? 0
+        switch visit.query(Self.query.done) {
+        case .lent:
             done = visit.trn(count, "%d book is given out", "%d books are given out")
             // Whoever lacks what others of the class have.
             missing = read.pupils.compactMap { pupil in
                 let lacks = read.books.filter { book in have[book.id].map { !$0.isEmpty && !$0.contains(pupil.id) } ?? false }
                 return lacks.isEmpty ? nil : "\(pupil.name?.listed ?? pupil.pupilCode): \(lacks.map(\.facts.title).joined(separator: ", "))"
             }
-        case "back":
+        case .back:
             done = visit.trn(count, "%d book is back", "%d books are back")
             missing = pupils.map { "\($0.name): \($0.books.map(\.title).joined(separator: ", "))" }
-        default: (done, missing) = (nil, [])
+        case nil: (done, missing) = (nil, [])
         }
         hasMissing = !missing.isEmpty
-    }
-}
-
-struct ClassTextbooksForm {
-    let database: Database
-    let outbox: Outbox
-
-    private func counter(_ record: ClassRecord, _ visit: Visit) -> LibraryCounter {
-        LibraryCounter(school: record.schoolID, librarian: visit.viewer.personID, today: visit.today, now: visit.now, outbox: outbox)
-    }
-
-    private func record(_ visit: Visit) async throws -> ClassRecord {
-        let id = try visit.uuid("class")
-        guard let record = try await database.read({ try Directory.schoolClass(id, in: $0) }) else { throw Problem.notFound }
-        return record
-    }
-
-    func lend(_ visit: Visit) async throws -> Answer {
-        let (record, form) = (try await record(visit), try await visit.form())
-        let (counter, books) = (counter(record, visit), form.all("book").compactMap(UUID.init(uuidString:)))
-        let until = form["until"].flatMap { Day($0) }
-        guard let until, until > visit.today, until < visit.today + 800 else {
-            throw FieldErrors(["until": visit.tr("A day that is still to come.")])
-        }
-        let count = try await database.transaction { tx in try counter.lend(books, toClass: record.id, until: until, in: tx) }
-        return .seeOther("/access/classes/\(record.id.text)/textbooks?done=lent&count=\(count)")
-    }
-
-    func takeBack(_ visit: Visit) async throws -> Answer {
-        let (record, form) = (try await record(visit), try await visit.form())
-        let (counter, loans) = (counter(record, visit), form.all("loan").compactMap(UUID.init(uuidString:)))
-        let count = try await database.transaction { tx in
-            // Of this class alone, whatever a form says.
-            let pupils = try Directory.pupils(of: record.id, in: tx).map(\.id)
-            let own = Set(try Loan.open(of: pupils, at: record.schoolID, in: tx).map(\.id))
-            return try counter.takeBack(loans.filter(own.contains), in: tx)
-        }
-        return .seeOther("/access/classes/\(record.id.text)/textbooks?done=back&count=\(count)")
     }
 }

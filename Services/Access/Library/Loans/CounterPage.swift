@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -44,6 +42,20 @@ struct CounterPage: Page {
 }
 
 extension CounterPage {
+    enum Done: String, CaseIterable {
+        case lent, back, extended
+    }
+
+    struct Query: Inputs {
+        let reader = Input.lookup(
+            "reader", .tr("Card, name or class"), hint: .tr("Hold the card to the reader, or type. The number of a book finds who has it.")
+        ).or("")
+        let done = Input.choice("done", of: Done.allCases)
+        let loan = Input.identifier("loan")
+    }
+
+    static let query = Query()
+
     private struct Read {
         let found: Reader.Found?
         var loans: [Loan] = []
@@ -55,10 +67,13 @@ extension CounterPage {
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let typed: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
-        let asked = typed?["reader"] ?? visit.query("reader") ?? ""
-        let wanted = wrong["book"] == nil ? "" : typed?["book"] ?? ""
-        let last = visit.query("loan").flatMap(UUID.init(uuidString:))
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), CounterForm.inputs)
+        // A refused loan names its reader as the search does.
+        let (search, searched) = (Self.query.reader, form.reader ?? visit.queryReader)
+        var errors = FieldErrors()
+        let asked = searched.read(search, noting: &errors) == nil ? "" : searched.spelling(of: search)
+        let wanted = form.reader?[inputs.book] ?? ""
+        let last = visit.query(Self.query.loan)
         let read = try await database.read { tx -> Read in
             let found = asked.isEmpty ? nil : try Reader.find(asked, at: school, in: tx)
             var read = Read(found: found, classes: try Directory.classes(ofSchool: school, in: tx))
@@ -72,7 +87,6 @@ extension CounterPage {
         self.address = address
         title = visit.tr("Library counter")
         var (reader, found): (Reader?, [Somebody]) = (nil, [])
-        var nobody: String?
         switch read.found {
         case nil: break
         case .reader(let one): reader = one
@@ -82,24 +96,19 @@ extension CounterPage {
                 [Somebody(name: visit.tr("Textbooks of the whole class"), address: "/access/classes/\(id.text)/textbooks")]
                 + pupils.map { Somebody(name: visit.name($0), address: "\(address)?reader=\($0.id.text)") }
         // Whoever has left and has just brought his last book is no reader any more.
-        case .nobody: nobody = read.last == nil ? visit.tr("Nobody here has this card, name or book.") : nil
+        case .nobody: errors[search] = read.last == nil ? visit.tr("Nobody here has this card, name or book.") : nil
         }
         if let reader, reader.isPupil { visit.looks(at: reader.id) }
-        readerField = .text(
-            "reader", visit.tr("Card, name or class"), value: reader == nil && read.last == nil ? asked : "",
-            hint: visit.tr("Hold the card to the reader, or type. The number of a book finds who has it."), wrong: nobody,
-            autocomplete: "off",
-            isFocused: reader == nil && wrong["copy"] == nil)
-        self.reader = reader.map { ReaderPart($0, read.loans, typed: wanted, read.books, wrong["book"], visit) }
+        let isRefusedReturn = wrong[CounterForm.copy] != nil
+        readerField = FormRenderer(for: visit, typed: reader == nil && read.last == nil ? searched.form : nil, errors: errors)
+            .field(search, isFocused: reader == nil && !isRefusedReturn)
+        self.reader = reader.map { ReaderPart($0, read.loans, read.books, form) }
         self.found = found
         hasFound = !found.isEmpty
         done = Self.done(visit, read.last)
         leavers = read.leavers.map { Somebody(name: visit.name($0), address: "\(address)?reader=\($0.id.text)") }
         hasLeavers = !leavers.isEmpty
-        copy = .text(
-            "copy", visit.tr("Inventory number"), value: wrong["copy"] == nil ? "" : typed?["copy"] ?? "", wrong: wrong["copy"],
-            autocomplete: "off",
-            isRequired: true, isFocused: wrong["copy"] != nil)
+        copy = form.field(CounterForm.copy, isFocused: isRefusedReturn)
         catalogue = "/access/schools/\(school.text)/books"
         overdue = "\(address)/overdue"
         rules = "\(address)/rules"
@@ -109,117 +118,25 @@ extension CounterPage {
     private static func done(_ visit: Visit, _ loan: Loan?) -> String? {
         guard let loan else { return nil }
         let day = visit.format.date(loan.dueOn, thisYear: visit.today.year)
-        return switch visit.query("done") {
-        case "lent": visit.tr("Given out: «%@», until %@.", loan.title, day)
-        case "back": visit.tr("Taken back: «%@».", loan.title)
-        case "extended": visit.tr("More time for «%@»: until %@.", loan.title, day)
-        default: nil
+        return switch visit.query(query.done) {
+        case .lent: visit.tr("Given out: «%@», until %@.", loan.title, day)
+        case .back: visit.tr("Taken back: «%@».", loan.title)
+        case .extended: visit.tr("More time for «%@»: until %@.", loan.title, day)
+        case nil: nil
         }
     }
 }
 
 extension CounterPage.ReaderPart {
-    fileprivate init(_ reader: Reader, _ loans: [Loan], typed: String, _ books: [Book], _ wrong: String?, _ visit: Visit) {
+    fileprivate init(_ reader: Reader, _ loans: [Loan], _ books: [Book], _ form: FormRenderer) {
+        let (visit, input) = (form.visit, CounterForm.inputs.book)
         id = reader.id.text
         name = visit.name(reader)
         accent = reader.accent?.rawValue
         mayBorrow = !reader.hasLeft
-        book =
-            books.isEmpty
-            ? .text(
-                "book", visit.tr("Book"), value: typed, hint: visit.tr("Inventory number, ISBN or a word of the title."), wrong: wrong,
-                autocomplete: "off", isRequired: true, isFocused: true)
-            : .choice(
-                "book", visit.tr("Which one?"),
-                books.map { .init($0.id.text, "\($0.named) (\(visit.tr("%@ of %@ are free", $0.free, $0.copies)))") },
-                wrong: wrong)
+        let meant = books.map { (value: $0.id.text, title: "\($0.named) (\(visit.tr("%@ of %@ are free", $0.free, $0.copies)))") }
+        book = books.isEmpty ? form.field(input, isFocused: true) : form.field(input, among: meant, label: visit.tr("Which one?"))
         self.loans = loans.map { LoanRow($0, for: .librarian, visit) }
         hasLoans = !loans.isEmpty
-    }
-}
-
-/// What is done at the counter.
-struct CounterForm {
-    let database: Database
-    let outbox: Outbox
-
-    private enum Outcome {
-        case lent(Loan)
-        case next(UUID)
-    }
-
-    private func counter(_ school: UUID, _ visit: Visit) -> LibraryCounter {
-        LibraryCounter(school: school, librarian: visit.viewer.personID, today: visit.today, now: visit.now, outbox: outbox)
-    }
-
-    func lend(_ visit: Visit) async throws -> Answer {
-        let (school, form) = (try visit.uuid("school"), try await visit.form())
-        guard let person = form["reader"].flatMap(UUID.init(uuidString:)) else { throw Problem.badRequest }
-        let (typed, counter) = (form["book"] ?? "", counter(school, visit))
-        // The same form gives out the same book once, also where its first answer was lost.
-        let id = form.newID("loan to \(person.text) of \(typed)", of: school, token: "once", at: visit.now)
-        let nothing = FieldErrors(["book": visit.tr("There is no such book in the catalogue.")])
-        let several = FieldErrors(["book": visit.tr("Several books are called so.")])
-        let noneFree = FieldErrors(["book": visit.tr("All copies of it are lent.")])
-        let lent = visit.tr("This copy is lent already")
-        let outcome = try await database.transaction { tx -> Outcome in
-            guard let reader = try Reader.reader(person, at: school, in: tx), !reader.hasLeft else { throw Problem.notFound }
-            if let known = try Loan.loan(id, in: tx) { return .lent(known) }
-            switch try WantedBook.find(typed, at: school, in: tx) {
-            case .nothing:
-                // The next one in the row has held his card to the reader.
-                if case .reader(let next) = try Reader.find(typed, at: school, in: tx) { return .next(next.id) }
-                throw nothing
-            case .several: throw several
-            case .one(let wanted):
-                do { return .lent(try counter.lend(wanted, to: person, id: id, in: tx)) } catch LibraryCounter.Refused.noneFree {
-                    throw noneFree
-                } catch LibraryCounter.Refused.lent(let holder) {
-                    let name = try Reader.these([holder], at: school, in: tx)[holder]?.name?.listed
-                    throw FieldErrors(["book": "\([lent, name].compactMap(\.self).joined(separator: ": "))."])
-                }
-            }
-        }
-        return switch outcome {
-        case .lent(let loan): there(loan, "lent")
-        case .next(let person): .seeOther("/access/schools/\(school.text)/library?reader=\(person.text)")
-        }
-    }
-
-    /// By the number on the book alone, whoever brings it.
-    func takeBack(_ visit: Visit) async throws -> Answer {
-        let (school, typed) = (
-            try visit.uuid("school"), (try await visit.form()["copy"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        )
-        let counter = counter(school, visit)
-        let nobody = FieldErrors(["copy": visit.tr("Nobody has a book with this number.")])
-        let loan = try await database.transaction { tx -> Loan in
-            guard let loan = try Loan.open(number: typed, at: school, in: tx) else { throw nobody }
-            try counter.takeBack([loan.id], in: tx)
-            return loan
-        }
-        return there(loan, "back")
-    }
-
-    func takeBackOne(_ visit: Visit) async throws -> Answer {
-        try await change(visit, "back") { counter, loan, tx in try counter.takeBack([loan], in: tx) }
-    }
-
-    func extend(_ visit: Visit) async throws -> Answer {
-        try await change(visit, "extended") { counter, loan, tx in try counter.extend(loan, in: tx) }
-    }
-
-    private func change(
-        _ visit: Visit, _ done: String, _ act: @escaping @Sendable (LibraryCounter, UUID, borrowing Transaction) throws -> Void
-    ) async throws -> Answer {
-        let id = try visit.uuid("loan")
-        guard let known = try await database.read({ try Loan.loan(id, in: $0) }) else { throw Problem.notFound }
-        let counter = counter(known.schoolID, visit)
-        try await database.transaction { tx in try act(counter, id, tx) }
-        return there(known, done)
-    }
-
-    private func there(_ loan: Loan, _ done: String) -> Answer {
-        .seeOther("/access/schools/\(loan.schoolID.text)/library?reader=\(loan.personID.text)&done=\(done)&loan=\(loan.id.text)")
     }
 }

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -51,7 +50,7 @@ extension FamilyLibraryPage {
             return (children: children, loans: Dictionary(grouping: loans, by: \.personID), schools: schools)
         }
         title = visit.tr("Library")
-        done = visit.query("done") == "prolonged" ? visit.tr("Prolonged.") : nil
+        done = visit.isAsked(ProlongForm.done) ? visit.tr("Prolonged.") : nil
         // Whoever has left stays here as long as he has books.
         kids = read.children.filter { !$0.hasLeft || read.loans[$0.id] != nil }.map { child in
             let loans = read.loans[child.id] ?? []
@@ -64,16 +63,5 @@ extension FamilyLibraryPage {
         isEmpty = kids.isEmpty
         nothing = .empty(visit.tr("No child to show"), visit.tr("Add a child by the code on the invitation, in your profile."))
         catalogues = read.schools.map { Catalogue($0, isOne: read.schools.count == 1) }
-    }
-}
-
-struct ProlongForm {
-    let database: Database
-    let outbox: Outbox
-
-    func prolong(_ visit: Visit) async throws -> Answer {
-        let (loan, today, outbox) = (try visit.uuid("loan"), visit.today, outbox)
-        let isDone = try await database.transaction { tx in try LibraryCounter.prolong(loan, on: today, outbox, in: tx) }
-        return .seeOther(isDone ? "/access/library?done=prolonged" : "/access/library")
     }
 }

@@ -1,0 +1,23 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// A family, or the pupil himself, says that a card was lost or found.
+struct LostCardForm {
+    let database: Database
+    let outbox: Outbox
+
+    func say(_ status: CardStatus, _ visit: Visit) async throws -> Answer {
+        let (card, outbox) = (try visit.uuid("card"), outbox)
+        let change = ChangeCard(card: card, status: status, isByFamily: true)
+        let changed = try await database.transaction { try change.run(in: $0, outbox: outbox) }
+        guard let changed else { throw Problem.notFound }
+        if changed.isBlockedBySchool { return .seeOther("/access/security?done=school") }
+        let done = status == .blocked ? "blocked" : changed.status == .active ? "opened" : "later"
+        return .seeOther("/access/security?done=\(done)")
+    }
+}

@@ -1,0 +1,48 @@
+import Web
+
+/// What the librarian says of a book: when it is new, and when more is said of it.
+struct BookInputs: Inputs, ReadableInput {
+    let title = Input.line("title", .tr("Title"), maximumLength: BookFacts.longest).ifEmpty(.tr("What is the book called?"))
+        .checked(.tr("What is the book called?")) { title, _ in !BookFacts.plain(title).isEmpty }
+    let author = Input.line("author", .tr("Author"), maximumLength: BookFacts.longest).or("")
+    let kind = Input.choice("kind", .tr("Kind"), of: BookFacts.Kind.allCases) { kind in Phrase { $0.kind(of: kind) } }.or(.other)
+    let subject = Input.line("subject", .tr("Subject"), maximumLength: 100, hint: .tr("Of a textbook.")).optional
+    let grades = Input.line("grades", .tr("For class"), maximumLength: 100, hint: .tr("Of a textbook: 7 or 7-9."))
+        .converted(.tr("Write it like 7 or 7-9."), read: { Grades($0) }, written: { $0.text }).optional
+    let year = Input.whole("year", .tr("Year"), in: 1500...2100).explained(.tr("Write a year like 2023.")).optional
+    let isbn = Input.line("isbn", .tr("ISBN"), maximumLength: 100, hint: .tr("A scanner reads it from the back of the book."))
+        .converted(.tr("An ISBN has 13 digits, or 10 in old books."), read: { BookFacts.isbn($0) }, written: { $0 }).optional
+
+    func value(in reader: FormReader, noting errors: inout FieldErrors) -> BookFacts? {
+        let (title, author) = (reader.read(title, noting: &errors), reader.read(author, noting: &errors))
+        let facts = BookFacts(
+            kind: reader[kind] ?? .other, title: title ?? "", author: author ?? "", year: reader.read(year, noting: &errors),
+            isbn: reader.read(isbn, noting: &errors), subject: reader.read(subject, noting: &errors),
+            grades: reader.read(grades, noting: &errors))
+        return errors.messages.isEmpty ? facts : nil
+    }
+
+    /// - Parameter facts: nil for a new book.
+    func fields(in form: FormRenderer, _ facts: BookFacts?) -> [Field] {
+        [
+            form.field(title, facts?.title), form.field(author, facts?.author), form.field(kind, facts?.kind ?? .textbook),
+            form.field(subject, facts?.subject), form.field(grades, facts?.grades), form.field(year, facts?.year),
+            form.field(isbn, facts?.isbn),
+        ]
+    }
+}
+
+/// Which copies come to a book, or how many.
+struct CopyInputs: Inputs {
+    let numbers = Input.text(
+        "numbers", .tr("Inventory numbers"), maximumLength: 500_000,
+        hint: .tr("One after another with commas; 1001-1030 means all of them.")
+    )
+    .converted(
+        .tr("These inventory numbers are too long or too many."), read: { InventoryNumbers.read($0) },
+        written: { $0.joined(separator: ", ") }
+    )
+    .checked(.tr("Not more than 2000 at once.")) { numbers, _ in numbers.count <= InventoryNumbers.most }.or([])
+    let count = Input.whole("copies", .tr("Or how many copies"), in: 0...InventoryNumbers.most, hint: .tr("Where they have no numbers."))
+        .optional
+}

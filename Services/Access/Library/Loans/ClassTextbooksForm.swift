@@ -1,0 +1,50 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// Gives textbooks to a whole class, or takes them back.
+struct ClassTextbooksForm {
+    struct Fields: Inputs {
+        let books = Input.identifier("book").many
+        let until = Input.day("until", .tr("Back by")).within(days: 1...799)
+    }
+
+    static let inputs = Fields()
+    /// Those that come back.
+    static let loans = Input.identifier("loan").many
+    let database: Database
+    let outbox: Outbox
+
+    private func counter(_ record: ClassRecord, _ visit: Visit) -> LibraryCounter {
+        LibraryCounter(school: record.schoolID, librarian: visit.viewer.personID, today: visit.today, now: visit.now, outbox: outbox)
+    }
+
+    private func record(_ visit: Visit) async throws -> ClassRecord {
+        let id = try visit.uuid("class")
+        guard let record = try await database.read({ try Directory.schoolClass(id, in: $0) }) else { throw Problem.notFound }
+        return record
+    }
+
+    func lend(_ visit: Visit) async throws -> Answer {
+        let record = try await record(visit)
+        let (books, until) = try await visit.formReader().read(Self.inputs.books, Self.inputs.until)
+        let counter = counter(record, visit)
+        let count = try await database.transaction { tx in try counter.lend(books, toClass: record.id, until: until, in: tx) }
+        return .seeOther("/access/classes/\(record.id.text)/textbooks?done=lent&count=\(count)")
+    }
+
+    func takeBack(_ visit: Visit) async throws -> Answer {
+        let record = try await record(visit)
+        let (counter, loans) = (counter(record, visit), try await visit.formReader().read(Self.loans))
+        let count = try await database.transaction { tx in
+            // Of this class alone, whatever a form says.
+            let pupils = try Directory.pupils(of: record.id, in: tx).map(\.id)
+            let own = Set(try Loan.open(of: pupils, at: record.schoolID, in: tx).map(\.id))
+            return try counter.takeBack(loans.filter(own.contains), in: tx)
+        }
+        return .seeOther("/access/classes/\(record.id.text)/textbooks?done=back&count=\(count)")
+    }
+}

@@ -1,0 +1,106 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// What is done at the counter.
+struct CounterForm {
+    struct Fields: Inputs {
+        let reader = Input.identifier("reader")
+        let book = Input.lookup("book", .tr("Book"), hint: .tr("Inventory number, ISBN or a word of the title."))
+    }
+
+    static let inputs = Fields()
+    static let copy = Input.lookup("copy", .tr("Inventory number"))
+    let database: Database
+    let outbox: Outbox
+
+    private enum Outcome {
+        case lent(Loan)
+        case next(UUID)
+    }
+
+    private func counter(_ school: UUID, _ visit: Visit) -> LibraryCounter {
+        LibraryCounter(school: school, librarian: visit.viewer.personID, today: visit.today, now: visit.now, outbox: outbox)
+    }
+
+    func lend(_ visit: Visit) async throws -> Answer {
+        let (school, sent) = (try visit.uuid("school"), try await visit.formReader())
+        guard let person = sent[Self.inputs.reader] else { throw Problem.badRequest }
+        let (typed, counter) = (sent.spelling(of: Self.inputs.book), counter(school, visit))
+        // The same form gives out the same book once, also where its first answer was lost.
+        let id = sent.form.newID("loan to \(person.text) of \(typed)", of: school, token: "once", at: visit.now)
+        let nothing = FieldErrors(Self.inputs.book, visit.tr("There is no such book in the catalogue."))
+        let several = FieldErrors(Self.inputs.book, visit.tr("Several books are called so."))
+        let noneFree = FieldErrors(Self.inputs.book, visit.tr("All copies of it are lent."))
+        let lent = visit.tr("This copy is lent already")
+        let outcome = try await database.transaction { tx -> Outcome in
+            guard let reader = try Reader.reader(person, at: school, in: tx), !reader.hasLeft else { throw Problem.notFound }
+            _ = try sent.read(Self.inputs.book)
+            if let known = try Loan.loan(id, in: tx) { return .lent(known) }
+            switch try WantedBook.find(typed, at: school, in: tx) {
+            case .nothing:
+                // The next one in the row has held his card to the reader.
+                if case .reader(let next) = try Reader.find(typed, at: school, in: tx) { return .next(next.id) }
+                throw nothing
+            case .several: throw several
+            case .one(let wanted):
+                do { return .lent(try counter.lend(wanted, to: person, id: id, in: tx)) } catch LibraryCounter.Refused.noneFree {
+                    throw noneFree
+                } catch LibraryCounter.Refused.lent(let holder) {
+                    let name = try Reader.these([holder], at: school, in: tx)[holder]?.name?.listed
+                    throw FieldErrors(Self.inputs.book, "\([lent, name].compactMap(\.self).joined(separator: ": ")).")
+                }
+            }
+        }
+        return switch outcome {
+        case .lent(let loan): there(loan, .lent)
+        case .next(let person): .seeOther("/access/schools/\(school.text)/library?reader=\(person.text)")
+        }
+    }
+
+    /// By the number on the book alone, whoever brings it.
+    func takeBack(_ visit: Visit) async throws -> Answer {
+        let (school, sent) = (try visit.uuid("school"), try await visit.formReader())
+        _ = try sent.read(Self.copy)
+        let (typed, counter) = (sent.spelling(of: Self.copy).trimmingCharacters(in: .whitespacesAndNewlines), counter(school, visit))
+        let nobody = FieldErrors(Self.copy, visit.tr("Nobody has a book with this number."))
+        let loan = try await database.transaction { tx -> Loan in
+            guard let loan = try Loan.open(number: typed, at: school, in: tx) else { throw nobody }
+            try counter.takeBack([loan.id], in: tx)
+            return loan
+        }
+        return there(loan, .back)
+    }
+
+    func takeBackOne(_ visit: Visit) async throws -> Answer {
+        try await change(visit, .back) { counter, loan, tx in try counter.takeBack([loan], in: tx) }
+    }
+
+    func extend(_ visit: Visit) async throws -> Answer {
+        try await change(visit, .extended) { counter, loan, tx in try counter.extend(loan, in: tx) }
+    }
+
+    private func change(
+        _ visit: Visit, _ done: CounterPage.Done,
+        _ act: @escaping @Sendable (LibraryCounter, UUID, borrowing Transaction) throws -> Void
+    ) async throws -> Answer {
+        let id = try visit.uuid("loan")
+        guard let known = try await database.read({ try Loan.loan(id, in: $0) }) else { throw Problem.notFound }
+        let counter = counter(known.schoolID, visit)
+        try await database.transaction { tx in try act(counter, id, tx) }
+        return there(known, done)
+    }
+
+    private func there(_ loan: Loan, _ done: CounterPage.Done) -> Answer {
+        .seeOther("/access/schools/\(loan.schoolID.text)/library?reader=\(loan.personID.text)&done=\(done.rawValue)&loan=\(loan.id.text)")
+    }
+}
+
+extension FormReader {
+    /// A line with all its spaces, for an inventory number is kept as it was written.
+    func spelling(of input: Input<String>) -> String { FormRenderer(for: visit, typed: form).text(input) }
+}

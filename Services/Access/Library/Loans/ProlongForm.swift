@@ -1,0 +1,32 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// A reader, or his family, keeps a book longer.
+struct ProlongForm {
+    /// Says so on the page that follows.
+    static let done = Input.tick("done", value: "prolonged")
+
+    let database: Database
+    let outbox: Outbox
+
+    func prolong(_ visit: Visit) async throws -> Answer {
+        let (loan, today, outbox) = (try visit.uuid("loan"), visit.today, outbox)
+        let isDone = try await database.transaction { tx in try LibraryCounter.prolong(loan, on: today, outbox, in: tx) }
+        return .seeOther(isDone ? "/access/library?done=prolonged" : "/access/library")
+    }
+
+    /// Somebody else's book is none.
+    func prolongOwn(_ visit: Visit) async throws -> Answer {
+        let (loan, person, today, outbox) = (try visit.uuid("loan"), visit.viewer.personID, visit.today, outbox)
+        let isDone = try await database.transaction { tx -> Bool in
+            guard try Loan.person(of: loan, in: tx) == person else { throw Problem.notFound }
+            return try LibraryCounter.prolong(loan, on: today, outbox, in: tx)
+        }
+        return .seeOther(isDone ? "/access/my-books?done=prolonged" : "/access/my-books")
+    }
+}

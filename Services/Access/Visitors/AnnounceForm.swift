@@ -1,0 +1,47 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Somebody of the staff announces a visitor, or takes it back.
+struct AnnounceForm {
+    static let inputs = VisitorInputs()
+    /// The first of his schools when it names none of them.
+    static let school = Input.identifier("school", .tr("School")).optional
+    let database: Database
+
+    /// Where somebody works, class teachers too.
+    static func schools(of viewer: Viewer, in tx: borrowing Transaction) throws -> [SchoolRecord] {
+        let places = try Directory.places(of: viewer, .announceVisitors, in: tx)
+        return try Directory.schools(Array(Set(places.map(\.schoolID))), in: tx)
+    }
+
+    func announce(_ visit: Visit) async throws -> Answer {
+        let (reader, viewer, now, id) = (try await visit.formReader(), visit.viewer, visit.now, UUID.v7(at: visit.now))
+        let chosen: UUID? = reader[Self.school]
+        try await database.transaction { tx in
+            let schools = try Self.schools(of: viewer, in: tx)
+            guard let school = schools.first(where: { $0.id == chosen }) ?? schools.first else { throw Problem.notFound }
+            let facts = try Self.inputs.facts(in: reader, own: viewer.personID, among: Hosts(at: school.id, in: tx))
+            try AnnounceVisitor(school: school.id, facts: facts, by: viewer.personID).run(id, at: now, in: tx)
+        }
+        // The guard's page has him at once.
+        await AccessService.passagesHeard.tellAll(database)
+        return .seeOther("\(OwnVisitorsPage.address)/\(id.text)/pass")
+    }
+
+    /// Somebody else's visitor is none.
+    func cancel(_ visit: Visit) async throws -> Answer {
+        let (id, viewer, today, now) = (try visit.uuid("visitor"), visit.viewer, visit.today, visit.now)
+        try await database.transaction { tx in
+            guard let visitor = try Visitor.visitor(id, on: today, in: tx), try visitor.concerns(viewer, in: tx) else {
+                throw Problem.notFound
+            }
+            try AnnounceVisitor.cancel(id, at: now, in: tx)
+        }
+        await AccessService.passagesHeard.tellAll(database)
+        return .seeOther("\(OwnVisitorsPage.address)?done=cancelled")
+    }
+}

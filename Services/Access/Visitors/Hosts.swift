@@ -1,0 +1,34 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// Whom of the staff somebody means who types a name.
+struct Hosts: Sendable {
+    enum Found: Sendable, Equatable {
+        case one(UUID), several, nobody
+    }
+
+    private let staff: [PersonRecord]
+
+    init(at school: UUID, in tx: borrowing Transaction) throws {
+        staff = try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: tx)
+    }
+
+    /// To choose from while typing.
+    var names: [String] { staff.map { $0.name.full } }
+
+    subscript(person: UUID) -> PersonName? { staff.first { $0.id == person }?.name }
+
+    func find(_ typed: String) -> Found {
+        let words = BookFacts.plain(typed).split(separator: " ")
+        let alike = staff.filter { person in
+            let parts = BookFacts.plain(person.name.full).split(separator: " ")
+            return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
+        }
+        let exact = alike.filter { BookFacts.plain($0.name.full) == words.joined(separator: " ") }
+        let meant = exact.isEmpty ? alike : exact
+        return meant.count > 1 ? .several : meant.first.map { Found.one($0.id) } ?? .nobody
+    }
+}

@@ -1,0 +1,80 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// What the guard does with visitors.
+struct VisitorDeskForm {
+    static let inputs = VisitorInputs()
+    static let pass = Input.lookup(
+        "pass", .tr("Number of the pass or name"),
+        hint: .tr("Hold the picture on the pass to the reader, or type. Who is inside goes out by it."))
+
+    let database: Database
+    let outbox: Outbox
+
+    private func admit(_ visitor: UUID, _ visit: Visit) -> AdmitVisitor {
+        AdmitVisitor(visitor: visitor, gateGuard: visit.viewer.personID, today: visit.today, now: visit.now, outbox: outbox)
+    }
+
+    /// Somebody stands there whom nobody has announced: he is written down and let in at once, and his host is told.
+    func write(_ visit: Visit) async throws -> Answer {
+        let (school, reader, id) = (try visit.uuid("school"), try await visit.formReader(), UUID.v7(at: visit.now))
+        let admit = admit(id, visit)
+        let outcome = try await database.transaction { tx -> AdmitVisitor.Outcome in
+            let facts = try Self.inputs.facts(in: reader, own: nil, among: Hosts(at: school, in: tx))
+            try AnnounceVisitor(school: school, facts: facts, by: admit.gateGuard).run(id, at: admit.now, in: tx)
+            return try admit.letIn(in: tx)
+        }
+        return await there(school, id, outcome)
+    }
+
+    /// A pass is held to the reader, or a name is typed.
+    func touch(_ visit: Visit) async throws -> Answer {
+        let (school, typed, today) = (try visit.uuid("school"), try await visit.formReader().read(Self.pass), visit.today)
+        let nobody = FieldErrors(Self.pass, visit.tr("Nobody with this number or name is expected today."))
+        let several = FieldErrors(Self.pass, visit.tr("Several people are called so: write surname and name."))
+        let visitors = try await database.read { try Visitor.all(at: school, on: today, in: $0) }
+        let meant = Self.find(typed, among: visitors)
+        guard let visitor = meant.first else { throw nobody }
+        guard meant.count == 1 else { throw several }
+        let admit = admit(visitor.id, visit)
+        let outcome = try await database.transaction { try admit.touch(in: $0) }
+        return await there(school, visitor.id, outcome)
+    }
+
+    static func find(_ typed: String, among visitors: [Visitor]) -> [Visitor] {
+        let digits = typed.groupedDigits
+        if let one = visitors.first(where: { $0.number == digits }) { return [one] }
+        let words = BookFacts.plain(typed).split(separator: " ")
+        guard !words.isEmpty else { return [] }
+        return visitors.filter { visitor in
+            let parts = BookFacts.plain(visitor.facts.name).split(separator: " ")
+            return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
+        }
+    }
+
+    func letIn(_ visit: Visit) async throws -> Answer { try await act(visit) { try $0.letIn(in: $1) } }
+
+    func letOut(_ visit: Visit) async throws -> Answer { try await act(visit) { try $0.letOut(in: $1) } }
+
+    private func act(
+        _ visit: Visit, _ act: @escaping @Sendable (AdmitVisitor, borrowing Transaction) throws -> AdmitVisitor.Outcome
+    ) async throws -> Answer {
+        let id = try visit.uuid("visitor")
+        let admit = admit(id, visit)
+        let (school, outcome) = try await database.transaction { tx -> (UUID, AdmitVisitor.Outcome) in
+            guard let school = try Visitor.school(of: id, in: tx) else { throw Problem.notFound }
+            return (school, try act(admit, tx))
+        }
+        return await there(school, id, outcome)
+    }
+
+    private func there(_ school: UUID, _ visitor: UUID, _ outcome: AdmitVisitor.Outcome) async -> Answer {
+        // The list of who is inside has him too.
+        await AccessService.passagesHeard.tellAll(database)
+        return .seeOther("/access/schools/\(school.text)/visitors?done=\(outcome.rawValue)&visitor=\(visitor.text)")
+    }
+}

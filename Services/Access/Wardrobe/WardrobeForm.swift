@@ -1,0 +1,53 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The attendant takes a coat or gives it back, and says how many hooks there are.
+struct WardrobeForm {
+    static let who = Input.lookup("who", .tr("Card or name"), hint: .tr("The first time it gives a hook, the next time it frees it."))
+    static let hooks = Input.whole("hooks", .tr("How many hooks there are"), in: 1...Wardrobe.mostHooks)
+
+    let database: Database
+
+    func touch(_ visit: Visit) async throws -> Answer {
+        let (school, typed, now) = (try visit.uuid("school"), try await visit.formReader().read(Self.who), visit.now)
+        let nobody = FieldErrors(Self.who, visit.tr("Nobody here has this card or name."))
+        let several = FieldErrors(Self.who, visit.tr("Several people are called so: write surname and name."))
+        let full = FieldErrors(Self.who, visit.tr("All hooks are taken."))
+        let (person, touched) = try await database.transaction { tx -> (UUID, Wardrobe.Touched) in
+            let wardrobe = Wardrobe(school: school)
+            switch try Reader.find(typed, at: school, in: tx) {
+            case .reader(let reader): return (reader.id, try wardrobe.touch(reader.id, at: now, in: tx))
+            case .several: throw several
+            case .schoolClass, .nobody:
+                // Whoever has left the school takes his coat along.
+                guard let gone = UUID(uuidString: typed), try wardrobe.coats(in: tx).contains(where: { $0.person == gone })
+                else { throw nobody }
+                return (gone, try wardrobe.touch(gone, at: now, in: tx))
+            }
+        }
+        let there = "/access/schools/\(school.text)/wardrobe?who=\(person.text)"
+        switch touched {
+        case .hung(let hook): return .seeOther("\(there)&done=hung&hook=\(hook)")
+        case .gone(let hook): return .seeOther("\(there)&done=gone" + (hook.map { "&hook=\($0)" } ?? ""))
+        case .full: throw full
+        }
+    }
+
+    func set(_ visit: Visit) async throws -> Answer {
+        let (school, hooks) = (try visit.uuid("school"), try await visit.formReader().read(Self.hooks))
+        try await database.transaction { tx in try Wardrobe(school: school).set(hooks: hooks, in: tx) }
+        return .seeOther("/access/schools/\(school.text)/wardrobe")
+    }
+
+    func add(to book: inout RouteBook) {
+        let (form, database, school) = (self, database, RouteSubject.school(parameter: "school"))
+        let path = "/access/schools/{school}/wardrobe"
+        book.page(path, .watchGate, about: school, inputs: WardrobePage.query) { try await WardrobePage(for: $0, database) }
+        let again: @Sendable (Visit, FieldErrors) async throws -> WardrobePage = { try await WardrobePage(for: $0, database, wrong: $1) }
+        book.form(path, .watchGate, about: school, inputs: Self.who, again: again) { try await form.touch($0) }
+        book.form(path + "/hooks", .watchGate, about: school, inputs: Self.hooks, again: again) { try await form.set($0) }
+    }
+}
