@@ -60,14 +60,14 @@ struct CanteenRoutes {
             again: { visit, errors in try await KitchenPage(for: visit, database, typed: visit.form(), errors: errors) }
         ) { try await kitchen.lend($0) }
         let rations = RationsForm(database: database)
-        book.page("/canteen/rations", .editMenu, about: .anySchool) { try await RationsPage(for: $0, database) }
+        book.page("/canteen/rations", .editMenu, about: .anySchool, inputs: Input.saved) { try await RationsPage(for: $0, database) }
         let subsidised = SubsidyRationsForm(database: database)
-        book.post("/canteen/rations", .editMenu, about: .anySchool) { try await subsidised.save($0) }
-        book.page("/canteen/classes/{class}/rations", .requestClassMeals, about: .schoolClass(parameter: "class")) {
+        book.post("/canteen/rations", .editMenu, about: .anySchool, inputs: SubsidyRationsForm.inputs) { try await subsidised.save($0) }
+        book.page("/canteen/classes/{class}/rations", .requestClassMeals, about: .schoolClass(parameter: "class"), inputs: Input.saved) {
             try await ClassRationsPage(for: $0, database)
         }
         book.form(
-            "/canteen/classes/{class}/rations", .requestClassMeals, about: .schoolClass(parameter: "class"),
+            "/canteen/classes/{class}/rations", .requestClassMeals, about: .schoolClass(parameter: "class"), inputs: RationsForm.inputs,
             again: { try await ClassRationsPage(for: $0, database, wrong: $1) }
         ) { try await rations.choose($0) }
         requests(in: &book)

@@ -38,7 +38,7 @@ extension DietPage {
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
-        let typed: Form? = try await wrong.messages.isEmpty ? nil : visit.form()
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), DietForm.inputs)
         let isWithheld = try await database.read { try HealthConsent.isTakenBack(for: child, in: $0) }
         let read = try await database.read { tx -> (ChildRecord, [Diet], [UUID: PersonRecord], mayChange: Bool, isNurse: Bool)? in
             guard let record = try Directory.child(child, in: tx) else { return nil }
@@ -79,67 +79,8 @@ extension DietPage {
                         decision: visit.tr("It is over")) : nil)
         }
         hasDiets = !diets.isEmpty
-        once = typed?["id"] ?? UUID.v7(at: visit.now).text
-        let kind = typed?["kind"] ?? Diet.Kind.allergy.rawValue
-        fields = [
-            .choice(
-                "kind", visit.tr("What is it"),
-                [
-                    .init(Diet.Kind.allergy.rawValue, visit.tr("An allergy: must not eat"), isChosen: kind == Diet.Kind.allergy.rawValue),
-                    .init(Diet.Kind.diet.rawValue, visit.tr("A diet: eats otherwise"), isChosen: kind == Diet.Kind.diet.rawValue),
-                ]),
-            .text(
-                "what", visit.tr("Products or diet"), value: typed?["what"] ?? "",
-                hint: visit.tr("In words that a cook and a cashier understand: nuts, gluten."),
-                wrong: wrong["what"], most: KeepDiet.longest, isRequired: true),
-            .day("until", visit.tr("Until when"), value: typed?["until"] ?? "", hint: visit.tr("Empty: for good."), wrong: wrong["until"]),
-        ]
-    }
-}
-
-struct DietForm {
-    let database: Database
-
-    func say(_ visit: Visit) async throws -> Answer {
-        let child = try visit.uuid("child")
-        let form = try await visit.form()
-        let what = (form["what"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        let until = form["until"].flatMap { Day($0) }
-        var errors = FieldErrors()
-        if what.isEmpty || what.count > KeepDiet.longest { errors["what"] = visit.tr("Say what it is, in up to 120 letters.") }
-        if let text = form["until"], !text.isEmpty, until.map({ $0 < visit.today }) ?? true {
-            errors["until"] = visit.tr("A day that is still to come, or nothing.")
-        }
-        try errors.throwIfAny()
-        guard let kind = form["kind"].flatMap(Diet.Kind.init(rawValue:)) else { throw Problem.badRequest }
-        let id = form.newID("diet", of: child, at: visit.now)
-        let tooMany = FieldErrors(["what": visit.tr("There are too many already: say in one what belongs together.")])
-        try await database.transaction { tx in
-            do {
-                try keep(child, visit, in: tx).say(id, kind, what, until: until, in: tx, at: visit.now)
-            } catch KeepDiet.Refused.tooMany {
-                throw tooMany
-            } catch KeepDiet.Refused.noConsent {
-                throw FieldErrors(["what": DietPage.noConsent(visit)])
-            }
-        }
-        return .seeOther("/canteen/children/\(child.text)/diet")
-    }
-
-    func confirm(_ visit: Visit) async throws -> Answer {
-        let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
-        try await database.transaction { tx in try keep(child, visit, in: tx).confirm(diet, in: tx, at: visit.now) }
-        return .seeOther(visit.query("from") == "all" ? "/canteen/diets" : "/canteen/children/\(child.text)/diet")
-    }
-
-    func end(_ visit: Visit) async throws -> Answer {
-        let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
-        try await database.transaction { tx in try keep(child, visit, in: tx).end(diet, in: tx, at: visit.now) }
-        return .seeOther("/canteen/children/\(child.text)/diet")
-    }
-
-    private func keep(_ child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> KeepDiet {
-        let isNurse = try Directory.decide(visit.viewer, .confirmDiets, about: .child(child), on: visit.today, in: tx) == .allowed
-        return KeepDiet(child: child, by: visit.viewer.personID, isNurse: isNurse)
+        let token: UUID? = form.reader?[inputs.token]
+        once = (token ?? UUID.v7(at: visit.now)).text
+        fields = [form.field(inputs.kind, .allergy), form.field(inputs.what), form.field(inputs.until)]
     }
 }

@@ -13,9 +13,12 @@ extension CanteenRoutes {
         book.page("/canteen/diets/waiting", .confirmDiets, about: .anySchool) { try await DietsWaitingPage(for: $0, database) }
         book.page("/canteen/children/{child}/diet", .seeDiet, about: child) { try await DietPage(for: $0, database) }
         book.form(
-            "/canteen/children/{child}/diet", .setDiet, about: child, again: { try await DietPage(for: $0, database, wrong: $1) }
+            "/canteen/children/{child}/diet", .setDiet, about: child, inputs: DietForm.inputs,
+            again: { try await DietPage(for: $0, database, wrong: $1) }
         ) { try await form.say($0) }
-        book.post("/canteen/children/{child}/diet/{diet}/confirmation", .confirmDiets, about: child) { try await form.confirm($0) }
+        book.post("/canteen/children/{child}/diet/{diet}/confirmation", .confirmDiets, about: child, inputs: DietForm.isFromList) {
+            try await form.confirm($0)
+        }
         book.post("/canteen/children/{child}/diet/{diet}/end", .setDiet, about: child) { try await form.end($0) }
     }
 }

@@ -1,6 +1,5 @@
 import Directory
 import Foundation
-import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -43,17 +42,19 @@ struct FederalPage: Page {
     let pauseFields: [Field]
     let approval: [Field]
     let questions: [Field]
+    /// Whether one of the answers has to be corrected.
+    let isIndexRefused: Bool
 }
 
 extension FederalPage {
     /// Two weeks back, for what the robot compares, and a week ahead.
     private static let (back, ahead) = (14, 7)
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), FederalForm.index)
         let read = try await database.read { tx in try Reading(visit, in: tx) }
         title = visit.tr("Files for the monitoring")
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         folder = FoodFolder.path("", of: read.school.id)
         func file(_ name: String) -> File { File(name: name, address: FoodFolder.path(name, of: read.school.id)) }
         rows = read.days.reversed().map { one in
@@ -76,26 +77,13 @@ extension FederalPage {
             Pause(days: visit.format.days($0.first, $0.last), endAddress: "\(Self.path)/breaks/\($0.first)/end")
         }
         hasPauses = !pauses.isEmpty
-        pauseFields = [
-            .day("from", visit.tr("First day without meals"), value: typed?["from"] ?? "", wrong: wrong?["from"], isRequired: true),
-            .day("until", visit.tr("Last day without meals"), value: typed?["until"] ?? "", wrong: wrong?["until"], isRequired: true),
-        ]
-        func said(_ name: String) -> String { read.index[name] ?? "" }
-        approval = [
-            .text(
-                "position", visit.tr("Who approved the cyclic menu: position"), value: said("position"), placeholder: "директор", most: 120),
-            .text("approver", visit.tr("His name"), value: said("approver"), most: 120),
-            .day("valid", visit.tr("The menu holds from"), value: said("from")),
-        ]
-        questions =
-            FoodIndexFile.rows.compactMap { row in
-                row.question.map { .text("C\(row.row)", visit.tr($0), value: said("C\(row.row)"), most: FederalForm.longest) }
-            } + [
-                .choice(
-                    "waste", visit.tr("How much is thrown away"),
-                    [.init("", "–", isChosen: said("waste").isEmpty)]
-                        + FoodIndexFile.waste.map { .init("\($0.0)", $0.1, isChosen: said("waste") == "\($0.0)") })
-            ]
+        let pause = FederalForm.pause
+        pauseFields = [form.field(pause.first), form.field(pause.last)]
+        func field(_ input: Input<String>) -> Field { form.field(input, read.index[input.name]) }
+        approval = [field(inputs.position), field(inputs.approver), form.field(inputs.validFrom, read.index["from"].flatMap { Day($0) })]
+        let shares = FoodIndexFile.waste.map { (value: "\($0.0)", title: $0.1) }
+        questions = inputs.questions.map(field) + [form.field(inputs.waste, read.index[inputs.waste.name], among: shares, blank: "–")]
+        isIndexRefused = (approval + questions).contains { $0.wrong != nil }
     }
 
     private struct Reading: Sendable {
@@ -121,72 +109,5 @@ extension FederalPage {
             }.map { "tm\(today.year)\($0.rawValue).xlsx" }
             files = menus + (cycle.weeks > 0 ? ["kp\(today.year).xlsx"] : []) + (index.isThere ? ["findex.xlsx"] : [])
         }
-    }
-}
-
-/// What the kitchen tells the monitoring beside its menus.
-struct FederalForm {
-    static let longest = 300
-
-    let database: Database
-
-    func pause(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        var errors = FieldErrors()
-        let (from, until) = (form["from"].flatMap { Day($0) }, form["until"].flatMap { Day($0) })
-        if from == nil { errors["from"] = visit.tr("Which day is it?") }
-        if until == nil { errors["until"] = visit.tr("Which day is it?") }
-        try errors.throwIfAny()
-        guard let from, let until else { throw errors }
-        guard from <= until, from.days(until: until) < 200 else {
-            throw FieldErrors(["until": visit.tr("The last day comes after the first.")])
-        }
-        try await database.transaction { tx in
-            try MealCalendar.add(
-                .init(first: from, last: until), for: school(visit, in: tx).id, by: visit.viewer.personID, in: tx, at: visit.now)
-        }
-        return .seeOther(FederalPage.path + "?saved=1")
-    }
-
-    func endPause(_ visit: Visit) async throws -> Answer {
-        guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
-        try await database.transaction { tx in try MealCalendar.end(from: day, for: school(visit, in: tx).id, in: tx) }
-        return .seeOther(FederalPage.path)
-    }
-
-    func answer(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        var answers: [String: String] = [:]
-        let names = FoodIndexFile.rows.filter { $0.question != nil }.map { "C\($0.row)" } + ["position", "approver"]
-        for name in names {
-            let text = (form[name] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ").prefix(Self.longest)
-            if !text.isEmpty { answers[name] = String(text) }
-        }
-        if let day = form["valid"].flatMap({ Day($0) }) { answers["from"] = day.iso }
-        if let waste = form["waste"], FoodIndexFile.waste.contains(where: { "\($0.0)" == waste }) { answers["waste"] = waste }
-        let index = FoodIndex(answers: answers)
-        try await database.transaction { tx in
-            try index.save(for: school(visit, in: tx).id, by: visit.viewer.personID, in: tx, at: visit.now)
-        }
-        return .seeOther(FederalPage.path + "?saved=1")
-    }
-
-    private func school(_ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord {
-        guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
-        return school
-    }
-}
-
-extension CanteenRoutes {
-    /// What the federal monitoring reads, and the kitchen's page about it.
-    func federal(in book: inout RouteBook) {
-        let database = database
-        let form = FederalForm(database: database)
-        let again: @Sendable (Visit, FieldErrors) async throws -> FederalPage = { try await FederalPage(for: $0, database, wrong: $1) }
-        book.open(.get, "/canteen/food/{school}/{file}") { try await FoodFolder.file($0, database) }
-        book.page(FederalPage.path, .editMenu, about: .anySchool) { try await FederalPage(for: $0, database) }
-        book.form(FederalPage.path + "/breaks", .editMenu, about: .anySchool, again: again) { try await form.pause($0) }
-        book.post(FederalPage.path + "/breaks/{day}/end", .editMenu, about: .anySchool) { try await form.endPause($0) }
-        book.post(FederalPage.path + "/index", .editMenu, about: .anySchool) { try await form.answer($0) }
     }
 }

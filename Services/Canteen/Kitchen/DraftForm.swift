@@ -8,21 +8,41 @@ import Web
 
 /// What the kitchen does with a day's draft.
 struct DraftForm {
-    /// More dishes than this has no meal.
-    static let rows = 14
+    struct CycleFields: Inputs {
+        let day = CanteenInputs.day
+        /// The one that falls on the day when it is empty.
+        let number = Input.whole("number", .tr("Day of the cycle"), in: 1...1000)
+            .explained(.tr("The cyclic menu has nothing for this day.")).optional
+    }
 
+    struct UploadFields: Inputs {
+        /// Whose draft gets a day's menu; tomorrow's when it is empty.
+        let day = CanteenInputs.day.optional
+        let ration = Input.line("ration", .tr("Ration"), maximumLength: 80).ifEmpty(.tr("For whom is it? For example: 1-4 классы."))
+            .assisted(placeholder: .verbatim("1-4 классы"))
+        let list = Input.file(
+            "list", .tr("File"), accept: ".xlsx,.ods,.xls,.csv,text/csv",
+            hint: .tr(
+                "tm2026-sm.xlsx of any school, a day's menu for this draft, or a table: day_no, meal, dish, yield_g, price_rub, kcal, recipe_no."
+            ))
+    }
+
+    static let cycle = CycleFields()
+    static let meal = MealInputs()
+    static let upload = UploadFields()
     let database: Database
     let outbox: Outbox
 
     /// Takes a day of the cyclic menu; what the draft had is replaced.
     func compose(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let day = form["day"].flatMap({ Day($0) }) else { throw Problem.badRequest }
+        let reader = try await visit.formReader()
+        guard let day = reader[Self.cycle.day] else { throw Problem.badRequest }
+        let chosen = try reader.read(Self.cycle.number)
         let none = FieldErrors(["form": visit.tr("The cyclic menu has nothing for this day.")])
         try await database.transaction { tx in
             let school = try self.school(visit, in: tx)
             let cycle = try CyclicMenu.of(school.id, in: tx)
-            let number = form["number"].flatMap { Int($0) } ?? cycle.number(of: day) ?? 0
+            let number = chosen ?? cycle.number(of: day) ?? 0
             guard let meals = cycle.days[number], !meals.isEmpty else { throw none }
             try MenuDraft(meals: meals).save(school.id, on: day, by: visit.viewer.personID, in: tx, at: visit.now)
         }
@@ -31,11 +51,10 @@ struct DraftForm {
 
     /// Saves one meal in the draft; the first change of a published day makes one.
     func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let day = form["day"].flatMap({ Day($0) }), let key = form["key"] else { throw Problem.badRequest }
-        let isDropped = form["drop"] != nil
-        let typed = isDropped ? nil : try Self.meal(form, visit)
-        let twice = FieldErrors(["meal": visit.tr("This ration has this meal already.")])
+        let (reader, inputs) = (try await visit.formReader(), Self.meal)
+        guard let day = reader[inputs.day], reader.has(inputs.key), let key = reader[inputs.key] else { throw Problem.badRequest }
+        let typed = reader.has(inputs.drop) ? nil : try inputs.meal(in: reader)
+        let twice = FieldErrors([MealInputs.whole: visit.tr("This ration has this meal already.")])
         try await database.transaction { tx in
             let school = try self.school(visit, in: tx)
             var draft =
@@ -61,36 +80,8 @@ struct DraftForm {
         return .seeOther("\(DraftPage.path)?day=\(day)&saved=1")
     }
 
-    private static func meal(_ form: Form, _ visit: Visit) throws -> DraftMeal {
-        func text(_ name: String) -> String { (form[name] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ") }
-        var errors = FieldErrors()
-        var dishes: [DraftDish] = []
-        for row in 0..<rows {
-            let (name, price) = (text("dish-\(row)"), text("price-\(row)"))
-            if name.isEmpty {
-                if !price.isEmpty { errors["price-\(row)"] = visit.tr("Which dish is it?") }
-                continue
-            }
-            let sum = Money(price)
-            if !price.isEmpty, sum.map({ $0 < .zero }) ?? true { errors["price-\(row)"] = visit.tr("A price like 34,50.") }
-            var dish = DraftDish(
-                name: String(name.prefix(200)), yieldGrams: String(text("grams-\(row)").prefix(20)), price: sum,
-                kilocalories: DraftDish.amount(text("kcal-\(row)")), recipe: String(text("recipe-\(row)").prefix(40)),
-                allergens: String(text("allergens-\(row)").prefix(120)))
-            if !dish.take(nutrients: text("nutrients-\(row)")) {
-                errors["nutrients-\(row)"] = visit.tr("Three numbers, like 5,2/7,1/30.")
-            }
-            dishes.append(dish)
-        }
-        if dishes.isEmpty { errors["meal"] = visit.tr("A meal has at least one dish.") }
-        guard let kind = form["kind"].flatMap(MealKind.init(rawValue:)) else { throw Problem.badRequest }
-        try errors.throwIfAny()
-        return DraftMeal(kind: kind, ration: String(text("ration").prefix(80)), shift: String(text("shift").prefix(80)), dishes: dishes)
-    }
-
     func publish(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let day = form["day"].flatMap({ Day($0) }) else { throw Problem.badRequest }
+        guard let day = try await visit.formReader()[CanteenInputs.day] else { throw Problem.badRequest }
         do {
             try await database.transaction { [outbox] tx in
                 try PublishMenu(school: self.school(visit, in: tx).id, day: day).run(in: tx, outbox: outbox, at: visit.now)
@@ -115,23 +106,15 @@ struct DraftForm {
 
     /// A ration's cyclic menu, as a list.
     func load(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let ration = (form["ration"] ?? "").trimmingCharacters(in: .whitespaces)
-        var errors = FieldErrors()
-        if ration.isEmpty { errors["ration"] = visit.tr("For whom is it? For example: 1-4 классы.") }
-        if ration.count > 80 { errors["ration"] = visit.tr("A name of up to 80 letters.") }
-        let upload = form.file("list")
-        let bytes = upload?.content ?? Data()
-        if errors.messages.isEmpty, let file = try? await TableFile.read(bytes, name: upload?.name ?? ""), file.form != .text {
-            return try await take(file, ration: ration, for: form["day"].flatMap { Day($0) }, visit)
+        let (reader, inputs) = (try await visit.formReader(), Self.upload)
+        let (ration, upload) = try reader.read(inputs.ration, inputs.list)
+        if let file = try? await TableFile.read(upload.content, name: upload.name), file.form != .text {
+            return try await take(file, ration: ration, for: reader[inputs.day], visit)
         }
-        let text = String(validating: bytes, as: UTF8.self) ?? Windows1251.decode(bytes)
+        let text = String(validating: upload.content, as: UTF8.self) ?? Windows1251.decode(upload.content)
         let list = CycleList(CSVTable(text ?? ""), ration: ration)
-        if list.days.isEmpty || !list.bad.isEmpty {
-            errors["list"] =
-                list.bad.first.map { visit.tr("Line %@ cannot be read. Nothing was changed.", $0.line) } ?? visit.tr("The list is empty.")
-        }
-        try errors.throwIfAny()
+        if let bad = list.bad.first { throw FieldErrors(inputs.list, visit.tr("Line %@ cannot be read. Nothing was changed.", bad.line)) }
+        if list.days.isEmpty { throw FieldErrors(inputs.list, visit.tr("The list is empty.")) }
         try await database.transaction { tx in
             try CyclicMenu.replace(ration, with: list.days, school: self.school(visit, in: tx).id, in: tx)
         }
@@ -141,7 +124,7 @@ struct DraftForm {
     /// A file in a form of the federal monitoring: the cyclic menu, or a day's, which goes into the draft of the day that the page shows.
     private func take(_ file: TableFile, ration: String, for day: Day?, _ visit: Visit) async throws -> Answer {
         guard let menu = FederalMenu((try? file.grids()) ?? [], ration: ration) else {
-            throw FieldErrors(["list": visit.tr("This is neither a cyclic menu nor a day's menu in the form of the monitoring.")])
+            throw FieldErrors(Self.upload.list, visit.tr("This is neither a cyclic menu nor a day's menu in the form of the monitoring."))
         }
         let target = day ?? visit.today + 1
         try await database.transaction { tx in

@@ -19,6 +19,9 @@ struct DraftPage: Page {
         /// What is wrong with the price that was typed.
         let wrong: String?
         let wrongNutrients: String?
+        /// The name as the table draws it, and the cells behind it.
+        let head: Field
+        let cells: [Field]
     }
 
     struct Block: Encodable, Sendable, Equatable {
@@ -60,12 +63,22 @@ struct DraftPage: Page {
     let alarm: String?
     let upload: [Field]
     let list: Field
+    /// Whether the file or its ration has to be corrected.
+    let isUploadRefused: Bool
 }
 
 extension DraftPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let asked = typed?["day"].flatMap { Day($0) } ?? visit.day("day")
+    struct Query: Inputs {
+        let day = CanteenInputs.day
+        let saved = Input.saved
+        let published = Input.tick("published", value: "1")
+    }
+
+    static let query = Query()
+
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+        let (form, fresh) = (try await FormRenderer(for: visit, errors: wrong), FormRenderer(for: visit, typed: nil))
+        let asked = form.reader?[Self.query.day] ?? visit.query(Self.query.day)
         let read = try await database.read { tx in try Reading(asked, visit, in: tx) }
         let (day, today) = (read.day, read.school.zone.day(of: visit.now))
         title = visit.tr("Menu of the day")
@@ -74,7 +87,7 @@ extension DraftPage {
         days = Pager(
             visit.tr("Day"), visit.format.longDate(day), before: "\(Self.path)?day=\(day - 1)", visit.tr("The day before"),
             after: "\(Self.path)?day=\(day + 1)", visit.tr("The day after"))
-        dayField = .day("day", visit.tr("Another day"), value: day.iso)
+        dayField = fresh.field(Self.query.day.optional, day, label: visit.tr("Another day"))
         isOver = day < today
         let meals = read.draft?.meals ?? read.published
         hasMeals = !meals.isEmpty
@@ -82,21 +95,18 @@ extension DraftPage {
             read.draft != nil
             ? .wait(visit.tr("draft: only the kitchen sees it"))
             : meals.isEmpty ? .plain(visit.tr("no menu")) : .plain(visit.tr("published"))
-        let edited = typed?["key"]
+        // Forms of this page share names: only the one that was sent is shown again. A meal that is gone meanwhile returns as a new one.
+        let key = DraftForm.meal.key
+        let edited: String? = form.reader.flatMap { $0.has(key) ? $0[key] : nil }
+        let isNewEdited = edited != nil && !meals.contains { $0.key == edited }
         blocks =
-            meals.enumerated().map { index, meal in
-                Self.block(meal, index, edited == meal.key ? typed : nil, edited == meal.key ? wrong : nil, visit)
-            }
-            + (isOver ? [] : [Self.block(nil, meals.count, edited == "" ? typed : nil, edited == "" ? wrong : nil, visit)])
+            meals.enumerated().map { index, meal in Block(meal, index, edited == meal.key ? form : fresh) }
+            + (isOver && !isNewEdited ? [] : [Block(nil, meals.count, isNewEdited ? form : fresh)])
         known = isOver ? [] : read.known
-        let number = read.cycle.number(of: day)
-        cycle = number.map { number in
-            .choice(
-                "number", visit.tr("Day of the cycle"),
-                read.cycle.days.keys.sorted().map { one in
-                    .init("\(one)", visit.tr("week %@, day %@", (one - 1) / 5 + 1, (one - 1) % 5 + 1), isChosen: one == number)
-                })
+        let numbers: [(value: Int?, title: String)] = read.cycle.days.keys.sorted().map {
+            ($0, visit.tr("week %@, day %@", ($0 - 1) / 5 + 1, ($0 - 1) % 5 + 1))
         }
+        cycle = read.cycle.number(of: day).map { fresh.field(DraftForm.cycle.number, $0, among: numbers) }
         let unequal = read.draft?.unequalPrices ?? []
         hint = unequal.isEmpty ? nil : visit.tr("The same portion has different prices: %@.", unequal.joined(separator: ", "))
         canPublish = !isOver && read.draft != nil && hasMeals
@@ -107,62 +117,16 @@ extension DraftPage {
                 id: "discard", button: visit.tr("Drop the draft"), heading: visit.tr("Drop what was changed?"),
                 sentence: visit.tr("The published menu stays as it is."), action: "\(Self.path)/\(day)/end", decision: visit.tr("Drop"))
         saved =
-            visit.query("published") == nil
-            ? visit.query("saved") == nil ? nil : visit.tr("Saved in the draft") : visit.tr("Published: families and classes see it")
-        alarm = wrong?["form"]
-        upload = [
-            .text(
-                "ration", visit.tr("Ration"), value: typed?["ration"] ?? "", wrong: edited == nil ? wrong?["ration"] : nil,
-                placeholder: "1-4 классы", most: 80, isRequired: true, id: "cycle-ration")
-        ]
-        list = .file(
-            "list", visit.tr("File"), accept: ".xlsx,.ods,.xls,.csv,text/csv",
-            hint: visit.tr(
-                "tm2026-sm.xlsx of any school, a day's menu for this draft, or a table: day_no, meal, dish, yield_g, price_rub, kcal, recipe_no."
-            ), wrong: wrong?["list"],
-            isRequired: true)
+            visit.isAsked(Self.query.published)
+            ? visit.tr("Published: families and classes see it") : visit.isAsked(Self.query.saved) ? visit.tr("Saved in the draft") : nil
+        alarm = wrong["form"] ?? wrong[DraftForm.cycle.number]
+        let uploaded = edited == nil ? form : fresh
+        upload = [uploaded.field(DraftForm.upload.ration, id: "cycle-ration")]
+        list = uploaded.field(DraftForm.upload.list)
+        isUploadRefused = (upload + [list]).contains { $0.wrong != nil }
     }
 
     static let path = "/canteen/kitchen/day"
-
-    private static func block(_ meal: DraftMeal?, _ index: Int, _ typed: Form?, _ wrong: FieldErrors?, _ visit: Visit) -> Block {
-        let kind = typed?["kind"].flatMap(MealKind.init(rawValue:)) ?? meal?.kind ?? .lunch
-        let known = meal?.dishes ?? []
-        let count = max(known.count + (meal == nil ? 6 : 2), typed == nil ? 0 : DraftForm.rows)
-        let rows = (0..<min(count, DraftForm.rows)).map { row -> DishRow in
-            let dish = row < known.count ? known[row] : nil
-            func value(_ field: String, _ now: String) -> String { typed?["\(field)-\(row)"] ?? now }
-            return DishRow(
-                number: row, name: value("dish", dish?.name ?? ""), grams: value("grams", dish?.yieldGrams ?? ""),
-                price: value("price", dish?.price.map { visit.format.amount($0) } ?? ""),
-                kilocalories: value("kcal", DraftDish.possible(dish?.kilocalories).map { "\(Int($0.rounded()))" } ?? ""),
-                nutrients: value("nutrients", dish?.nutrients ?? ""), recipe: value("recipe", dish?.recipe ?? ""),
-                allergens: value("allergens", dish?.allergens ?? ""), wrong: wrong?["price-\(row)"],
-                wrongNutrients: wrong?["nutrients-\(row)"])
-        }
-        let flaws = meal?.flaws ?? []
-        let unpriced = flaws.compactMap { flaw -> String? in if case .noPrice(let name) = flaw { name } else { nil } }
-        return Block(
-            id: "meal-\(index)", key: meal?.key ?? "",
-            title: meal.map {
-                [visit.tr($0.kind.title), ServedRation(ration: $0.ration, shift: $0.shift).title].filter { !$0.isEmpty }.joined(
-                    separator: ", ")
-            }
-                ?? visit.tr("One more meal"),
-            price: meal.map { visit.format.money($0.price) } ?? "",
-            flaw: flaws.isEmpty
-                ? nil : unpriced.isEmpty ? visit.tr("no dishes") : visit.tr("no price: %@", unpriced.joined(separator: ", ")),
-            isOpen: typed != nil || !flaws.isEmpty,
-            kind: .choice(
-                "kind", visit.tr("Meal"), MealKind.allCases.map { .init($0.rawValue, visit.tr($0.title), isChosen: $0 == kind) },
-                id: "kind-\(index)"),
-            ration: .text(
-                "ration", visit.tr("Ration"), value: typed?["ration"] ?? meal?.ration ?? "", placeholder: "1-4 классы", most: 80,
-                id: "ration-\(index)"),
-            shift: .text("shift", visit.tr("Shift"), value: typed?["shift"] ?? meal?.shift ?? "", most: 80, id: "shift-\(index)"),
-            dishes: rows,
-            isNew: meal == nil, wrong: wrong?["meal"])
-    }
 
     private struct Reading: Sendable {
         let school: SchoolRecord
@@ -181,5 +145,44 @@ extension DraftPage {
             cycle = try CyclicMenu.of(school.id, in: tx)
             known = try KnownDishes(of: school.id, cycle, before: day, in: tx).names
         }
+    }
+}
+
+extension DraftPage.Block {
+    /// - Parameter meal: nil for the block in which one more is written.
+    fileprivate init(_ meal: DraftMeal?, _ index: Int, _ form: FormRenderer) {
+        let (visit, inputs, known, flaws) = (form.visit, DraftForm.meal, meal?.dishes ?? [], meal?.flaws ?? [])
+        let count = form.typed == nil ? min(known.count + (meal == nil ? 6 : 2), MealInputs.rows) : MealInputs.rows
+        let unpriced = flaws.compactMap { flaw -> String? in if case .noPrice(let name) = flaw { name } else { nil } }
+        let names = meal.map { [visit.tr($0.kind.title), ServedRation(ration: $0.ration, shift: $0.shift).title] }
+        id = "meal-\(index)"
+        key = meal?.key ?? ""
+        title = names?.filter { !$0.isEmpty }.joined(separator: ", ") ?? visit.tr("One more meal")
+        price = meal.map { visit.format.money($0.price) } ?? ""
+        flaw = flaws.isEmpty ? nil : unpriced.isEmpty ? visit.tr("no dishes") : visit.tr("no price: %@", unpriced.joined(separator: ", "))
+        isOpen = form.typed != nil || !flaws.isEmpty
+        kind = form.field(inputs.kind, meal?.kind ?? .lunch, id: "kind-\(index)")
+        ration = form.field(inputs.ration, meal?.ration, id: "ration-\(index)")
+        shift = form.field(inputs.shift, meal?.shift, id: "shift-\(index)")
+        dishes = (0..<count).map { DraftPage.DishRow($0 < known.count ? known[$0] : nil, row: $0, block: index, form) }
+        isNew = meal == nil
+        wrong = form.errors[MealInputs.whole]
+    }
+}
+
+extension DraftPage.DishRow {
+    fileprivate init(_ dish: DraftDish?, row: Int, block: Int, _ form: FormRenderer) {
+        func cell<Value>(_ input: Input<Value>, _ value: Value?) -> Field {
+            form.field(input.row(row), value, id: "meal-\(block)-\(input.row(row).name)")
+        }
+        let inputs = DraftForm.meal.dish
+        let (head, grams, price) = (cell(inputs.name, dish?.name), cell(inputs.grams, dish?.yieldGrams), cell(inputs.price, dish?.price))
+        let kilocalories = cell(inputs.kilocalories, DraftDish.possible(dish?.kilocalories))
+        let (nutrients, recipe) = (cell(inputs.nutrients, dish?.nutrients), cell(inputs.recipe, dish?.recipe))
+        let allergens = cell(inputs.allergens, dish?.allergens)
+        self.init(
+            number: row, name: head.value, grams: grams.value, price: price.value, kilocalories: kilocalories.value,
+            nutrients: nutrients.value, recipe: recipe.value, allergens: allergens.value, wrong: price.wrong,
+            wrongNutrients: nutrients.wrong, head: head, cells: [grams, price, kilocalories, nutrients, recipe, allergens])
     }
 }

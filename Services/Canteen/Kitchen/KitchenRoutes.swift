@@ -10,11 +10,19 @@ extension CanteenRoutes {
         let database = database
         let draft = DraftForm(database: database, outbox: outbox)
         let again: @Sendable (Visit, FieldErrors) async throws -> DraftPage = { try await DraftPage(for: $0, database, wrong: $1) }
-        book.page(DraftPage.path, .editMenu, about: .anySchool) { try await DraftPage(for: $0, database) }
-        book.form(DraftPage.path + "/cycle", .editMenu, about: .anySchool, again: again) { try await draft.compose($0) }
-        book.form(DraftPage.path + "/meals", .editMenu, about: .anySchool, again: again) { try await draft.save($0) }
-        book.form(DraftPage.path + "/publication", .editMenu, about: .anySchool, again: again) { try await draft.publish($0) }
-        book.form("/canteen/kitchen/cycle", .editMenu, about: .anySchool, again: again) { try await draft.load($0) }
+        book.page(DraftPage.path, .editMenu, about: .anySchool, inputs: DraftPage.query) { try await DraftPage(for: $0, database) }
+        book.form(DraftPage.path + "/cycle", .editMenu, about: .anySchool, inputs: DraftForm.cycle, again: again) {
+            try await draft.compose($0)
+        }
+        book.form(DraftPage.path + "/meals", .editMenu, about: .anySchool, inputs: DraftForm.meal, again: again) {
+            try await draft.save($0)
+        }
+        book.form(DraftPage.path + "/publication", .editMenu, about: .anySchool, inputs: CanteenInputs.day, again: again) {
+            try await draft.publish($0)
+        }
+        book.form("/canteen/kitchen/cycle", .editMenu, about: .anySchool, inputs: DraftForm.upload, again: again) {
+            try await draft.load($0)
+        }
         book.post(DraftPage.path + "/{day}/end", .editMenu, about: .anySchool) { try await draft.drop($0) }
     }
 }

@@ -35,7 +35,9 @@ struct ComplaintsPage: Page {
 
 extension ComplaintsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let typed: Form? = visit.method == .post ? try await visit.form() : nil
+        let (form, fresh) = (try await FormRenderer(for: visit, errors: wrong), FormRenderer(for: visit, typed: nil))
+        // Whose answer is shown again.
+        let refused = try? visit.uuid("complaint")
         let (complaints, children, sales) = try await database.read { tx -> ([Complaint], [UUID: ChildRecord], [UUID: Sale]) in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let complaints = try Complaint.told(to: school.id, since: visit.now - 60 * 86_400, in: tx)
@@ -61,9 +63,7 @@ extension ComplaintsPage {
                 when: visit.format.moment(one.saidAt, now: visit.now), words: one.words.isEmpty ? nil : one.words, state: one.tag(visit),
                 answer: one.answer, isOpen: one.state != .answered, isTaken: one.state == .taken,
                 address: "/canteen/complaints/\(one.id.text)",
-                field: .area(
-                    "answer", visit.tr("Answer to the family"), value: wrong[one.id.text] == nil ? "" : typed?["answer"] ?? "",
-                    wrong: wrong[one.id.text], most: Complain.longest, id: "answer-\(one.id.text)"))
+                field: (one.id == refused ? form : fresh).field(ComplaintForm.answer.text, id: "answer-\(one.id.text)"))
         }
         hasRows = !rows.isEmpty
         nothing = .empty(visit.tr("Nobody complains"), visit.tr("What families say of a purchase stands here, to be answered."))

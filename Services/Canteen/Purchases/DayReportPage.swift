@@ -55,7 +55,7 @@ extension DayReportPage {
     init(for visit: Visit, _ permission: Permission, _ database: Database) async throws {
         let read = try await database.read { tx -> Reading in
             guard let school = try Directory.schools(of: visit.viewer, permission, in: tx).first else { throw Problem.notFound }
-            let day = min(visit.day("day") ?? school.zone.day(of: visit.now), school.zone.day(of: visit.now))
+            let day = min(visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now), school.zone.day(of: visit.now))
             let report = try DayReport(school: school.id, day: day, in: tx)
             let children = try Directory.children(Array(Set(report.differences.map(\.person))), in: tx)
             let decided = try [Permission.topUpAtDesk, .seePurchases].map {

@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -39,7 +37,7 @@ struct PurchasePage: Page {
 extension PurchasePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("sale"))
-        let typed: Form? = visit.method == .post ? try await visit.form() : nil
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), ComplaintForm.inputs)
         let read = try await database.read { tx -> Reading? in try Reading(id, of: child, visit, in: tx) }
         guard let read else { throw Problem.notFound }
         title = visit.tr("Purchase")
@@ -57,16 +55,7 @@ extension PurchasePage {
         let isSold = read.sale.state == .completed || read.sale.state == .undone
         mayComplain = read.mayComplain && isSold && read.complaints.allSatisfy { $0.state == .answered }
         address = "/canteen/children/\(child.text)/purchases/\(id.text)"
-        fields = [
-            .choice(
-                "about", visit.tr("What is wrong"),
-                Complaint.About.allCases.map { .init($0.rawValue, visit.tr($0.title), isChosen: typed?["about"] == $0.rawValue) }),
-            .area(
-                "words", visit.tr("In your words"), value: typed?["words"] ?? "",
-                hint: visit.tr("The canteen answers here, and you are told of it."),
-                wrong: wrong["words"],
-                most: Complain.longest),
-        ]
+        fields = [form.field(inputs.about), form.field(inputs.words)]
         refund = read.charge.map { "/ledger/children/\(child.text)/charges/\($0.text)/refund" }
         contacts = read.contacts.map { MealsPage.Contact(question: $0.question, name: $0.name, phone: $0.phone.isEmpty ? nil : $0.phone) }
         hasContacts = !contacts.isEmpty
@@ -97,46 +86,5 @@ extension PurchasePage {
                 ? try tx.first("select charge_id from attempt where sale_id = \(id) and state = 'accepted'", as: UUID.self) : nil
             contacts = try Directory.school(sale.schoolID, in: tx)?.contacts.filter(\.isAboutMeals) ?? []
         }
-    }
-}
-
-struct ComplaintForm {
-    let database: Database
-    let outbox: Outbox
-
-    func complain(_ visit: Visit) async throws -> Answer {
-        let (child, sale) = (try visit.uuid("child"), try visit.uuid("sale"))
-        let form = try await visit.form()
-        guard let about = form["about"].flatMap(Complaint.About.init(rawValue:)) else { throw Problem.badRequest }
-        let words = (form["words"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        guard words.count <= Complain.longest else { throw FieldErrors(["words": visit.tr("Up to %@ letters.", Complain.longest)]) }
-        guard about != .other || !words.isEmpty else { throw FieldErrors(["words": visit.tr("Say in a few words what it is.")]) }
-        let complain = Complain(sale: sale, child: child, about: about, words: words, by: visit.viewer.personID)
-        do {
-            try await database.transaction { try complain.run(in: $0, at: visit.now) }
-        } catch Complain.Refused.noSale {
-            throw Problem.notFound
-        } catch Complain.Refused.waits {
-            // The other parent was quicker: the page says what is being done.
-        }
-        return .seeOther("/canteen/children/\(child.text)/purchases/\(sale.text)")
-    }
-
-    /// The canteen's manager takes a complaint, or answers it.
-    func answer(_ visit: Visit) async throws -> Answer {
-        let id = try visit.uuid("complaint")
-        let form = try await visit.form()
-        let words = (form["answer"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
-        let isTaken = form["state"] == Complaint.State.taken.rawValue
-        guard isTaken || (1...Complain.longest).contains(words.count) else {
-            throw FieldErrors([id.text: visit.tr("An answer has from 1 to %@ letters.", Complain.longest)])
-        }
-        let isDone = try await database.transaction { tx -> Bool in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { return false }
-            return try AnswerComplaint(id: id, school: school.id, answer: isTaken ? nil : words, by: visit.viewer.personID).run(
-                in: tx, outbox: outbox, at: visit.now)
-        }
-        guard isDone else { throw Problem.notFound }
-        return .seeOther("/canteen/complaints")
     }
 }

@@ -7,18 +7,22 @@ extension CanteenRoutes {
     /// A purchase by itself, what families complain of, and a day's purchases beside the books.
     func purchases(in book: inout RouteBook) {
         let database = database
-        book.page("/canteen/till/day", .sellAtTill, about: .anySchool) { try await DayReportPage(for: $0, .sellAtTill, database) }
-        book.page("/canteen/sales", .seePurchases, about: .anySchool) { try await DayReportPage(for: $0, .seePurchases, database) }
+        book.page("/canteen/till/day", .sellAtTill, about: .anySchool, inputs: CanteenInputs.day) {
+            try await DayReportPage(for: $0, .sellAtTill, database)
+        }
+        book.page("/canteen/sales", .seePurchases, about: .anySchool, inputs: CanteenInputs.day) {
+            try await DayReportPage(for: $0, .seePurchases, database)
+        }
         let form = ComplaintForm(database: database, outbox: outbox)
         let child = RouteSubject.child(parameter: "child")
         book.page("/canteen/children/{child}/purchases/{sale}", .seePurchases, about: child) { try await PurchasePage(for: $0, database) }
         book.form(
-            "/canteen/children/{child}/purchases/{sale}", .complainOfPurchases, about: child,
+            "/canteen/children/{child}/purchases/{sale}", .complainOfPurchases, about: child, inputs: ComplaintForm.inputs,
             again: { try await PurchasePage(for: $0, database, wrong: $1) }
         ) { try await form.complain($0) }
         book.page("/canteen/complaints", .editMenu, about: .anySchool) { try await ComplaintsPage(for: $0, database) }
         book.form(
-            "/canteen/complaints/{complaint}", .editMenu, about: .anySchool,
+            "/canteen/complaints/{complaint}", .editMenu, about: .anySchool, inputs: ComplaintForm.answer,
             again: { try await ComplaintsPage(for: $0, database, wrong: $1) }
         ) { try await form.answer($0) }
         book.page("/canteen/sales/differences", .seePurchases, about: .anySchool) { try await DifferencesPage(for: $0, database) }

@@ -54,39 +54,20 @@ extension RationsPage {
             return (classes, rations, try SubsidyRation.all(of: school.id, on: today, in: tx))
         }
         title = visit.tr("Who eats what")
+        let form = FormRenderer(for: visit, typed: nil)
         subsidies = read.subsidies.enumerated().map { index, subsidy in
             let known = read.rations + [subsidy.ration].compactMap(\.self).filter { !read.rations.contains($0) }
-            return .choice(
-                "ration", subsidy.title,
-                [.init("", visit.tr("as the class"), isChosen: subsidy.ration == nil)]
-                    + known.map { .init($0, $0, isChosen: $0 == subsidy.ration) }, id: "subsidy-\(index)")
+            return form.field(
+                SubsidyRationsForm.inputs.ration, subsidy.ration, among: known.map { ($0, $0) }, blank: visit.tr("as the class"),
+                label: subsidy.title, id: "subsidy-\(index)")
         }
         hasSubsidies = !subsidies.isEmpty
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         classes = read.classes.map { record, ration, others in
             Row(
                 name: record.name.text, address: "/canteen/classes/\(record.id.text)/rations",
                 ration: ration.map { $0.title.isEmpty ? visit.tr("the menu for everybody") : $0.title },
                 others: others == 0 ? nil : visit.trn(others, "%d child otherwise", "%d children otherwise"))
         }
-    }
-}
-
-/// Which ration goes with which subsidy: `title` and `ration` come in pairs.
-struct SubsidyRationsForm {
-    let database: Database
-
-    func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let pairs = zip(form.all("title"), form.all("ration"))
-        try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
-            let known = try Set(SubsidyRation.all(of: school.id, on: school.zone.day(of: visit.now), in: tx).map(\.title))
-            for (title, ration) in pairs where known.contains(title) {
-                try SubsidyRation(title: title, ration: ration.isEmpty ? nil : String(ration.prefix(80)))
-                    .save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
-            }
-        }
-        return .seeOther("/canteen/rations?saved=1")
     }
 }

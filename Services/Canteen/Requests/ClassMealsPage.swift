@@ -57,10 +57,18 @@ struct ClassMealsPage: Page {
 }
 
 extension ClassMealsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    struct Query: Inputs {
+        let day = CanteenInputs.day
+        /// Whether what was just saved holds for all days that follow.
+        let savedForAll = Input.choice("saved", among: [("day", false, nil), ("all", true, nil)])
+    }
+
+    static let query = Query()
+
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let schoolClass = try visit.uuid("class")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let asked = typed?["day"].flatMap { Day($0) } ?? visit.day("day")
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let asked = form.reader?[Self.query.day] ?? visit.query(Self.query.day)
         let read = try await database.read { tx in try Reading(schoolClass, asked, visit, in: tx) }
         let places = read.places
         title = visit.tr("%@: meals", read.record.name.text)
@@ -99,10 +107,10 @@ extension ClassMealsPage {
         unserved =
             places.unserved.isEmpty || places.all.isEmpty
             ? nil : places.unserved.map { $0.name?.listed ?? $0.pupilCode }.joined(separator: ", ")
-        saved = visit.query("saved").map {
-            $0 == "all" ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
+        saved = visit.query(Self.query.savedForAll).map {
+            $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
         }
-        alarm = wrong?["form"]
+        alarm = wrong.line
     }
 
     private static func notes(_ places: [Place], _ visit: Visit) -> [Tag] {
@@ -138,47 +146,5 @@ extension ClassMealsPage {
                     visit.viewer, .confirmClassMeals, about: .schoolClass(schoolClass), on: zone.day(of: visit.now), in: tx)
                 == .allowed
         }
-    }
-}
-
-/// Saving a class's request.
-struct ClassMealsForm {
-    let database: Database
-
-    /// `eats` names the ticked places, `was` those that were ticked when the page was made, `seen` all of them: who changes other children at
-    /// the same time is not undone. `all` orders a meal for everybody, `until=all` makes the request hold for all days that follow.
-    func order(_ visit: Visit) async throws -> Answer {
-        let schoolClass = try visit.uuid("class")
-        let form = try await visit.form()
-        guard let day = form["day"].flatMap({ Day($0) }) else { throw Problem.badRequest }
-        let isStanding = form["until"] == "all"
-        let (eats, was, seen) = (Set(form.all("eats")), Set(form.all("was")), Set(form.all("seen")))
-        let everybody = form["all"].flatMap(MealKind.init(rawValue:))
-        let closed = FieldErrors(["form": visit.tr("It is too late to change this day: the kitchen cooks already.")])
-        try await database.transaction { tx in
-            guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            let places = try Places(of: Directory.pupils(of: schoolClass, in: tx), school: record.schoolID, on: day, in: tx)
-            let choices = places.all.compactMap { place -> OrderMeals.Choice? in
-                // What the family has said is the family's.
-                guard place.wish.family == nil else { return nil }
-                if let everybody {
-                    return place.meal == everybody && !place.isOrdered
-                        ? .init(child: place.child.id, meal: place.meal, isWanted: true) : nil
-                }
-                let value = "\(place.child.id.text).\(place.meal.rawValue)"
-                guard seen.contains(value), isStanding || eats.contains(value) != was.contains(value) else { return nil }
-                return .init(child: place.child.id, meal: place.meal, isWanted: eats.contains(value))
-            }
-            do {
-                try OrderMeals(
-                    school: record.schoolID, day: day, isStanding: isStanding, side: .schoolClass, choices: Set(choices),
-                    by: visit.viewer.personID
-                ).run(in: tx, at: visit.now)
-            } catch OrderMeals.Refused.closed {
-                throw closed
-            }
-        }
-        await CanteenService.ordersChanged.tell(database)
-        return .seeOther("/canteen/classes/\(schoolClass.text)/meals?day=\(day)&saved=\(isStanding ? "all" : "day")")
     }
 }

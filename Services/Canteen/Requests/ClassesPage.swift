@@ -80,7 +80,7 @@ extension ClassesPage {
             let own = Set(held.filter { $0.schoolID == school }.map(\.classID))
             zone = try Directory.zone(of: school, in: tx)
             let today = zone.day(of: visit.now)
-            day = try visit.day("day") ?? MenuOfDay.next(school: school, from: today, in: tx) ?? today
+            day = try visit.query(CanteenInputs.day) ?? MenuOfDay.next(school: school, from: today, in: tx) ?? today
             neighbours = try MenuOfDay.neighbours(school: school, day: day, in: tx)
             rules = try OrderRules.of(school, in: tx)
             // A role without a class is one over the whole school.

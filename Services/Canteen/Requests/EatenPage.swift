@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -47,10 +46,11 @@ struct EatenPage: Page {
 }
 
 extension EatenPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let schoolClass = try visit.uuid("class")
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
-        let day = (typed?["day"] ?? visit.query("day")).flatMap { Day($0) } ?? visit.today
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), EatenForm.inputs)
+        let sent = form.reader ?? visit.queryReader
+        let day = sent[inputs.day] ?? visit.today
         let (record, places, rules) = try await database.read { tx -> (ClassRecord, Places, OrderRules) in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             return (
@@ -58,8 +58,7 @@ extension EatenPage {
                 try OrderRules.of(record.schoolID, in: tx)
             )
         }
-        let asked = (typed?["meal"] ?? visit.query("meal")).flatMap(MealKind.init(rawValue:))
-        let meal = asked ?? places.meals.first ?? .lunch
+        let meal = sent[inputs.meal] ?? places.meals.first ?? .lunch
         let path = "/canteen/classes/\(schoolClass.text)"
         title = "\(record.name.text): \(visit.tr(meal.title))"
         address = path + "/eaten"
@@ -70,9 +69,9 @@ extension EatenPage {
         meals = LinkRow(
             visit.tr("Meal"),
             places.meals.map { .init(visit.tr($0.title), "\(path)/eaten?day=\(day)&meal=\($0.rawValue)", isCurrent: $0 == meal) })
-        let ticked = typed.map { Set($0.all("eaten")) }
+        let ticked: [UUID]? = form.reader.map { $0[inputs.eaten] ?? [] }
         let rows = places.of(meal).map { place in
-            (place, Row(place, isTicked: ticked?.contains(place.child.id.text) ?? place.isExpected, visit))
+            (place, Row(place, isTicked: ticked?.contains(place.child.id) ?? place.isExpected, visit))
         }
         // Who was charged has eaten, ordered or not.
         ordered = rows.filter { $0.0.isOrdered || $0.0.bill != nil }.map(\.1)
@@ -92,7 +91,7 @@ extension EatenPage {
         hasRefused = refused > 0
         hasOpen = rows.contains { $0.1.isOpen }
         isUneatenPaid = rules.isUneatenPaid
-        alarm = wrong?["form"]
+        alarm = wrong.line
     }
 }
 
@@ -113,41 +112,5 @@ extension EatenPage.Row {
             }
         }
         notes = place.diets.map { Tag.alarm($0.words(visit)) } + [place.absence?.tag(visit)].compactMap(\.self)
-    }
-}
-
-/// Saying who ate.
-struct EatenForm {
-    let database: Database
-    let outbox: Outbox
-
-    func confirm(_ visit: Visit) async throws -> Answer {
-        let schoolClass = try visit.uuid("class")
-        let form = try await visit.form()
-        guard let day = form["day"].flatMap({ Day($0) }), let meal = form["meal"].flatMap(MealKind.init(rawValue:)) else {
-            throw Problem.badRequest
-        }
-        let confirm = ConfirmMeal(
-            schoolClass: schoolClass, day: day, meal: meal, eaten: Set(form.all("eaten").compactMap(UUID.init(uuidString:))),
-            again: Set(form.all("again").compactMap(UUID.init(uuidString:))), by: visit.viewer.personID)
-        let asked: Int
-        do {
-            asked = try await database.transaction { [outbox] in try confirm.run(in: $0, outbox: outbox, at: visit.now) }
-        } catch ConfirmMeal.Refused.notNow {
-            throw FieldErrors(["form": visit.tr("A meal is confirmed on its day or within a week after it.")])
-        }
-        if asked > 0 { try await settled(schoolClass, day) }
-        await CanteenService.ordersChanged.tell(database)
-        return .seeOther("/canteen/classes/\(schoolClass.text)/eaten?day=\(day)&meal=\(meal.rawValue)")
-    }
-
-    /// The tutor reads at once who could pay: Ledger mostly answers in a moment. If not, the page says that it is being charged.
-    private func settled(_ schoolClass: UUID, _ day: Day) async throws {
-        for _ in 0..<10 {
-            let waiting = try await database.rows(
-                "select 1 from sale where class_id = \(schoolClass) and day = \(day) and state = 'pending' limit 1", as: Int.self)
-            if waiting.isEmpty { return }
-            try await Task.sleep(for: .milliseconds(150))
-        }
     }
 }

@@ -30,20 +30,26 @@ struct OrderButton: Encodable, Sendable, Equatable {
 
 /// A parent or the pupil himself orders, or cancels what the class has ordered.
 struct FamilyOrderForm {
+    struct Fields: Inputs {
+        let day = CanteenInputs.day
+        let meal = CanteenInputs.meal
+        let isWanted = Input.choice("wanted", among: [("yes", true, nil), ("no", false, nil)])
+        let isStanding = CanteenInputs.isStanding
+    }
+
+    static let inputs = Fields()
     let database: Database
 
     func order(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
-        guard let day = form["day"].flatMap({ Day($0) }), let meal = form["meal"].flatMap(MealKind.init(rawValue:)),
-            let isWanted = ["yes": true, "no": false][form["wanted"] ?? ""]
-        else { throw Problem.badRequest }
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        guard let (day, meal, isWanted) = try? reader.read(inputs.day, inputs.meal, inputs.isWanted) else { throw Problem.badRequest }
         let closed = Problem(.conflict, "It is too late to change this day: the kitchen cooks already.")
         try await database.transaction { tx in
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             do {
                 try OrderMeals(
-                    school: record.schoolID, day: day, isStanding: form["until"] == "all", side: .family,
+                    school: record.schoolID, day: day, isStanding: reader[inputs.isStanding] ?? false, side: .family,
                     choices: [.init(child: child, meal: meal, isWanted: isWanted)], by: visit.viewer.personID
                 ).run(in: tx, at: visit.now)
             } catch OrderMeals.Refused.closed {

@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -145,12 +144,12 @@ extension Portions {
 }
 
 extension PortionsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let typed: Form? = try await wrong == nil ? nil : visit.form()
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), OrderRulesForm.inputs)
         let read = try await database.read { tx -> (SchoolRecord, Day, (before: Day?, after: Day?), OrderRules, Portions) in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let today = school.zone.day(of: visit.now)
-            let day = try visit.day("day") ?? MenuOfDay.next(school: school.id, from: today, in: tx) ?? today
+            let day = try visit.query(CanteenInputs.day) ?? MenuOfDay.next(school: school.id, from: today, in: tx) ?? today
             return (
                 school, day, try MenuOfDay.neighbours(school: school.id, day: day, in: tx), try OrderRules.of(school.id, in: tx),
                 try Portions(school: school, day: day, in: tx, visit)
@@ -161,31 +160,16 @@ extension PortionsPage {
         days = MealsPage.pager(visit, day, neighbours)
         now = portions
         livePath = "/canteen/kitchen/portions/live?day=\(day)"
-        closesAt = .text(
-            "time", visit.tr("Classes and families order until"), value: typed?["time"] ?? rules.closesAt.iso, wrong: wrong?["time"],
-            type: "time",
-            isRequired: true)
-        let isBefore = typed.map { $0["day"] == "before" } ?? rules.isDayBefore
-        dayBefore = .choice(
-            "day", visit.tr("On which day"),
-            [
-                .init("same", visit.tr("on the day itself"), isChosen: !isBefore),
-                .init("before", visit.tr("on the weekday before"), isChosen: isBefore),
-            ])
-        let isPaid = typed.map { $0["uneaten"] == "paid" } ?? rules.isUneatenPaid
-        uneaten = .choice(
-            "uneaten", visit.tr("Who ordered and did not eat"),
-            [
-                .init("free", visit.tr("pays nothing"), isChosen: !isPaid),
-                .init("paid", visit.tr("pays, if it was not cancelled in time"), isChosen: isPaid),
-            ])
-        saved = visit.query("saved") == nil ? nil : visit.tr("Saved")
+        closesAt = form.field(inputs.closesAt, rules.closesAt)
+        dayBefore = form.field(inputs.isDayBefore, rules.isDayBefore)
+        uneaten = form.field(inputs.isUneatenPaid, rules.isUneatenPaid)
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     /// The part that changes, whenever a class orders.
     static func live(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> AsyncStream<ServerEvent> {
         let school = try await database.read { try Directory.schools(of: visit.viewer, .editMenu, in: $0).first }
-        guard let school, let day = visit.day("day") else { throw Problem.notFound }
+        guard let school, let day = visit.query(CanteenInputs.day) else { throw Problem.notFound }
         let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self, bufferingPolicy: .bufferingNewest(1))
         let task = Task {
             for await _ in CanteenService.ordersChanged.changes(of: school.id, beginsNow: true) {
@@ -205,28 +189,5 @@ extension PortionsPage {
         }
         continuation.onTermination = { _ in task.cancel() }
         return stream
-    }
-}
-
-/// Until when is ordered: the kitchen decides.
-struct OrderRulesForm {
-    let database: Database
-    let outbox: Outbox
-
-    func save(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        guard let time = TimeOfDay(form["time"] ?? "") else { throw FieldErrors(["time": visit.tr("A time like 9:00.")]) }
-        let rules = OrderRules(closesAt: time, isDayBefore: form["day"] == "before", isUneatenPaid: form["uneaten"] == "paid")
-        try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
-            let before = try OrderRules.of(school.id, in: tx)
-            try rules.save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
-            if (before.closesAt, before.isDayBefore) != (rules.closesAt, rules.isDayBefore) {
-                try MenuOfDay.tellAgain(of: school.id, from: school.zone.day(of: visit.now), in: tx, outbox)
-            }
-            CanteenService.ordersChanged.note([school.id])
-        }
-        await CanteenService.ordersChanged.tell(database)
-        return .seeOther("/canteen/kitchen/portions?saved=1")
     }
 }

@@ -11,33 +11,41 @@ extension CanteenRoutes {
         let orders = ClassMealsForm(database: database)
         let eaten = EatenForm(database: database, outbox: outbox)
         let rules = OrderRulesForm(database: database, outbox: outbox)
+        let ofClass = RouteSubject.schoolClass(parameter: "class")
         let family = FamilyOrderForm(database: database)
-        book.post("/canteen/children/{child}/orders", .orderMeals, about: .child(parameter: "child")) { try await family.order($0) }
-        book.get("/canteen/class-meals", .requestClassMeals, about: .anySchool) { visit in
+        book.post("/canteen/children/{child}/orders", .orderMeals, about: .child(parameter: "child"), inputs: FamilyOrderForm.inputs) {
+            try await family.order($0)
+        }
+        book.get("/canteen/class-meals", .requestClassMeals, about: .anySchool, inputs: CanteenInputs.day) { visit in
             let page = try await ClassesPage(for: visit, database)
             return page.only.map { .seeOther($0) } ?? .page(page)
         }
-        book.page("/canteen/classes/{class}/meals", .requestClassMeals, about: .schoolClass(parameter: "class")) {
+        book.page("/canteen/classes/{class}/meals", .requestClassMeals, about: ofClass, inputs: ClassMealsPage.query) {
             try await ClassMealsPage(for: $0, database)
         }
         book.form(
-            "/canteen/classes/{class}/meals", .requestClassMeals, about: .schoolClass(parameter: "class"),
+            "/canteen/classes/{class}/meals", .requestClassMeals, about: ofClass, inputs: ClassMealsForm.inputs,
             again: { try await ClassMealsPage(for: $0, database, wrong: $1) }
         ) { try await orders.order($0) }
-        book.get("/canteen/classes/{class}/today", .requestClassMeals, about: .schoolClass(parameter: "class")) {
+        book.get("/canteen/classes/{class}/today", .requestClassMeals, about: ofClass) {
             try await EatersOfToday.answer($0, database, pages)
         }
-        book.page("/canteen/classes/{class}/eaten", .confirmClassMeals, about: .schoolClass(parameter: "class")) {
+        book.page("/canteen/classes/{class}/eaten", .confirmClassMeals, about: ofClass, inputs: CanteenInputs.day.and(CanteenInputs.meal)) {
             try await EatenPage(for: $0, database)
         }
         book.form(
-            "/canteen/classes/{class}/eaten", .confirmClassMeals, about: .schoolClass(parameter: "class"),
+            "/canteen/classes/{class}/eaten", .confirmClassMeals, about: ofClass, inputs: EatenForm.inputs,
             again: { try await EatenPage(for: $0, database, wrong: $1) }
         ) { try await eaten.confirm($0) }
-        book.page("/canteen/kitchen/portions", .editMenu, about: .anySchool) { try await PortionsPage(for: $0, database) }
-        book.live("/canteen/kitchen/portions/live", .editMenu, about: .anySchool) { try await PortionsPage.live($0, database, pages) }
+        book.page("/canteen/kitchen/portions", .editMenu, about: .anySchool, inputs: CanteenInputs.day.and(Input.saved)) {
+            try await PortionsPage(for: $0, database)
+        }
+        book.live("/canteen/kitchen/portions/live", .editMenu, about: .anySchool, inputs: CanteenInputs.day) {
+            try await PortionsPage.live($0, database, pages)
+        }
         book.form(
-            "/canteen/kitchen/orders", .editMenu, about: .anySchool, again: { try await PortionsPage(for: $0, database, wrong: $1) }
+            "/canteen/kitchen/orders", .editMenu, about: .anySchool, inputs: OrderRulesForm.inputs,
+            again: { try await PortionsPage(for: $0, database, wrong: $1) }
         ) { try await rules.save($0) }
     }
 }

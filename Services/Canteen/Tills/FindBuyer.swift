@@ -22,9 +22,10 @@ enum FindBuyer {
             return .one(child)
         }
         let words = text.lowercased().replacing("ё", with: "е").split(whereSeparator: \.isWhitespace)
-        guard let first = words.first, first.count > 1 else { return .nobody }
+        let digits = text.groupedDigits
+        guard let first = words.first, first.count > 1 || digits != nil else { return .nobody }
         let found = try Directory.pupils(ofSchool: school, in: transaction).filter { child in
-            if child.accountNumber == text || child.pupilCode.lowercased() == first { return true }
+            if child.accountNumber == digits || child.pupilCode.lowercased() == first { return true }
             guard let name = child.name else { return false }
             let parts = [name.surname, name.given].map { $0.lowercased().replacing("ё", with: "е") }
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }

@@ -108,6 +108,9 @@
     function find(text) {
       const card = number(text), holders = card ? supply.pupils.filter((pupil) => pupil.cards.some((one) => isSame(hex(one), card))) : [];
       if (holders.length === 1) return holders;
+      // An account's number, however its digits are grouped.
+      const digits = text.replace(/[\s№#.‐‑‒–—−-]/g, ""), owners = supply.pupils.filter((pupil) => pupil.numbers.includes(digits));
+      if (owners.length) return owners;
       const parts = plain(text).split(/\s+/).filter(Boolean);
       if ((parts[0] || "").length < 2) return [];
       return supply.pupils.filter((pupil) => pupil.numbers.some((one) => plain(one) === parts[0]) || parts.every((part) => plain(pupil.name).split(" ").some((name) => name.startsWith(part))));

@@ -1,0 +1,63 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The family or the nurse tells of a diet, confirms it or ends it.
+struct DietForm {
+    struct Fields: Inputs {
+        let token = Input.identifier("id").optional
+        let kind = Input.choice("kind", .tr("What is it"), of: Diet.Kind.allCases) {
+            $0 == .allergy ? .tr("An allergy: must not eat") : .tr("A diet: eats otherwise")
+        }
+        let what = Input.line(
+            "what", .tr("Products or diet"), maximumLength: KeepDiet.longest,
+            hint: .tr("In words that a cook and a cashier understand: nuts, gluten.")
+        ).explained(.tr("Say what it is, in up to 120 letters."))
+        let until = Input.day("until", .tr("Until when"), hint: .tr("Empty: for good."))
+            .checked(.tr("A day that is still to come, or nothing.")) { day, visit in day >= visit.today }.optional
+    }
+
+    static let inputs = Fields()
+    /// The nurse confirms in her list of all diets, and returns there. It may stand behind the question mark too.
+    static let isFromList = Input.tick("from", value: "all")
+    let database: Database
+
+    func say(_ visit: Visit) async throws -> Answer {
+        let child = try visit.uuid("child")
+        let reader = try await visit.formReader()
+        let (kind, what, until) = try reader.read(Self.inputs.kind, Self.inputs.what, Self.inputs.until)
+        let id = reader.form.newID("diet", of: child, token: Self.inputs.token.name, at: visit.now)
+        let tooMany = FieldErrors(Self.inputs.what, visit.tr("There are too many already: say in one what belongs together."))
+        try await database.transaction { tx in
+            do {
+                try keep(child, visit, in: tx).say(id, kind, what, until: until, in: tx, at: visit.now)
+            } catch KeepDiet.Refused.tooMany {
+                throw tooMany
+            } catch KeepDiet.Refused.noConsent {
+                throw FieldErrors(Self.inputs.what, DietPage.noConsent(visit))
+            }
+        }
+        return .seeOther("/canteen/children/\(child.text)/diet")
+    }
+
+    func confirm(_ visit: Visit) async throws -> Answer {
+        let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
+        try await database.transaction { tx in try keep(child, visit, in: tx).confirm(diet, in: tx, at: visit.now) }
+        let isFromList = (try? await visit.formReader())?[Self.isFromList] == true || visit.isAsked(Self.isFromList)
+        return .seeOther(isFromList ? "/canteen/diets" : "/canteen/children/\(child.text)/diet")
+    }
+
+    func end(_ visit: Visit) async throws -> Answer {
+        let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
+        try await database.transaction { tx in try keep(child, visit, in: tx).end(diet, in: tx, at: visit.now) }
+        return .seeOther("/canteen/children/\(child.text)/diet")
+    }
+
+    private func keep(_ child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> KeepDiet {
+        let isNurse = try Directory.decide(visit.viewer, .confirmDiets, about: .child(child), on: visit.today, in: tx) == .allowed
+        return KeepDiet(child: child, by: visit.viewer.personID, isNurse: isNurse)
+    }
+}

@@ -1,0 +1,62 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the kitchen tells the monitoring beside its menus.
+struct FederalForm {
+    /// The names of the texts are the keys of ``FoodIndex``.
+    struct IndexFields: Inputs {
+        let position = Self.answer("position", .tr("Who approved the cyclic menu: position")).assisted(placeholder: .verbatim("директор"))
+        let approver = Self.answer("approver", .tr("His name"))
+        let validFrom = Input.day("valid", .tr("The menu holds from")).optional
+        let questions = FoodIndexFile.rows.compactMap { row in row.question.map { Self.answer("C\(row.row)", .tr($0)) } }
+        let waste = Input<String>.choice(
+            "waste", .tr("How much is thrown away"), among: FoodIndexFile.waste.map { ("\($0.0)", "\($0.0)", nil) }
+        ).or("")
+
+        private static func answer(_ name: String, _ label: Phrase) -> Input<String> { Input.line(name, label, maximumLength: 300).or("") }
+    }
+
+    static let pause = PeriodInput(
+        .day("from", .tr("First day without meals")), .day("until", .tr("Last day without meals")), maximumDays: 199)
+    static let index = IndexFields()
+    let database: Database
+
+    func pause(_ visit: Visit) async throws -> Answer {
+        let days = try await visit.formReader().read(Self.pause)
+        try await database.transaction { tx in
+            try MealCalendar.add(
+                .init(first: days.lowerBound, last: days.upperBound), for: school(visit, in: tx).id, by: visit.viewer.personID, in: tx,
+                at: visit.now)
+        }
+        return .seeOther(FederalPage.path + "?saved=1")
+    }
+
+    func endPause(_ visit: Visit) async throws -> Answer {
+        guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
+        try await database.transaction { tx in try MealCalendar.end(from: day, for: school(visit, in: tx).id, in: tx) }
+        return .seeOther(FederalPage.path)
+    }
+
+    func answer(_ visit: Visit) async throws -> Answer {
+        let (reader, inputs) = (try await visit.formReader(), Self.index)
+        var (answers, errors) = ([String: String](), FieldErrors())
+        for input in inputs.questions + [inputs.position, inputs.approver, inputs.waste] {
+            if let text = reader.read(input, noting: &errors), !text.isEmpty { answers[input.name] = text }
+        }
+        let validFrom: Day? = try reader.read(inputs.validFrom, besides: errors)
+        answers["from"] = validFrom?.iso
+        let index = FoodIndex(answers: answers)
+        try await database.transaction { tx in
+            try index.save(for: school(visit, in: tx).id, by: visit.viewer.personID, in: tx, at: visit.now)
+        }
+        return .seeOther(FederalPage.path + "?saved=1")
+    }
+
+    private func school(_ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord {
+        guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+        return school
+    }
+}

@@ -1,0 +1,58 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// A family complains of a purchase, and the canteen answers.
+struct ComplaintForm {
+    struct Fields: Inputs {
+        let about = Input.choice("about", .tr("What is wrong"), of: Complaint.About.allCases) { .tr($0.title) }
+        let words = Input.text(
+            "words", .tr("In your words"), maximumLength: Complain.longest, hint: .tr("The canteen answers here, and you are told of it.")
+        ).or("")
+    }
+
+    struct AnswerFields: Inputs {
+        /// Empty only where the complaint is taken and not answered yet.
+        let text = Input.text("answer", .tr("Answer to the family"), maximumLength: Complain.longest).or("")
+        let state = Input.choice("state", of: [Complaint.State.taken]).optional
+    }
+
+    static let inputs = Fields()
+    static let answer = AnswerFields()
+    let database: Database
+    let outbox: Outbox
+
+    func complain(_ visit: Visit) async throws -> Answer {
+        let (child, sale) = (try visit.uuid("child"), try visit.uuid("sale"))
+        let (about, words) = try await visit.formReader().read(Self.inputs.about, Self.inputs.words)
+        guard about != .other || !words.isEmpty else { throw FieldErrors(Self.inputs.words, visit.tr("Say in a few words what it is.")) }
+        let complain = Complain(sale: sale, child: child, about: about, words: words, by: visit.viewer.personID)
+        do {
+            try await database.transaction { try complain.run(in: $0, at: visit.now) }
+        } catch Complain.Refused.noSale {
+            throw Problem.notFound
+        } catch Complain.Refused.waits {
+            // The other parent was quicker: the page says what is being done.
+        }
+        return .seeOther("/canteen/children/\(child.text)/purchases/\(sale.text)")
+    }
+
+    /// The canteen's manager takes a complaint, or answers it.
+    func answer(_ visit: Visit) async throws -> Answer {
+        let id = try visit.uuid("complaint")
+        let reader = try await visit.formReader()
+        let words = reader[Self.answer.state] == Complaint.State.taken ? nil : try reader.read(Self.answer.text)
+        if words == "" { throw FieldErrors(Self.answer.text, visit.tr("Write at least a word.")) }
+        let isDone = try await database.transaction { tx -> Bool in
+            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { return false }
+            return try AnswerComplaint(id: id, school: school.id, answer: words, by: visit.viewer.personID).run(
+                in: tx, outbox: outbox, at: visit.now)
+        }
+        guard isDone else { throw Problem.notFound }
+        return .seeOther("/canteen/complaints")
+    }
+}

@@ -1,0 +1,37 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Which ration goes with which subsidy: `title` and `ration` come in pairs.
+struct SubsidyRationsForm {
+    struct Fields: Inputs {
+        let title = CanteenInputs.offered("title")
+        let ration = CanteenInputs.offered("ration")
+
+        /// Pair by pair, since an empty ration keeps its place: it means «as the class».
+        func pairs(in reader: FormReader) throws -> [(title: String, ration: String)] {
+            let sent = reader.form.values
+            return try zip(sent[title.name] ?? [], sent[ration.name] ?? []).map { one, other in
+                try FormReader(Form(values: [title.name: [one], ration.name: [other]]), for: reader.visit).read(title, ration)
+            }
+        }
+    }
+
+    static let inputs = Fields()
+    let database: Database
+
+    func save(_ visit: Visit) async throws -> Answer {
+        let pairs = try Self.inputs.pairs(in: await visit.formReader())
+        try await database.transaction { tx in
+            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let known = try Set(SubsidyRation.all(of: school.id, on: school.zone.day(of: visit.now), in: tx).map(\.title))
+            for (title, ration) in pairs where known.contains(title) {
+                try SubsidyRation(title: title, ration: ration.isEmpty ? nil : ration)
+                    .save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
+            }
+        }
+        return .seeOther("/canteen/rations?saved=1")
+    }
+}

@@ -1,0 +1,62 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Saving a class's request.
+struct ClassMealsForm {
+    /// Places are named as `child.meal`.
+    struct Fields: Inputs {
+        let day = CanteenInputs.day
+        let isStanding = CanteenInputs.isStanding
+        /// The places that are ticked.
+        let eats = Input.line("eats", maximumLength: 100).many
+        /// Those that were ticked when the page was made.
+        let was = Input.line("was", maximumLength: 100).many
+        /// All that the page showed.
+        let seen = Input.line("seen", maximumLength: 100).many
+        /// A meal that is ordered for everybody, in place of the ticks.
+        let forEverybody = Input.choice("all", of: MealKind.allCases).optional
+    }
+
+    static let inputs = Fields()
+    let database: Database
+
+    /// Only what the reader has changed is written: who changes other children at the same time is not undone.
+    func order(_ visit: Visit) async throws -> Answer {
+        let schoolClass = try visit.uuid("class")
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        guard let day = reader[inputs.day] else { throw Problem.badRequest }
+        let isStanding = reader[inputs.isStanding] ?? false
+        let ticks = try reader.read(inputs.eats, inputs.was, inputs.seen)
+        let (eats, was, seen) = (Set(ticks.0), Set(ticks.1), Set(ticks.2))
+        let everybody: MealKind? = reader[inputs.forEverybody]
+        let closed = FieldErrors(["form": visit.tr("It is too late to change this day: the kitchen cooks already.")])
+        try await database.transaction { tx in
+            guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
+            let places = try Places(of: Directory.pupils(of: schoolClass, in: tx), school: record.schoolID, on: day, in: tx)
+            let choices = places.all.compactMap { place -> OrderMeals.Choice? in
+                // What the family has said is the family's.
+                guard place.wish.family == nil else { return nil }
+                if let everybody {
+                    return place.meal == everybody && !place.isOrdered
+                        ? .init(child: place.child.id, meal: place.meal, isWanted: true) : nil
+                }
+                let value = "\(place.child.id.text).\(place.meal.rawValue)"
+                guard seen.contains(value), isStanding || eats.contains(value) != was.contains(value) else { return nil }
+                return .init(child: place.child.id, meal: place.meal, isWanted: eats.contains(value))
+            }
+            do {
+                try OrderMeals(
+                    school: record.schoolID, day: day, isStanding: isStanding, side: .schoolClass, choices: Set(choices),
+                    by: visit.viewer.personID
+                ).run(in: tx, at: visit.now)
+            } catch OrderMeals.Refused.closed {
+                throw closed
+            }
+        }
+        await CanteenService.ordersChanged.tell(database)
+        return .seeOther("/canteen/classes/\(schoolClass.text)/meals?day=\(day)&saved=\(isStanding ? "all" : "day")")
+    }
+}

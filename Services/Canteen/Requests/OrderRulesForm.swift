@@ -1,0 +1,42 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// Until when is ordered: the kitchen decides.
+struct OrderRulesForm {
+    struct Fields: Inputs {
+        let closesAt = Input.time("time", .tr("Classes and families order until"))
+        let isDayBefore = Input<Bool>.choice(
+            "day", .tr("On which day"), among: [("same", false, .tr("on the day itself")), ("before", true, .tr("on the weekday before"))]
+        ).or(false)
+        let isUneatenPaid = Input<Bool>.choice(
+            "uneaten", .tr("Who ordered and did not eat"),
+            among: [("free", false, .tr("pays nothing")), ("paid", true, .tr("pays, if it was not cancelled in time"))]
+        ).or(false)
+    }
+
+    static let inputs = Fields()
+    let database: Database
+    let outbox: Outbox
+
+    func save(_ visit: Visit) async throws -> Answer {
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        let rules = OrderRules(
+            closesAt: try reader.read(inputs.closesAt), isDayBefore: reader[inputs.isDayBefore] ?? false,
+            isUneatenPaid: reader[inputs.isUneatenPaid] ?? false)
+        try await database.transaction { tx in
+            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let before = try OrderRules.of(school.id, in: tx)
+            try rules.save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
+            if (before.closesAt, before.isDayBefore) != (rules.closesAt, rules.isDayBefore) {
+                try MenuOfDay.tellAgain(of: school.id, from: school.zone.day(of: visit.now), in: tx, outbox)
+            }
+            CanteenService.ordersChanged.note([school.id])
+        }
+        await CanteenService.ordersChanged.tell(database)
+        return .seeOther("/canteen/kitchen/portions?saved=1")
+    }
+}
