@@ -8,20 +8,25 @@ import Web
 enum FormKey {
     case transfer, refund, cashOut, subsidy, cardPayment, cardRefund, service, subscription
 
+    /// The hidden field that is made with a form, so that the form counts once however often it is sent.
+    static let token = Input.identifier("id").optional
+
     /// The same for every kind: one token does one thing.
-    static func derived(from form: Form, at school: UUID, _ now: Date) -> UUID { form.newID("movement", of: school, at: now) }
+    static func derived(from form: Form, at school: UUID, _ now: Date) -> UUID {
+        form.newID("movement", of: school, token: token.name, at: now)
+    }
 
     /// Of a form about a child.
     func of(_ form: Form, child: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
         try await database.read { tx -> UUID in
             guard let school = try Self.school(of: child, in: tx) else { return .v7(at: visit.now) }
-            return try key(form, school, visit.now, in: tx)
+            return try key(form, school, visit, in: tx)
         }
     }
 
     /// Of a form about a school.
     func of(_ form: Form, school: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
-        try await database.read { try key(form, school, visit.now, in: $0) }
+        try await database.read { try key(form, school, visit, in: $0) }
     }
 
     /// What a path about a school or a child names: by its id, or by the token with which a program has made it.
@@ -30,15 +35,15 @@ enum FormKey {
         return try await database.read { tx -> UUID in
             let school = try (try? visit.uuid("school")) ?? Self.school(of: visit.uuid("child"), in: tx)
             guard let school else { return named }
-            let made = Self.derived(from: Form(values: ["id": [named.text]]), at: school, visit.now)
+            let made = Self.derived(from: Form(values: [Self.token.name: [named.text]]), at: school, visit.now)
             return try isKept(made, at: school, in: tx) ? made : named
         }
     }
 
     /// The version before kept things under the token itself: a form that it has done is not done a second time.
-    private func key(_ form: Form, _ school: UUID, _ now: Date, in tx: borrowing Transaction) throws -> UUID {
-        guard let token = form["id"].flatMap({ UUID(uuidString: $0) }) else { return .v7(at: now) }
-        return try isKept(token, at: school, in: tx) ? token : Self.derived(from: form, at: school, now)
+    private func key(_ form: Form, _ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
+        guard let token: UUID = FormReader(form, for: visit)[Self.token] else { return .v7(at: visit.now) }
+        return try isKept(token, at: school, in: tx) ? token : Self.derived(from: form, at: school, visit.now)
     }
 
     private func isKept(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> Bool {

@@ -8,11 +8,11 @@ extension LedgerRoutes {
     func addMoneyBetweenPeople(to book: inout RouteBook) {
         let database = database
         let transfers = TransferForm(database: database, outbox: outbox)
-        book.page("/ledger/children/{child}/transfers", .moveMoney, about: .child(parameter: "child")) {
+        book.page("/ledger/children/{child}/transfers", .moveMoney, about: .child(parameter: "child"), inputs: TransferForm.inputs.to) {
             try await TransferPage(for: $0, database)
         }
         book.form(
-            "/ledger/children/{child}/transfers", .moveMoney, about: .child(parameter: "child"),
+            "/ledger/children/{child}/transfers", .moveMoney, about: .child(parameter: "child"), inputs: TransferForm.inputs,
             again: { try await TransferPage(for: $0, database, wrong: $1) }
         ) { try await transfers.move($0) }
         addRefunds(to: &book)
@@ -107,9 +107,10 @@ extension LedgerRoutes {
         }
         let regulation = "/ledger/schools/{school}/certificate-regulation"
         let school = RouteSubject.school(parameter: "school")
-        book.page(regulation, .manageSubsidies, about: school) { try await RegulationPage(for: $0, database) }
-        book.form(regulation, .manageSubsidies, about: school, again: { try await RegulationPage(for: $0, database, wrong: $1) }) {
-            try await RegulationPage.save($0, database)
-        }
+        book.page(regulation, .manageSubsidies, about: school, inputs: Input.saved) { try await RegulationPage(for: $0, database) }
+        book.form(
+            regulation, .manageSubsidies, about: school, inputs: RegulationForm.inputs,
+            again: { try await RegulationPage(for: $0, database, wrong: $1) }
+        ) { try await RegulationForm(database: database).save($0) }
     }
 }

@@ -76,16 +76,18 @@ struct LedgerRoutes {
             "/ledger/schools/{school}/card-payments/{payment}/refunds", .topUpAtDesk, about: .school(parameter: "school"),
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await refunds.giveBack($0) }
-        book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool) { try await ReconciliationPage(for: $0, database) }
+        book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: ReconciliationPage.lineCount) {
+            try await ReconciliationPage(for: $0, database)
+        }
         ListDoor.registers.add(to: &book, database, outbox, pages)
         let registers = ReconciliationForm(database: database, outbox: outbox)
         book.form(
-            "/ledger/desk/registers", .topUpAtDesk, about: .anySchool,
+            "/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: ReconciliationForm.inputs,
             again: { try await ReconciliationPage(for: $0, database, wrong: $1) }
         ) { try await registers.bring($0) }
         book.form(
             "/ledger/schools/{school}/registers/{number}/credit", .topUpAtDesk, about: .school(parameter: "school"),
-            again: { try await ReconciliationPage(for: $0, database, wrong: $1) }
+            inputs: ReconciliationForm.inputs.partner, again: { try await ReconciliationPage(for: $0, database, wrong: $1) }
         ) { try await registers.credit($0) }
     }
 

@@ -60,7 +60,11 @@ extension Transaction {
             switch key {
             case .latest: "p.state <> 'disputed'"
             case .disputed: "p.state = 'disputed'"
-            case .code(let code): "(m.number = \(code) or m.pupil_code = \(code) or p.id::text = \(code.lowercased()) or p.acquirer_id = \(code))"
+            case .code(let code):
+                """
+                (m.number = \(code.groupedDigits ?? code) or m.pupil_code = \(code) or p.id::text = \(code.lowercased())
+                    or p.acquirer_id = \(code))
+                """
             case .id(let id): "p.id = \(id)"
             }
         let found = try rows(

@@ -66,12 +66,12 @@ struct ImportSubsidies {
             let purpose = SubsidyPurpose(rawValue: row["pays_for"]), let rhythm = SubsidyRhythm(rawValue: row["every"])
         else { throw LineRefused(description: "days, sum, pays_for or every cannot be read") }
         let code = row["account"].trimmed.replacing(" ", with: "")
-        guard !code.isEmpty, let account = try transaction.accounts(.code(LostZeros.account(code)), at: now).first else {
+        // A point is a spreadsheet's, and does not group digits.
+        let number = code.contains(".") ? code : code.groupedDigits ?? code
+        guard !code.isEmpty, let account = try transaction.accounts(.code(LostZeros.account(number)), at: now).first else {
             throw LineRefused(description: "no account «\(code)»")
         }
-        let known = try transaction.first(
-            "select 1 from subsidy where meals_id = \(account.id) and certificate = \(row["certificate"])", as: Int.self)
-        guard known == nil else { return false }
+        guard try !transaction.hasSubsidy(account.id, certificate: row["certificate"]) else { return false }
         try GrantSubsidy(
             id: .derived(from: account.id, "subsidy.\(row["certificate"])"), child: account.personID, title: row["title"],
             certificate: row["certificate"], issuer: row["issuer"], validFrom: from, validUntil: until, purpose: purpose,

@@ -64,7 +64,7 @@ extension DeskPage {
             if let child {
                 account = try tx.account(of: child, at: visit.now)
             } else if !code.isEmpty {
-                account = try tx.accounts(.code(code), at: visit.now).first
+                account = try tx.accounts(.typed(code), at: visit.now).first
             }
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(

@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -31,7 +29,7 @@ extension TransferPage {
     /// - Parameter wrong: what is wrong beside which field of a form that is shown again.
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), TransferForm.inputs)
         let (account, lunch, others) = try await database.read { tx in
             (
                 try tx.account(of: child, at: visit.now), try tx.usualLunch(of: Account.id(of: child)),
@@ -40,25 +38,16 @@ extension TransferPage {
         }
         guard let account else { throw Problem.notFound }
         let purse = Purse(account, lunch: lunch, for: visit)
-        let chosen = form["to"] ?? visit.query("to")
+        let receivers = others.map { (value: $0.personID, title: "\(visit.childName($0)), \(visit.money($0.balance))") }
+        // A token that was sent with other contents is used up.
+        let token: UUID? = wrong[inputs.token] == nil ? form.reader?[inputs.token] : nil
         self.init(
-            title: visit.tr("Transfer to another child"), purse: purse,
-            id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
-            action: "/ledger/children/\(child.text)/transfers",
-            to: .choice(
-                "to", visit.tr("To whom"),
-                others.map { other in
-                    Field.Choice(
-                        other.personID.text, "\(visit.childName(other)), \(visit.money(other.balance))",
-                        isChosen: other.personID.text == chosen?.lowercased())
-                },
-                wrong: wrong["to"]),
-            amount: .money(
-                "amount", visit.tr("Sum"), value: form["amount"] ?? "",
-                hint: visit.tr("Up to %@. No fee; the money can be spent at once.", visit.money(account.available)),
-                wrong: wrong["amount"], isRequired: true),
+            title: visit.tr("Transfer to another child"), purse: purse, id: token ?? .v7(at: visit.now),
+            action: "/ledger/children/\(child.text)/transfers", to: form.field(inputs.to, visit.query(inputs.to), among: receivers),
+            amount: form.field(
+                inputs.amount, hint: visit.tr("Up to %@. No fee; the money can be spent at once.", visit.money(account.available))),
             hasOthers: !others.isEmpty, available: account.available, availableText: visit.money(account.available),
-            wrong: wrong["id"])
+            wrong: wrong[inputs.token])
     }
 }
 
@@ -76,53 +65,5 @@ extension Transaction {
         let order = visit.viewer.children.map(\.id)
         return try accounts(.children(children.filter { $0 != child }), at: visit.now).filter(\.isOpen)
             .sorted { (order.firstIndex(of: $0.personID) ?? .max) < (order.firstIndex(of: $1.personID) ?? .max) }
-    }
-}
-
-/// Moving the money from the form or by a program.
-struct TransferForm {
-    let database: Database
-    let outbox: Outbox
-
-    func move(_ visit: Visit) async throws -> Answer {
-        let child = try visit.uuid("child")
-        let form = try await visit.form()
-        var wrong = FieldErrors()
-        let amount = form["amount"].flatMap { Money($0.trimmed) }
-        if amount.map({ $0 <= .zero || $0 > TransferInFamily.most }) ?? true {
-            wrong["amount"] = visit.tr("Write a sum above zero and up to %@.", visit.money(TransferInFamily.most))
-        }
-        let to = form["to"].flatMap(UUID.init(uuidString:))
-        if to == nil { wrong["to"] = visit.tr("Choose one of your children.") }
-        try wrong.throwIfAny()
-        guard let amount, let to else { return .noContent }
-        let transfer = TransferInFamily(
-            id: try await FormKey.transfer.of(form, child: child, visit, database), from: child, to: to, amount: amount,
-            by: visit.viewer.personID)
-        do {
-            try await database.once { [outbox] tx in
-                // By his rights at this moment, not by what the form offered.
-                guard try tx.receivers(of: child, for: visit).contains(where: { $0.personID == to }) else {
-                    throw TransferRefused.noAccount
-                }
-                try transfer.run(in: tx, outbox, at: visit.now)
-            }
-        } catch let refusal as TransferRefused {
-            throw Self.errors(refusal, visit)
-        }
-        return .seeOther("/ledger/children/\(child.text)/statement#line-\(transfer.id.text)")
-    }
-
-    private static func errors(_ refusal: TransferRefused, _ visit: Visit) -> FieldErrors {
-        switch refusal {
-        case .notAnAmount:
-            FieldErrors(["amount": visit.tr("Write a sum above zero and up to %@.", visit.money(TransferInFamily.most))])
-        case .notEnough(let available):
-            FieldErrors(["amount": visit.tr("There is not so much on the account: %@ can be moved.", visit.money(max(available, .zero)))])
-        case .sameChild, .noAccount, .receiverClosed:
-            FieldErrors(["to": visit.tr("Choose one of your children.")])
-        case .repeatedWithOtherContents:
-            FieldErrors(["id": visit.tr("This form was already sent with other contents. Nothing was moved a second time.")])
-        }
     }
 }

@@ -8,46 +8,60 @@ import Web
 
 /// Bringing a register in by hand, and putting a payment on its account that stands in a register only (AC-03, AC-04).
 struct ReconciliationForm: Sendable {
+    struct Fields: Inputs {
+        let partner = Input.line("partner", .tr("Whose register"), maximumLength: 500).explained(.tr("Choose whose register it is."))
+        let day = Input.day("day", .tr("Day, if nothing was paid on it")).optional
+        let file = Input.file(
+            "file", .tr("The register's file"), accept: ".csv,.txt,text/csv,text/plain",
+            hint: .tr(
+                "CSV in UTF-8 or windows-1251, the header first: txn_id,date,account,sum. What was known of its days is replaced. One of more than a megabyte is brought in by the operator."
+            )
+        ).optional
+        /// As much as a request holds.
+        let text = Input.text(
+            "text", .tr("Or its rows, pasted"), maximumLength: 1 << 20,
+            hint: .tr("The header first here too, commas or semicolons between.")
+        ).or("")
+    }
+
+    static let inputs = Fields()
+    /// Under this name stands why a payment is not put on its account.
+    static let notCredited = "id"
     let database: Database
     let outbox: Outbox
 
-    /// Of what is pasted, in characters.
-    static let longest = 200_000
-
     func bring(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
         var wrong = FieldErrors()
-        let pasted = (form["text"] ?? "").trimmed
-        let file = form.file("file")
-        let place = file == nil ? "text" : "file"
+        let pasted = reader.read(inputs.text, noting: &wrong) ?? ""
+        let file: FormFile? = reader[inputs.file]
+        let place = file == nil ? inputs.text.name : inputs.file.name
         // Nothing at all is the register of a day on which nothing was paid.
         var register = PartnerRegister(pasted.isEmpty ? "txn_id,date,account,sum" : pasted)
         if let file {
             do throws(FileRefused) { register = try PartnerRegister.read(file.content, name: file.name) } catch {
-                wrong["file"] = error.sentence.filled(visit.tr(error.sentence.text))
+                wrong[inputs.file] = error.sentence.filled(visit.tr(error.sentence.text))
             }
-            if !pasted.isEmpty { wrong["file"] = visit.tr("There is a file and a pasted text too: bring in one of them.") }
+            if !pasted.isEmpty { wrong[inputs.file] = visit.tr("There is a file and a pasted text too: bring in one of them.") }
         }
         if !register.faults.isEmpty {
             let faults = register.faults.prefix(3).map { ($0.line > 0 ? "\(visit.tr("Row")) \($0.line): " : "") + visit.tr($0.why) }
             wrong[place] = visit.tr("Nothing was brought in: %@", faults.joined(separator: " "))
         }
-        var days: [Day] = []
-        if let typed = form["day"]?.trimmed, !typed.isEmpty {
-            if let day = Day(typed) { days = [day] } else { wrong["day"] = visit.tr("Write a day.") }
-        }
+        let day: Day? = reader.read(inputs.day, noting: &wrong)
+        let days = day.map { [$0] } ?? []
         if register.lines.isEmpty, days.isEmpty, wrong.messages.isEmpty {
             wrong[place] =
                 file == nil && pasted.isEmpty
                 ? visit.tr("Choose the file or paste the register. If nothing was paid, name the day.")
                 : visit.tr("There is no payment in it. If nothing was paid, name the day.")
         }
-        let name = form["partner"] ?? ""
+        let name = reader[inputs.partner]
         let known = try await database.read { try $0.partners().first { $0.name == name } }
-        if known == nil { wrong["partner"] = visit.tr("Choose whose register it is.") }
+        if known == nil { wrong[inputs.partner] = visit.tr("Choose whose register it is.") }
         try wrong.throwIfAny()
         guard let partner = known else { throw Problem.notFound }
-        let isOthers = try await database.transaction { [days, register] tx -> Bool in
+        let isOthers = try await database.transaction { [register] tx -> Bool in
             let schools = try tx.deskSchools(of: visit.viewer)
             let all = Array(Set(register.lines.map(\.day) + days))
             if try tx.speaksOfOthers(register, of: partner, days: all, than: schools) { return true }
@@ -62,18 +76,19 @@ struct ReconciliationForm: Sendable {
 
     func credit(_ visit: Visit) async throws -> Answer {
         let (school, number) = (try visit.uuid("school"), try visit.parameter("number"))
-        guard let partner = try await visit.form()["partner"] else { throw Problem.notFound }
+        guard let partner = try await visit.formReader()[Self.inputs.partner] else { throw Problem.notFound }
         let put = CreditByRegister(partner: partner, number: number, schoolID: school)
         do {
             _ = try await database.transaction { [outbox] in try put.run(in: $0, outbox, at: visit.now) }
         } catch let refusal as PartnerRefusal {
-            switch refusal {
-            case .paymentNotFound, .accountNotFound: throw Problem.notFound
-            case .accountClosed: throw FieldErrors(["id": visit.tr("The account is closed: the pupil has left the school.")])
-            case .cancelled: throw FieldErrors(["id": visit.tr("The partner has taken this payment back: settle it with him.")])
-            default:
-                throw FieldErrors(["id": visit.tr("The number has come before with another sum or account: settle it with the partner.")])
-            }
+            let reason =
+                switch refusal {
+                case .paymentNotFound, .accountNotFound: throw Problem.notFound
+                case .accountClosed: visit.tr("The account is closed: the pupil has left the school.")
+                case .cancelled: visit.tr("The partner has taken this payment back: settle it with him.")
+                default: visit.tr("The number has come before with another sum or account: settle it with the partner.")
+                }
+            throw FieldErrors([Self.notCredited: reason])
         }
         return .seeOther("/ledger/desk/registers")
     }

@@ -80,8 +80,11 @@ struct ReconciliationPage: Page {
 }
 
 extension ReconciliationPage {
+    /// How many payments the register has that was just brought in.
+    static let lineCount = Input.whole("lines", in: 0...1_000_000)
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let typed = wrong.messages.isEmpty ? nil : try await visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (partners, lines, conflicts, days, school) = try await database.read { tx in
             let schools = try tx.deskSchools(of: visit.viewer)
             let partners = try tx.rows(
@@ -114,8 +117,10 @@ extension ReconciliationPage {
                     isEven: day.isEven)
             },
             hasDays: !days.isEmpty,
-            done: visit.query("lines").flatMap(Int.init).map { visit.trn($0, "The register of one payment is in.", "The register of %d payments is in.") },
-            wrong: wrong["id"], form: Form(partners.map { ($0.2, $0.0) }, typed, wrong, visit),
+            done: visit.query(Self.lineCount).map {
+                visit.trn($0, "The register of one payment is in.", "The register of %d payments is in.")
+            },
+            wrong: wrong[ReconciliationForm.notCredited], form: Form(partners.map { ($0.2, $0.0) }, form),
             bring: school.map { ListDoor.registers.address(of: $0) }, isTyped: !wrong.messages.isEmpty, lines: lines.map { Line($0, visit) }, hasLines: !lines.isEmpty,
             conflicts: conflicts.map {
                 Conflict(
@@ -127,22 +132,12 @@ extension ReconciliationPage {
 
 extension ReconciliationPage.Form {
     /// - Parameter partners: name and title of each; without one there is no form.
-    fileprivate init?(_ partners: [(name: String, title: String)], _ typed: Web.Form?, _ wrong: FieldErrors, _ visit: Visit) {
+    fileprivate init?(_ partners: [(value: String, title: String)], _ form: FormRenderer) {
         guard let first = partners.first else { return nil }
-        let chosen = typed?["partner"] ?? first.name
+        let inputs = ReconciliationForm.inputs
         self.init(
-            partner: .choice(
-                "partner", visit.tr("Whose register"), partners.map { .init($0.name, $0.title, isChosen: $0.name == chosen) },
-                wrong: wrong["partner"]),
-            day: .day("day", visit.tr("Day, if nothing was paid on it"), value: typed?["day"] ?? "", wrong: wrong["day"]),
-            file: .file(
-                "file", visit.tr("The register's file"), accept: ".csv,.txt,text/csv,text/plain",
-                hint: visit.tr("CSV in UTF-8 or windows-1251, the header first: txn_id,date,account,sum. What was known of its days is replaced. One of more than a megabyte is brought in by the operator."),
-                wrong: wrong["file"]),
-            text: .area(
-                "text", visit.tr("Or its rows, pasted"), value: typed?["text"] ?? "",
-                hint: visit.tr("The header first here too, commas or semicolons between."),
-                wrong: wrong["text"], most: ReconciliationForm.longest))
+            partner: form.field(inputs.partner, first.value, among: partners), day: form.field(inputs.day), file: form.field(inputs.file),
+            text: form.field(inputs.text))
     }
 }
 

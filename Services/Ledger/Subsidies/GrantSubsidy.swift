@@ -42,9 +42,7 @@ struct GrantSubsidy {
             guard meals == mealsID, number == certificate, sum == amount else { throw SubsidyRefused.repeatedWithOtherContents }
             return
         }
-        let known = try transaction.first(
-            "select 1 from subsidy where meals_id = \(mealsID) and certificate = \(certificate)", as: Int.self)
-        guard known == nil else { throw SubsidyRefused.certificateKnown }
+        guard try !transaction.hasSubsidy(mealsID, certificate: certificate) else { throw SubsidyRefused.certificateKnown }
         let startsOn = max(validFrom, account.today)
         try transaction.execute(
             """
@@ -82,5 +80,13 @@ struct EndSubsidy {
             "update subsidy set ended_by = \(by) where id = \(id) and ended_by is null and ended_at is null")
         _ = try AccrueSubsidies.accrue(id, in: transaction, at: now)
         if ended == 1 { try outbox?.publish(transaction.subsidiesTold([id]), in: transaction) }
+    }
+}
+
+extension Transaction {
+    /// Whether an account has a subsidy by this certificate, however the digits of its number are grouped.
+    func hasSubsidy(_ account: UUID, certificate: String) throws -> Bool {
+        try rows("select certificate from subsidy where meals_id = \(account)", as: String.self)
+            .contains { ($0.groupedDigits ?? $0) == (certificate.groupedDigits ?? certificate) }
     }
 }

@@ -219,7 +219,7 @@ struct SubsidyForm {
         let code = (form["account"] ?? "").trimmed.replacing(" ", with: "").replacing("\u{a0}", with: "")
         let account = try await database.read { tx -> Account? in
             let schools = try tx.subsidySchools(of: visit)
-            return try code.isEmpty ? nil : tx.accounts(.code(code), at: visit.now).first { schools.contains($0.schoolID) }
+            return try code.isEmpty ? nil : tx.accounts(.typed(code), at: visit.now).first { schools.contains($0.schoolID) }
         }
         if account == nil { wrong["account"] = visit.tr("No account has this number or code. Check the digits on the contract.") }
         try wrong.throwIfAny()

@@ -1,0 +1,31 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Where staff enters the Regulation of certificates.
+struct RegulationPage: Page {
+    static let template = "certificate/regulation"
+    let title: String
+    let section = "subsidies"
+    let name: String
+    let address: String
+    let fields: [Field]
+    let saved: String?
+}
+
+extension RegulationPage {
+    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+        let school = try visit.uuid("school")
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), RegulationForm.inputs)
+        let (regulation, name) = try await database.read { tx in
+            (try Regulation.of(school, in: tx), try Directory.school(school, in: tx)?.name ?? "")
+        }
+        title = visit.tr("Regulation of certificates")
+        self.name = name
+        address = "/ledger/schools/\(school.text)/certificate-regulation"
+        fields = [form.field(inputs.excerpt, regulation.excerpt), form.field(inputs.contact, regulation.contact)]
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+}
