@@ -28,7 +28,8 @@ groups:
           manual: watching.md#a-check-fails
 
       - alert: CheckFailing
-        expr: min by (service, check) (zvonok_check_ok{check!~"database|broker|outbox"}) == 0
+        # `history` and `standby` have alerts of their own.
+        expr: min by (service, check) (zvonok_check_ok{check!~"database|broker|outbox|history|standby"}) == 0
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -105,6 +106,62 @@ groups:
         annotations:
           summary: "More than 1000 messages have stood in {{ $labels.queue }} for half an hour."
           manual: watching.md#a-queue-does-not-empty
+
+  - name: money
+    rules:
+      - alert: DatabaseWentBack
+        expr: time() - (max by (service) (zvonok_database_went_back_timestamp_seconds) > 0) < 86400
+        labels: { severity: critical }
+        annotations:
+          summary: "The database of {{ $labels.service }} went back in time: writes may be lost."
+          manual: failover.md#the-database-went-back-in-time
+
+      - alert: RepublishingStuck
+        expr: max by (service) (zvonok_republishing_due) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }} has not finished republishing its states for an hour."
+          manual: failover.md#republishing-does-not-finish
+
+      - alert: StandbyNotSynchronous
+        expr: max(ledger_standby_not_synchronous) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Ledger's database has a standby that commits do not wait for."
+          manual: failover.md#a-standby-is-not-synchronous
+
+      - alert: BooksDiffer
+        expr: max(ledger_books_differ) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "A balance is not the sum of its movements."
+          manual: failover.md#the-books-differ
+
+      - alert: BooksNotVerified
+        expr: time() - max(ledger_books_checked_timestamp_seconds) > 26 * 3600
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The books have not been verified for more than a day."
+          manual: failover.md#the-books-were-not-verified
+
+      - alert: SalesAndChargesDiffer
+        expr: max(canteen_sale_differences) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Differences between sales and charges wait for the accountant."
+          manual: failover.md#sales-and-charges-differ
+
+      - alert: SalesNotCompared
+        expr: time() - max(canteen_sales_compared_timestamp_seconds) > 26 * 3600
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Sales and charges have not been compared for more than a day."
+          manual: failover.md#sales-and-charges-were-not-compared
 
   - name: sales
     rules:
