@@ -11,7 +11,6 @@ stay in .run-cluster. ZVONOK_BIN names a folder of ready programs; without it th
 import argparse
 import fcntl
 import os
-import shutil
 import subprocess
 import sys
 import time
@@ -47,22 +46,25 @@ def prepare(arguments: argparse.Namespace, layout: Layout) -> int:
     """Does what needs the machine's own network, then runs the trial apart from it."""
     if os.geteuid() != 0:
         raise Failed("it makes network namespaces and must run as root")
-    with open(FOLDER.with_suffix(".lock"), "w") as lock:
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            raise Failed("another one is running in this checkout") from None
-        if subprocess.run([ROOT / "deploy" / "install", "cluster"]).returncode != 0:
-            raise Failed("deploy/install cluster failed")
-        words = ["--inside", *arguments.trials]
-        if arguments.is_upgrade:
-            words += ["--old", str(release.programs(arguments.old))]
-        up.build(layout)
-        if not layout.binary("ledger").is_file():
-            raise Failed(f"ZVONOK_BIN: {layout.binary('ledger').parent} has no program Ledger")
-        shutil.rmtree(FOLDER, ignore_errors=True)
-        layout.make()
-        return machines.run_isolated([sys.executable, "-u", "-m", "clustering.main", *words])
+    FOLDER.mkdir(exist_ok=True)
+    try:
+        # Held until this process ends.
+        fcntl.flock(os.open(FOLDER, os.O_RDONLY), fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        raise Failed("another one is running in this checkout") from None
+    words = ["--inside", *arguments.trials]
+    if arguments.old:
+        release.verify(arguments.old)
+    if subprocess.run([ROOT / "deploy" / "install", "cluster"]).returncode != 0:
+        raise Failed("deploy/install cluster failed")
+    if arguments.is_upgrade:
+        words += ["--old", str((arguments.old or release.build()).resolve())]
+    up.build(layout)
+    if not layout.binary("ledger").is_file():
+        raise Failed(f"ZVONOK_BIN: {layout.binary('ledger').parent} has no program Ledger")
+    machines.run("find", FOLDER, "-mindepth", 1, "-delete")
+    layout.make()
+    return machines.run_isolated([sys.executable, "-u", "-m", "clustering.main", *words])
 
 
 def trial(arguments: argparse.Namespace, layout: Layout) -> int:

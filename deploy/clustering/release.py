@@ -11,21 +11,20 @@ from stack.servers import Failed
 COMMIT = "3a52811"
 
 
-def programs(given: Path | None) -> Path:
-    """The folder of its six programs: the given one, or else one that is built once."""
-    folder = (given or build()).resolve()
+def verify(folder: Path) -> None:
+    """Refuses a folder whose programs have other commands than the release had."""
     for service in SERVICES:
-        program = folder / service.capitalize()
+        program = folder.resolve() / service.capitalize()
         if not program.is_file():
             raise Failed(f"{folder} has no program {program.name}")
         kept = json.loads(gzip.decompress((ROOT / "Tests" / "Released" / COMMIT / f"help-{service}.json.gz").read_bytes()))
         said = subprocess.run([program, "--experimental-dump-help"], capture_output=True, text=True)
         if said.returncode != 0 or json.loads(said.stdout) != kept:
             raise Failed(f"{program} is not of {COMMIT}: its commands are not those that Tests/Released keeps")
-    return folder
 
 
 def build() -> Path:
+    """Builds its six programs beside the checkout's own; gives their folder."""
     source = ROOT / f".build-{COMMIT}"
     if not (source / "Package.swift").exists():
         archive = subprocess.run(["git", "archive", COMMIT], cwd=ROOT, capture_output=True)
