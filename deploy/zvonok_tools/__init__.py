@@ -1,0 +1,1 @@
+"""The commands of the package zvonok-tools: setup, backup, drill and restore."""

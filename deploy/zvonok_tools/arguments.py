@@ -1,0 +1,39 @@
+"""What the command lines of backup, drill and restore have in common."""
+
+import argparse
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+from .installation import SERVICES, Installation
+from .system import ERRORS, Failed
+
+
+def parser_for(description: str | None, installation: Installation) -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("services", nargs="+", choices=[*SERVICES, "all"], metavar="SERVICE", help=f"{', '.join(SERVICES)}, or all")
+    parser.add_argument("--folder", type=Path, default=installation.backups, help="has a folder for each service (%(default)s)")
+    return parser
+
+
+def chosen(names: list[str], installation: Installation) -> list[str]:
+    """The named services in their usual order; `all` are those of this machine."""
+    here = installation.services()
+    if not here:
+        raise Failed(f"{installation.configs} configures no service that is installed")
+    for name in set(names) - {"all", *here}:
+        raise Failed(f"{name} needs {installation.program(name)} and {installation.config(name)} on this machine")
+    return [service for service in here if service in names or "all" in names]
+
+
+def for_each(services: list[str], task: Callable[[str], None]) -> None:
+    """One service's failure does not keep the others from their turn."""
+    failed = []
+    for service in services:
+        try:
+            task(service)
+        except ERRORS as error:
+            print(f"{service}: {str(error).strip()}", file=sys.stderr, flush=True)
+            failed.append(service)
+    if failed:
+        raise Failed(f"failed for {', '.join(failed)}")

@@ -1,0 +1,32 @@
+"""Backs up services while they run: one dump of each schema, read through before it counts."""
+
+import time
+
+from . import arguments
+from .dumps import BackupFolder, Dump
+from .installation import Installation, of_this_machine
+from .schema import Schema
+from .system import say
+
+
+def back_up(installation: Installation, folder: BackupFolder, keep_days: int) -> None:
+    service = folder.service
+    schema = Schema(service, installation.setting(service, "postgres.url"))
+    with schema.recording_failure("backup"), folder.locked():
+        began, target = time.monotonic(), folder.new_name(service)
+        schema.dump(target, verify=lambda file: Dump.read(file, service))
+        folder.prune(keep_days, spared=target)
+        schema.record_success("backup", target.stat().st_size, time.monotonic() - began)
+        say(f"{service}: {target}, {target.stat().st_size / 1e6:.1f} MB")
+
+
+def main() -> None:
+    installation = of_this_machine()
+    parser = arguments.parser_for(__doc__, installation)
+    parser.add_argument("--keep-days", type=int, default=14, metavar="N", help="the backups of so many days stay (%(default)s)")
+    options = parser.parse_args()
+    if options.keep_days < 1:
+        parser.error("--keep-days is 1 or more")
+    arguments.for_each(
+        arguments.chosen(options.services, installation),
+        lambda service: back_up(installation, BackupFolder(options.folder, service), options.keep_days))

@@ -1,0 +1,89 @@
+"""Restores the newest backup of services into a scratch database, checks it there, and reports to their metrics.
+
+The scratch database is called like the real one, with _drill at the end, and is emptied afterwards. The services go on undisturbed.
+"""
+
+import contextlib
+import time
+
+from psycopg2.extensions import make_dsn
+
+from . import arguments
+from .dumps import BackupFolder, Dump
+from .installation import Installation, of_this_machine
+from .schema import Schema, parsed, query, without_password
+from .system import ERRORS, Failed, run, say
+
+#: A command that fails when a service's data is wrong: books that do not add up, secrets that the configured keys do not open.
+DATA_CHECKS = {"ledger": "verify", "identity": "reseal-secrets"}
+
+
+def data_checks(installation: Installation, service: str) -> list[str]:
+    """Packages are upgraded one by one, so the program may be older than its check."""
+    return [check for name, check in DATA_CHECKS.items() if name == service and check in run(installation.program(service), "--help")]
+
+
+def scratch_of(live: Schema) -> Schema:
+    database = live.query("select current_database()")[0][0]
+    return Schema(live.name, make_dsn(live.conninfo, dbname=f"{database}_drill"))
+
+
+def create_database(administrator: dict[str, str], name: str) -> None:
+    """Makes a database once, in UTF-8 whatever the server's default is."""
+    found = query(administrator, "select pg_encoding_to_char(encoding) from pg_database where datname = %s", name)
+    if not found:
+        quoted = query(administrator, "select quote_ident(%s)", name)[0][0]
+        query(administrator, f"create database {quoted} template template0 encoding 'UTF8' locale 'C.UTF-8'")
+    elif found[0][0] != "UTF8":
+        raise Failed(f"the database {name} exists with the encoding {found[0][0]}; Zvonok needs UTF8")
+
+
+def prepare_scratch(installation: Installation, service: str, administrator: dict[str, str]) -> None:
+    """Makes the scratch database, and the service's schema in it."""
+    scratch = scratch_of(Schema(service, installation.setting(service, "postgres.url")))
+    database = scratch.parameters["dbname"]
+    create_database(administrator, database)
+    with contextlib.suppress(*ERRORS):
+        if scratch.exists():
+            return
+    conninfo, environment = without_password(administrator | {"dbname": database})
+    installation.run(service, "migrate", "--admin", conninfo, environment=environment | {"POSTGRES_URL": scratch.conninfo})
+    scratch.empty()
+
+
+def drill(installation: Installation, folder: BackupFolder) -> None:
+    service = folder.service
+    live = Schema(service, installation.setting(service, "postgres.url"))
+    with live.recording_failure("drill"), folder.locked():
+        began, scratch = time.monotonic(), scratch_of(live)
+        dump = Dump.read(folder.newest(), service)
+        try:
+            if not scratch.exists():
+                raise Failed(f"no schema {service}")
+        except ERRORS as error:
+            raise Failed(f"the scratch database is not ready; --admin makes it: {error}") from None
+        try:
+            scratch.replace(dump.path)
+            scratch.analyze()
+            # `migrate` refuses a schema that this program cannot work with.
+            for command in ["migrate", *data_checks(installation, service)]:
+                installation.run(service, command, environment={"POSTGRES_URL": scratch.conninfo})
+        finally:
+            scratch.empty()
+        seconds = time.monotonic() - began
+        live.record_success("drill", dump.path.stat().st_size, seconds)
+        say(f"{service}: {dump.path} restores, in {seconds:.1f} s")
+
+
+def main() -> None:
+    installation = of_this_machine()
+    parser = arguments.parser_for(__doc__, installation)
+    parser.add_argument("--admin", metavar="CONNINFO", help="an administrator of PostgreSQL: makes the scratch database first")
+    options = parser.parse_args()
+
+    def task(service: str) -> None:
+        if options.admin:
+            prepare_scratch(installation, service, parsed(options.admin))
+        drill(installation, BackupFolder(options.folder, service))
+
+    arguments.for_each(arguments.chosen(options.services, installation), task)

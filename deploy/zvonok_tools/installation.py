@@ -1,0 +1,121 @@
+"""The services of this machine: their programs, configurations and processes."""
+
+import os
+import signal
+import urllib.error
+import urllib.request
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from .system import Failed, run, succeeds, wait_for
+
+SERVICES = ["identity", "ledger", "canteen", "access", "journal", "notifier"]
+CONFIGS = Path("/etc/zvonok")
+
+
+def flattened(tree: dict[str, Any], prefix: str = "") -> Iterator[tuple[str, str]]:
+    for key, value in tree.items():
+        if isinstance(value, dict):
+            yield from flattened(value, f"{prefix}{key}.")
+        else:
+            yield f"{prefix}{key}", value
+
+
+class Installation:
+    """Installed from the Debian packages, and run by systemd."""
+
+    configs = CONFIGS
+    backups = Path("/var/backups/zvonok")
+
+    def program(self, service: str) -> Path:
+        return Path("/usr/lib/zvonok") / service / service
+
+    def config(self, service: str) -> Path:
+        return self.configs / f"{service}.yaml"
+
+    def services(self) -> list[str]:
+        """Those whose commands can be run here."""
+        return [service for service in SERVICES if self.program(service).exists() and self.config(service).exists()]
+
+    def settings(self, service: str) -> dict[str, str]:
+        """What the service's file says, by keys like `postgres.url`."""
+        try:
+            # This loader leaves every value the text that it is.
+            tree = yaml.load(self.config(service).read_text(encoding="utf-8"), yaml.BaseLoader)
+        except yaml.MarkedYAMLError as error:
+            # Its own text quotes the line, which may hold a password.
+            line = error.problem_mark.line + 1 if error.problem_mark else 1
+            raise Failed(f"{self.config(service)}:{line}: {error.problem}") from None
+        return dict(flattened(tree)) if isinstance(tree, dict) else {}
+
+    def setting(self, service: str, key: str) -> str:
+        if value := self.settings(service).get(key):
+            return value
+        raise Failed(f"{self.config(service)} has no {key}")
+
+    def run(self, service: str, *words: str, environment: dict[str, str] | None = None) -> str:
+        """A command of a service, on the database of its file whatever the caller's environment says."""
+        environment = {"POSTGRES_URL": self.setting(service, "postgres.url"), **(environment or {})}
+        return run(self.program(service), *words, "--config", self.config(service), environment=environment)
+
+    def stop(self, service: str) -> bool:
+        """Stops the service, and tells whether this machine is meant to run it."""
+        unit = f"zvonok-{service}"
+        runs_here = succeeds("systemctl", "is-enabled", unit) or succeeds("systemctl", "is-active", unit)
+        if runs_here:
+            run("systemctl", "stop", unit)
+        return runs_here
+
+    def start(self, service: str) -> None:
+        run("systemctl", "start", f"zvonok-{service}")
+
+    def wait_until_ready(self, service: str) -> None:
+        settings = self.settings(service)
+        address = f"http://{settings.get('health.host', '127.0.0.1')}:{settings.get('health.port', '9080')}/ready"
+
+        def ask() -> None:
+            try:
+                urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address, timeout=10).close()
+            except urllib.error.HTTPError as answer:
+                raise Failed(f"{service} is not ready: {answer.read().decode()}") from None
+            except OSError as error:
+                raise Failed(f"{service} does not answer at {address} ({error}); see its log") from None
+
+        wait_for(ask)
+
+
+class Checkout(Installation):
+    """The installation of `deploy/up`, whose supervisor keeps a process down while a file of its name lies in `hold`."""
+
+    def __init__(self) -> None:
+        from stack.layout import demo_layout
+
+        self.layout = demo_layout()
+        self.configs = self.layout.config
+        self.backups = self.layout.folder / "backups"
+
+    def program(self, service: str) -> Path:
+        return self.layout.binary(service)
+
+    def stop(self, service: str) -> bool:
+        from stack.supervisor import is_alive
+
+        def has_ended() -> None:
+            if is_alive(self.layout.pids / service):
+                raise Failed(f"{service} does not stop")
+
+        (self.layout.hold / service).touch()
+        if process := is_alive(self.layout.pids / service):
+            os.kill(process, signal.SIGTERM)
+        wait_for(has_ended)
+        return True
+
+    def start(self, service: str) -> None:
+        (self.layout.hold / service).unlink(missing_ok=True)
+
+
+def of_this_machine() -> Installation:
+    return Checkout() if (Path(__file__).resolve().parents[2] / "Package.swift").exists() else Installation()

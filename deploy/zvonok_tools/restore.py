@@ -1,0 +1,197 @@
+"""Restores services from their newest backups, with every step.
+
+It checks the dumps, stops the services, copies what it is about to replace, loads and migrates, raises the epochs, starts the services,
+and lets every owner republish what they read and what is read of them. A dump that is damaged, too new, another service's or another
+installation's changes nothing.
+"""
+
+import contextlib
+import datetime
+import urllib.parse
+from dataclasses import dataclass
+from pathlib import Path
+
+from . import arguments, management
+from .drill import data_checks
+from .dumps import BackupFolder, Dump
+from .installation import SERVICES, Installation, of_this_machine
+from .schema import Schema
+from .system import ERRORS, Failed, say, wait_for, write_file
+
+
+@dataclass
+class Target:
+    """A service that is being restored."""
+
+    service: str
+    schema: Schema
+    folder: BackupFolder
+    dump: Dump
+    #: A dump of what was there before.
+    safety_copy: Path | None = None
+    is_replaced: bool = False
+
+    @property
+    def epoch_file(self) -> Path:
+        """Remembers the last epoch for the case that the schema is lost again: two restores must never get the same one."""
+        return self.folder.path / "epoch"
+
+
+def known_schools(installation: Installation) -> dict[str, set[str]]:
+    """The schools that each service of this machine knows; none where its database cannot be asked."""
+    known: dict[str, set[str]] = {service: set() for service in installation.services()}
+    for service in known:
+        with contextlib.suppress(*ERRORS):
+            schema = Schema(service, installation.setting(service, "postgres.url"))
+            known[service] = {row[0] for row in schema.rows("directory_school", "id::text")}
+    return known
+
+
+def refuse_other_schools(installation: Installation, targets: list[Target]) -> None:
+    schools = set().union(*known_schools(installation).values())
+    for target in targets:
+        if schools and not schools & target.dump.schools:
+            raise Failed(
+                f"{target.dump.path} knows none of this installation's schools: it is another installation's, or older than they are. "
+                "--other-schools restores it all the same")
+
+
+def republications(installation: Installation, services: list[str]) -> list[tuple[str, str]]:
+    """Owner and queue wherever one of these services is the owner or the reader, by the broker's bindings. Identity's come first."""
+    broker = urllib.parse.urlsplit(installation.setting(services[0], "rabbitmq.url"))
+    virtual_host = urllib.parse.quote(urllib.parse.unquote(broker.path[1:]) or "/", safe="")
+    url = installation.setting(services[0], "rabbitmq.management")
+    bindings = management.request(url, f"exchanges/{virtual_host}/school.events/bindings/source")
+    if not bindings:
+        raise Failed("the broker has no queues of Zvonok; zvonok-setup or zvonok-topology makes them")
+    pairs = {(binding["routing_key"].partition(".")[0], binding["destination"]) for binding in bindings}
+    return [
+        (owner, queue) for owner in SERVICES for queue in sorted(queue for its, queue in pairs if its == owner)
+        if (reader := queue.partition(".")[0]) in SERVICES and (owner in services or reader in services)]
+
+
+def refuse_running_copies(target: Target) -> None:
+    def are_gone() -> None:
+        if sessions := target.schema.other_sessions():
+            raise Failed(f"stop every copy of {target.service} first; still connected: {', '.join(sessions)}")
+
+    # The server notices a moment later that a process has left.
+    wait_for(are_gone, seconds=5)
+
+
+def load(installation: Installation, target: Target) -> None:
+    """Replaces the schema. The epoch and the outcomes of backups do not go back with it."""
+    schema = target.schema
+    epochs = [row[0] for row in schema.rows("owner_epoch", "epoch")]
+    with contextlib.suppress(FileNotFoundError, ValueError):
+        epochs.append(int(target.epoch_file.read_text()))
+    outcomes = schema.rows("backup_outcome", "task, last_failed, succeeded_at, size_bytes, duration_seconds")
+    schema.replace(target.dump.path, f"update {schema.name}.owner_epoch set epoch = greatest(epoch, {max(epochs, default=1)})")
+    target.is_replaced = True
+    schema.analyze()
+    installation.run(target.service, "migrate")
+    for outcome in outcomes:
+        schema.query(f"delete from {schema.name}.backup_outcome where task = %s", outcome[0])
+        schema.record("values (%s, %s, %s, %s, %s)", *outcome)
+    say(f"{target.service}: " + installation.run(target.service, "raise-epoch").strip())
+    write_file(target.epoch_file, f"{schema.rows('owner_epoch', 'epoch')[0][0]}\n")
+
+
+def replace_all(installation: Installation, targets: list[Target], wants_copies: bool) -> list[str]:
+    """Stops the services and loads all dumps or none. Returns the services that this machine has to start again."""
+    stopped: list[str] = []
+    try:
+        for target in targets:
+            if installation.stop(target.service):
+                stopped.append(target.service)
+        for target in targets:
+            refuse_running_copies(target)
+        for target in targets if wants_copies else []:
+            target.safety_copy = target.folder.new_name("before-restore")
+            try:
+                target.schema.dump(target.safety_copy)
+            except Failed as error:
+                raise Failed(f"what {target.service} holds now cannot be copied; --no-copy goes on without: {error}") from None
+            say(f"{target.service}: what it held is kept in {target.safety_copy}")
+        for target in targets:
+            load(installation, target)
+    except BaseException as error:
+        # Where putting back fails too, the services stay stopped.
+        for target in (target for target in targets if target.is_replaced):
+            if not target.safety_copy:
+                raise Failed(f"{error}\nwithout a copy nothing is put back, and {', '.join(stopped)} stays stopped") from None
+            target.schema.replace(target.safety_copy)
+            say(f"{target.service}: what it held is put back")
+        for service in stopped:
+            installation.start(service)
+        raise
+    return stopped
+
+
+def republish(installation: Installation, pairs: list[tuple[str, str]], since: datetime.date) -> list[str]:
+    """Returns what could not be done from here."""
+    left = []
+    schools = known_schools(installation)
+    for owner, queue in pairs:
+        words = ["republish", queue, "--since", since.isoformat()]
+        if owner not in schools:
+            left.append(f"on its machine: {owner} {' '.join(words)}")
+        elif not schools[owner] and any(schools.values()):
+            # What an owner does not name has ended, so one that has lost its data must not speak.
+            left.append(f"{owner} knows no school or cannot be reached: restore it, or run {owner} {' '.join(words)}")
+        else:
+            try:
+                counts = [line.partition("\t")[0] for line in installation.run(owner, *words).splitlines()]
+                say(f"{owner}: {sum(int(count) for count in counts if count.isdigit())} messages for {queue}")
+            except Failed as error:
+                left.append(f"{owner} {' '.join(words)}, which failed: {error}")
+    return left
+
+
+def restore(installation: Installation, targets: list[Target], wants_copies: bool) -> None:
+    services = [target.service for target in targets]
+    pairs = republications(installation, services)
+    stopped = replace_all(installation, targets, wants_copies)
+    left = [f"start {service} where it runs" for service in services if service not in stopped]
+    for service in stopped:
+        try:
+            installation.start(service)
+            installation.wait_until_ready(service)
+        except Failed as error:
+            left.append(str(error))
+    # A day earlier, because the school's day is not the machine's.
+    left += republish(installation, pairs, min(target.dump.made_on for target in targets) - datetime.timedelta(days=1))
+    for service in services:
+        try:
+            for check in data_checks(installation, service):
+                say(f"{service}: " + installation.run(service, check).strip())
+        except Failed as error:
+            left.append(str(error))
+    if left:
+        raise Failed("the data is restored; this is left to you:\n" + "\n".join(f"- {line}" for line in left))
+    say(f"restored: {', '.join(services)}")
+
+
+def main() -> None:
+    installation = of_this_machine()
+    parser = arguments.parser_for(__doc__, installation)
+    parser.add_argument("--from", dest="file", type=Path, help="this dump instead of the newest; for one service")
+    parser.add_argument("--no-copy", action="store_true", help="do not copy what is replaced: for a schema that cannot be read any more")
+    parser.add_argument("--other-schools", action="store_true", help="accept a dump that knows none of this installation's schools")
+    options = parser.parse_args()
+    services = arguments.chosen(options.services, installation)
+    if options.file and len(services) > 1:
+        parser.error("--from goes with one service")
+    with contextlib.ExitStack() as locks:
+        targets = []
+        for service in services:
+            folder, schema = BackupFolder(options.folder, service), Schema(service, installation.setting(service, "postgres.url"))
+            locks.enter_context(folder.locked())
+            dump = Dump.read(options.file or folder.newest(), service)
+            if not schema.exists():
+                raise Failed(f"the database has no schema {service}; zvonok-setup or `{service} migrate --admin` makes it")
+            say(f"{service}: from {dump.path}, made on {dump.made_on}")
+            targets.append(Target(service, schema, folder, dump))
+        if not options.other_schools:
+            refuse_other_schools(installation, targets)
+        restore(installation, targets, wants_copies=not options.no_copy)
