@@ -1,161 +1,334 @@
-"""`deploy/test Packages`: the Debian packages on a bare Debian 12, brought to life as deploy/operators.md tells it.
+"""`deploy/test Packages`: a bare Debian 12 becomes a school's server by the lines of the manual, and lives through what they promise.
 
-Debian lies in a folder. From the moment that something listens, everything happens in a network of its own: the ports of the guide are
-free there.
+The tests are one story, in their order. systemd does not run here: `systemctl` beside this file starts the commands of the real units.
 """
 
-import ctypes
+import datetime
 import json
 import os
-import secrets
+import re
+import select
 import shlex
 import shutil
 import subprocess
 import sys
 import time
-import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from machine import Machine
+from playwright.sync_api import Page, expect, sync_playwright
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy"))
-from stack.layout import ROOT, SERVICES
-from stack.services import yaml_lines
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "Tests" / "Browser"), str(ROOT / "Tests" / "Operations"), str(ROOT / "deploy")]
+
+import manual  # noqa: E402
+from conftest import DESK, PASSWORD, sign_in, wait_for  # noqa: E402
+from empty_school import Hour, School, follow, register  # noqa: E402
+from stack.layout import SERVICES  # noqa: E402
 
 FOLDER = ROOT / ".run-tests" / "packages"
-DEBIAN = FOLDER / "debian"
-NAME = "cabinet.school"
+PACKAGES = ROOT / ".build" / "packages"
+ADDRESS = "https://cabinet.school"
+SCHOOL = School(pupils=60, seed=18)
+LINES = {line for page in manual.OF_A_MACHINE for line in manual.commands(page) if not line.startswith("deploy/test")}
 
 
-def inside(*command: str) -> list[str]:
-    """A command as it runs in that Debian; it sees the processes of ours, and its mounts end with it."""
-    script = f"mount -t proc proc {shlex.quote(str(DEBIAN))}/proc && exec chroot {shlex.quote(str(DEBIAN))} \"$@\""
-    return ["unshare", "--mount", "--propagation", "private", "bash", "-c", script, "debian", *command]
+class Story:
+    """The two machines, and what the operator and the curator have learnt so far."""
+
+    def __init__(self, bare: Path) -> None:
+        self.first, self.second = Machine(bare, "first"), Machine(bare, "second")
+        self.typed: set[str] = set()
+        self.invitation = self.login = ""
+        self.gate: dict[str, str] = {}
+        self.readings = 0
+
+    def type(self, line: str, on: Machine | None = None, values: dict[str, str] | None = None, before: str = "") -> str:
+        """Types a line of the manual, which may be named by its beginning; `values` replace its placeholders."""
+        (printed,) = [line] if line in LINES else [one for one in LINES if one.startswith(line)]
+        self.typed.add(printed)
+        for placeholder, value in (values or {}).items():
+            printed = printed.replace(placeholder, value)
+        if printed.startswith("apt "):
+            return (on or self.first).run(f"apt-get update -q; {printed}", is_online=True)
+        return (on or self.first).run(f". /usr/share/zvonok/commands.sh; {before} {printed}")
+
+    def sql(self, question: str) -> str:
+        return self.first.run(f"runuser -u postgres -- psql -XAtq zvonok -c {shlex.quote(question)}").strip()
+
+    def pass_the_turnstile(self) -> None:
+        """The next pupil shows his card, and the turnstile tells it over MQTT with TLS."""
+        self.readings += 1
+        now = datetime.datetime.now(datetime.UTC).isoformat()
+        reading = {"seq": self.readings, "at": now, "card": f"{4_000_000 + 977 * self.readings:010}", "direction": "entered"}
+        certificate = self.first.path("/etc/zvonok/tls/proxy.pem")
+        command = [
+            *self.first.in_network, "mosquitto_pub", "-h", "127.0.0.1", "-p", "8883", "--cafile", certificate,
+            "--insecure", "-u", self.gate["user"], "-P", self.gate["password"], "-i", self.gate["user"], "-q", "1", "-t",
+            self.gate["mqttTopic"], "-m", json.dumps({"boot": 1, "sentAt": now, "readings": [reading]})]
+        wait_for(lambda: subprocess.run(command, capture_output=True, timeout=60).returncode == 0, "the broker takes the reading", 180)
+        wait_for(lambda: self.sql("select count(*) from access.passage") == str(self.readings), "the passage is recorded")
 
 
-def run(*command: str) -> str:
-    done = subprocess.run(inside(*command), capture_output=True, text=True)
-    assert done.returncode == 0, f"{' '.join(command)}\n{done.stdout}{done.stderr}"
-    return done.stdout
-
-
-def program(service: str) -> str:
-    return f"/usr/lib/zvonok/{service}/{service}"
+def build(version: str, *names: str) -> list[Path]:
+    subprocess.run(["deploy/package", version, *names], cwd=ROOT, check=True)
+    return sorted(PACKAGES.glob("*.deb"))
 
 
 @pytest.fixture(scope="module")
-def debian() -> Iterator[Path]:
-    """A bare Debian with our packages and, as the guide has it, nginx."""
+def story() -> Iterator[Story]:
     if os.geteuid() != 0:
         pytest.fail("a Debian in a folder needs root")
-    subprocess.run(["deploy/package"], cwd=ROOT, check=True)
+    packages = build("1")
     shutil.rmtree(FOLDER, ignore_errors=True)
     FOLDER.mkdir(parents=True)
-    subprocess.run(["debootstrap", "--variant=minbase", "bookworm", DEBIAN], check=True, stdout=subprocess.DEVNULL)
-    shutil.copy("/etc/resolv.conf", DEBIAN / "etc" / "resolv.conf")
-    packages = sorted((ROOT / ".build" / "packages").glob("*.deb"))
+    subprocess.run(["debootstrap", "--variant=minbase", "bookworm", FOLDER / "bare"], check=True, stdout=subprocess.DEVNULL)
     for package in packages:
-        shutil.copy(package, DEBIAN / "srv")
+        shutil.copy(package, FOLDER / "bare" / "srv")
         print(f"{package.name}: {package.stat().st_size / 1e6:.1f} MB")
-    run("apt-get", "update", "-q")
-    names = [f"/srv/{package.name}" for package in packages]
-    run("env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "-y", "-q", "--no-install-recommends", "nginx-light", *names)
-    yield DEBIAN
-    shutil.rmtree(FOLDER, ignore_errors=True)
+    told = Story(FOLDER / "bare")
+    yield told
+    for machine in (told.first, told.second):
+        machine.switch_off()
+        logs = FOLDER.with_name("packages-logs") / machine.root.name
+        shutil.copytree(machine.path("/var/log"), logs, dirs_exist_ok=True, ignore_dangling_symlinks=True)
+    shutil.rmtree(FOLDER)
 
 
 @pytest.fixture(scope="module")
-def servers(debian) -> Iterator[dict[str, str]]:
-    """PostgreSQL and RabbitMQ, both empty, in a network where nobody else is."""
-    new_network = 0x40000000
-    assert ctypes.CDLL(None, use_errno=True).unshare(new_network) == 0
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    said = subprocess.run(
-        ["deploy/servers", "start", FOLDER / "servers", "--ports", "15000"], cwd=ROOT, check=True, capture_output=True, text=True).stdout
-    yield dict(line.removeprefix("export ").replace('"', "").split("=", 1) for line in said.splitlines())
-    subprocess.run(["deploy/servers", "stop", FOLDER / "servers", "--wipe"], cwd=ROOT, check=True)
+def page(story: Story) -> Iterator[Page]:
+    """The curator's browser."""
+    program = FOLDER / "chromium"
+    program.write_text(f'#!/bin/sh\nexec {shlex.join(story.first.in_network)} /usr/bin/chromium-headless-shell "$@"\n')
+    program.chmod(0o755)
+    with sync_playwright() as driver:
+        browser = driver.chromium.launch(
+            executable_path=program, args=["--no-sandbox", "--host-resolver-rules=MAP cabinet.school 127.0.0.1"])
+        context = browser.new_context(ignore_https_errors=True, locale="ru-RU", viewport=DESK, base_url=ADDRESS)
+        context.set_default_timeout(60_000)
+        yield context.new_page()
+        browser.close()
 
 
-@pytest.fixture(scope="module")
-def configured(debian, servers) -> None:
-    """One file for each service, from what its `settings` names; a certificate for the proxy."""
-    for number, service in enumerate(SERVICES, start=1):
-        password = secrets.token_hex(12)
-        tree: dict = {
-            "postgres": {"url": f"host=127.0.0.1 port=15032 dbname=zvonok user={service} password={password}"},
-            "rabbitmq": {"url": f"amqp://{service}:{password}@127.0.0.1:15072", "management": servers["ZVONOK_TEST_MANAGEMENT"]},
-            "http": {"port": 8000 + number, "publicAddress": f"https://{NAME}"},
-            "health": {"port": 9000 + number},
-        }
-        for setting in json.loads(run(program(service), "settings", "--json")):
-            part, _, key = setting["key"].partition(".")
-            if setting["isRequired"] and setting["isSecret"] and key not in tree.get(part, {}):
-                tree.setdefault(part, {})[key] = secrets.token_urlsafe(24)
-        (debian / "etc" / "zvonok" / f"{service}.yaml").write_text("".join(yaml_lines(tree, 0)))
-    tls = debian / "etc" / "zvonok" / "tls"
-    tls.mkdir()
-    subprocess.run(
-        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "30", "-subj", f"/CN={NAME}",
-         "-addext", f"subjectAltName=DNS:{NAME}", "-keyout", tls / "proxy.key", "-out", tls / "proxy.pem"], check=True, capture_output=True)
+def expect_every_service_to_answer(page: Page) -> None:
+    """Each draws the page for an address that it does not have; the proxy would say 503."""
+    assert {service: page.goto(f"/{service}/nowhere").status for service in SERVICES} == dict.fromkeys(SERVICES, 404)
 
 
-def test_programs_explain_themselves(debian):
+def test_from_bare_debian_to_the_curators_sign_in(story: Story, page: Page) -> None:
+    moments = [time.monotonic()]
+    story.type("apt install -y ./zvonok-*.deb")
+    story.first.install_systemctl()
+    # What apt does where systemd runs: the broker's first start makes its cookie and the user `guest`.
+    story.first.run("systemctl start postgresql rabbitmq-server nginx")
+    wait_for(lambda: story.first.attempt("echo >/dev/tcp/127.0.0.1/5672").returncode == 0, "Debian's broker listens", 300)
+    moments.append(time.monotonic())
+    story.invitation = story.type("zvonok-setup --host").split()[-1]
+    moments.append(time.monotonic())
+    register(page, story.invitation, "savina")
+    moments.append(time.monotonic())
+    story.login = story.sql("select name from identity.login")
+    assert page.goto("/identity/people").status == 200 and "sign-in" not in page.url
+    apt, setup, browser = ((end - begin) / 60 for begin, end in zip(moments, moments[1:], strict=False))
+    programs = "the programs of ZVONOK_BIN" if "ZVONOK_BIN" in os.environ else "release programs"
+    print(f"\nfrom bare Debian to the curator's first sign-in: {apt + setup + browser:.1f} min "
+          f"(apt {apt:.1f}, zvonok-setup {setup:.1f}, browser {browser:.1f}), with {programs}, at a load of {os.getloadavg()[1]:.1f}")
+    expect_every_service_to_answer(page)
+
+
+def test_the_machine_is_as_the_manual_says(story: Story) -> None:
+    first = story.first
+    assert story.sql("show server_encoding") == "UTF8"
+    assert set(first.run("rabbitmqctl -s list_users | cut -f1").split()) == {*SERVICES, "admin", "observer"}
+    sockets = subprocess.run([*first.in_network, "ss", "-Hltn"], capture_output=True, text=True, check=True).stdout
+    addresses = [line.split()[3].rpartition(":") for line in sockets.splitlines()]
+    assert {int(port) for host, _, port in addresses if not host.startswith(("127.", "[::1]"))} == {80, 443, 4369, 5671, 8883}
+    assert first.run("grep -l admin: /etc/zvonok/*.yaml").split() == ["/etc/zvonok/access.yaml"]
+    assert first.run("find /etc/zvonok /var/backups/zvonok -type f -perm /077").split() == ["/etc/zvonok/tls/proxy.pem"]
+    story.type(". /usr/share/zvonok/commands.sh")
+    story.type("ledger check")
     for service in SERVICES:
-        assert "postgres.url" in run(program(service), "settings")
-        assert "postgres:" in (debian / f"usr/share/doc/zvonok-{service}/{service}.yaml").read_text()
+        assert "postgres:" in first.path(f"/usr/share/doc/zvonok-{service}/{service}.yaml").read_text()
+        assert story.sql(f"select count(*) from {service}.backup_outcome where not last_failed") == "2"
 
 
-def test_an_empty_database_and_an_empty_broker_are_filled(configured, servers):
-    administrator = servers["ZVONOK_TEST_POSTGRES"]
-    subprocess.run(["psql", f"{administrator} dbname=postgres", "-qc", "create database zvonok"], check=True)
-    for service in SERVICES:
-        config = f"/etc/zvonok/{service}.yaml"
-        run(program(service), "migrate", "--config", config, "--admin", f"{administrator} dbname=zvonok")
-    print(run("zvonok-topology", "apply", "--url", servers["ZVONOK_TEST_MANAGEMENT"]).strip())
-    for service in SERVICES:
-        run(program(service), "check", "--config", f"/etc/zvonok/{service}.yaml")
+def test_a_second_run_changes_and_restarts_nothing(story: Story) -> None:
+    files = "find /etc/zvonok /etc/rabbitmq /etc/nginx /etc/postgresql /etc/systemd -type f | sort | xargs sha256sum"
+    before = story.first.run(files)
+    story.first.starts()
+    story.type("zvonok-setup --host")
+    assert story.first.run(files) == before and story.first.starts() == []
 
 
-def ready(service: str) -> bool:
-    try:
-        with urllib.request.urlopen(f"http://127.0.0.1:{9001 + SERVICES.index(service)}/ready", timeout=5) as answer:
-            return answer.status == 200
-    except OSError:
-        return False
+@pytest.mark.parametrize(("options", "complaint"), [
+    ("--host https://cabinet.school", "no name like"), ("--place journal=10.0.0.2", "needs --private-address"),
+    ("--private-address 10.9.9.9", "no address of this machine"), ("--school X", "go together"),
+    ("--certificate /etc/hosts --key /etc/hosts", "no certificate with its key"), ("--only ledger --host x", "no other option"),
+])
+def test_wrong_options_are_refused_and_not_remembered(story: Story, options: str, complaint: str) -> None:
+    before = story.first.path("/etc/zvonok/setup.json").read_text()
+    done = story.first.attempt(f"zvonok-setup {options}")
+    assert done.returncode != 0 and complaint in done.stdout
+    assert story.first.path("/etc/zvonok/setup.json").read_text() == before
 
 
-def look(path: str) -> tuple[int, str]:
-    """A page as a browser gets it from the proxy, which is known by its name."""
-    certificate = DEBIAN / "etc" / "zvonok" / "tls" / "proxy.pem"
-    command = ["curl", "-sSL", "--cacert", certificate, "--resolve", f"{NAME}:443:127.0.0.1", "-H", "Accept: text/html"]
-    answer = subprocess.run([*command, "-w", "\n%{http_code}", f"https://{NAME}{path}"], capture_output=True, text=True, check=True).stdout
-    page, _, status = answer.rpartition("\n")
-    return int(status), page
+def test_the_curator_loads_the_roster_and_a_turnstile_reads_a_card(story: Story, page: Page) -> None:
+    hour = Hour(page, None)
+    page.goto("/identity/people")
+    follow(page, "Загрузить списки")
+    page.wait_for_url("**/lists")
+    lists = page.url
+    hour.bring("Контингент.csv", SCHOOL.pupil_list(), "pupils")
+    page.goto(lists)
+    follow(page, "Карты")
+    hour.bring("Карты.csv", SCHOOL.card_list(), "cards")
+    story.gate = json.loads(story.type("access register-device").splitlines()[-1])
+    story.pass_the_turnstile()
 
 
-def test_pages_are_served_through_the_proxy_and_all_stop(configured, debian):
-    """The site for nginx is the one that the package brings."""
-    (debian / "etc/nginx/sites-enabled/default").unlink(missing_ok=True)
-    (debian / "etc/nginx/sites-enabled/zvonok").symlink_to("../sites-available/zvonok")
-    commands = {name: [program(name), "serve", "--config", f"/etc/zvonok/{name}.yaml"] for name in SERVICES}
-    running = {
-        name: subprocess.Popen(inside(*command), stdout=subprocess.DEVNULL, stderr=open(FOLDER / f"{name}.log", "w"))  # noqa: SIM115
-        for name, command in {**commands, "nginx": ["nginx", "-g", "daemon off;"]}.items()}
-    try:
-        end = time.monotonic() + 60
-        while not all(map(ready, SERVICES)):
-            assert time.monotonic() < end, f"not ready: {[name for name in SERVICES if not ready(name)]}"
-            time.sleep(0.2)
-        status, page = look("/")
-        assert status == 200 and "/identity/sign-in" in page
-        for service in SERVICES:
-            # A page that the service draws itself for whoever comes.
-            status, page = look(f"/{service}/nowhere")
-            print(f"{service}: {status}, {len(page)} characters")
-            assert status == 404 and "<h1" in page
-    finally:
-        for process in running.values():
-            process.terminate()
-        ended = {name: process.wait(40) for name, process in running.items()}
-    assert ended == dict.fromkeys(running, 0)
+def test_a_letter_is_signed_with_a_key_that_only_root_can_read(story: Story) -> None:
+    make_key, print_record = (line for line in manual.commands(manual.PAGES[0]) if "dkim.pem" in line)
+    record = story.first.run(f"{make_key} 2>/dev/null; {print_record}").strip()
+    assert story.first.path("/etc/zvonok/dkim.pem").stat().st_mode & 0o077 == 0
+    command = [*story.first.in_network, sys.executable, ROOT / "Tests" / "Support" / "smtp_server.py", "signed", record]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as relay:
+        (mail,) = manual.blocks(manual.OF_A_MACHINE[0], "yaml")
+        with open(story.first.path("/etc/zvonok/notifier.yaml"), "a") as config:
+            config.write(mail.replace("587", relay.stdout.readline().strip()) + "  requireTLS: false\n")
+        story.first.starts()
+        story.first.run("zvonok-setup")
+        assert story.first.starts() == ["zvonok-notifier.service"]
+        # The curator's address has waited for its confirmation since she registered.
+        assert select.select([relay.stdout], [], [], 180)[0], "no letter came"
+        letter = json.loads(relay.stdout.readline())
+    assert letter["to"] == [f"{story.login}@example.org"] and letter["isSigned"] and ADDRESS in letter["parts"]["text/plain"]
+
+
+def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
+    units = [f"zvonok-{service}.service" for service in SERVICES]
+    units += [f"zvonok-{task}@ledger.{kind}" for task in ("backup", "drill") for kind in ("service", "timer")]
+    story.first.run("apt-get install -y -q --no-install-recommends systemd", is_online=True)
+    assert story.first.run(f"systemd-analyze verify --man=no {' '.join(units)}") == ""
+
+
+def test_one_service_is_upgraded_while_the_others_run(story: Story, page: Page) -> None:
+    """The newer package is the same program with one migration more."""
+    unpacked = FOLDER / "newer"
+    (older,) = story.first.path("/srv").glob("zvonok-ledger_*.deb")
+    subprocess.run(["dpkg-deb", "--raw-extract", older, unpacked], check=True)
+    older.unlink()
+    control = unpacked / "DEBIAN" / "control"
+    control.write_text(control.read_text().replace("Version: 1", "Version: 2"))
+    (unpacked / "usr/lib/zvonok/ledger/Zvonok_Ledger.resources/Migrations/999-newer.sql").write_text("create table newer ();\n")
+    subprocess.run(["dpkg-deb", "-Znone", "--build", unpacked, older.with_name("zvonok-ledger_2.deb")], check=True)
+    story.first.starts()
+    story.type("zvonok-backup ledger")
+    story.type("apt install -y ./zvonok-ledger_")
+    story.type("zvonok-setup")
+    assert story.first.starts() == ["zvonok-ledger.service"]
+    assert story.sql("select count(*) from ledger.newer") == "0"
+    expect_every_service_to_answer(page)
+
+
+def test_a_trap_leaves_a_backtrace_with_names(story: Story) -> None:
+    log = story.first.path("/var/log/units/zvonok-ledger.service.log")
+    process = story.first.path("/run/units/zvonok-ledger.service").read_text()
+    # The signal goes to the thread that it names. The first thread only waits, in no function of ours.
+    story.first.run(f"kill -ILL $(grep -l NIO /proc/{process}/task/*/comm | head -1 | cut -d/ -f5)")
+    wait_for(lambda: "Backtrace took" in log.read_text(), "the backtrace is written", 300)
+    _, trapped, backtrace = log.read_text().partition("the process has trapped")
+    print(backtrace[:1500])
+    assert trapped and re.search(r"SelectableEventLoop\.run\(\).* in ledger", backtrace)
+    # A real trap meets its instruction again and ends the process; after a signal that was only sent, it would go on.
+    story.first.run("systemctl restart zvonok-ledger")
+
+
+def test_a_real_certificate_replaces_the_self_signed_one(story: Story) -> None:
+    story.first.run(
+        "mkdir /etc/ssl/school; cd /etc/ssl/school; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cabinet.school"
+        " -addext subjectAltName=DNS:cabinet.school -keyout privkey.pem -out fullchain.pem")
+    story.type("zvonok-setup --certificate")
+    for port in (443, 5671, 8883):
+        story.first.run(f"openssl s_client -connect cabinet.school:{port} -CAfile /etc/ssl/school/fullchain.pem -verify_return_error")
+
+
+def test_a_service_moves_to_another_machine_and_back(story: Story, page: Page) -> None:
+    first, second = story.first, story.second
+    first.connect("10.0.0.1", second, "10.0.0.2")
+    story.type("zvonok-setup --private-address")
+    assert page.goto("/journal/nowhere").status == 503
+    story.type("apt install -y ./zvonok-journal_", on=second)
+    second.install_systemctl()
+    shutil.copy(first.path("/etc/zvonok/elsewhere/journal.yaml"), second.path("/etc/zvonok"))
+    assert "was not made by zvonok-setup" in second.attempt("zvonok-setup --host cabinet.school").stdout
+    story.type("zvonok-setup --only journal", on=second)
+    expect_every_service_to_answer(page)
+    second.run(". /usr/share/zvonok/commands.sh; journal republish notifier.directory")
+    first.run("zvonok-backup journal")
+    assert "from 10.0.0.2" in first.attempt("zvonok-restore journal").stdout
+    story.type("zvonok-setup --place journal=here")
+    second.run("systemctl disable --now zvonok-journal")
+    expect_every_service_to_answer(page)
+
+
+def test_the_key_is_rotated_and_a_password_changed(story: Story) -> None:
+    identity, ledger = (story.first.path(f"/etc/zvonok/{service}.yaml") for service in ("identity", "ledger"))
+    key = story.type("openssl rand").strip()
+    identity.write_text(identity.read_text().replace("  key:", f"  key: {key}\n  previousKey:") + f"gosuslugi:\n  snilsKey: {key[::-1]}\n")
+    ledger.write_text(re.sub(r"(password=|//ledger:)", r"\1changed", ledger.read_text()))
+    story.first.starts()
+    story.type("zvonok-setup")
+    assert story.first.starts() == ["zvonok-ledger.service", "zvonok-identity.service"]
+    story.type("identity reseal-secrets")
+    number = story.sql("select roster_number from identity.person where roster_number is not null limit 1")
+    story.first.write("/srv/snils.csv", f"person_number,snils\n{number},112-233-445 95\n")
+    assert "1 numbers taken" in story.type("identity import-snils", values={"FILE": "snils.csv"})
+
+
+def test_backups_drills_and_restores_as_printed(story: Story) -> None:
+    story.sql("alter role postgres password 'superuser'")
+    story.type("systemctl enable --now")
+    story.type("zvonok-backup all")
+    story.type("zvonok-drill all")
+    story.first.run("runuser -u postgres -- dropdb zvonok_drill")
+    story.type("zvonok-drill all --admin", before="PGPASSWORD=superuser")
+    story.type("zvonok-restore ledger")
+    newest = max(story.first.path("/var/backups/zvonok/ledger").glob("ledger-*.dump")).name
+    story.type("zvonok-restore ledger --from", values={"ledger-20261226T020000Z.dump": newest})
+    story.type("identity republish ledger.directory")
+    assert "The books are right: 60 accounts" in story.type("ledger verify")
+
+
+def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) -> None:
+    story.first.run(f"""
+        systemctl stop {' '.join(f'zvonok-{service}' for service in SERVICES)} rabbitmq-server postgresql
+        pg_dropcluster 15 main; pg_createcluster 15 main
+        rm -r /var/lib/rabbitmq/mnesia/* /var/lib/zvonok /etc/rabbitmq/zvonok* /etc/rabbitmq/conf.d /etc/nginx/sites-*/zvonok-setup
+        zvonok-setup""")
+    story.type("zvonok-restore all")
+    page.context.clear_cookies()
+    sign_in(page, story.login, PASSWORD)
+    page.goto("/identity/people")
+    expect(page.locator("main")).to_contain_text("Школа № 5")
+    story.pass_the_turnstile()
+    assert "The books are right: 60 accounts" in story.type("ledger verify")
+
+
+def test_the_lines_for_servers_of_ones_own(story: Story) -> None:
+    story.sql("alter role postgres password 'superuser'")
+    password = json.loads(story.first.path("/etc/zvonok/setup.json").read_text())["broker_password"]
+    broker = f"http://admin:{password}@mq.school:15672"
+    story.type("ledger migrate --admin", before="PGPASSWORD=superuser")
+    story.type("zvonok-topology apply --url http://admin:PASSWORD@mq.school:15672", values={"PASSWORD": password})
+    story.type("zvonok-setup --only ledger")
+    assert json.loads(story.type("zvonok-topology print"))["queues"]
+    story.type("zvonok-topology apply --url http://admin:PASSWORD@mq.school:15672 --vhost", values={"PASSWORD": password})
+    story.first.run(f"zvonok-topology check --url {broker} --vhost second --users second.")
+    for named in ("identity found-school", "identity import-roster"):
+        story.type(named, values={named: f"{named} --help"})
+
+
+def test_no_line_of_the_two_pages_was_left_out(story: Story) -> None:
+    assert LINES - story.typed == set()

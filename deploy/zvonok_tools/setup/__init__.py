@@ -1,0 +1,1 @@
+"""`zvonok-setup`: one module for each thing that it sets up."""

@@ -1,0 +1,168 @@
+"""Sets Zvonok up on a Debian machine of its own: database, broker, configurations, proxy, units, backups, and the first school.
+
+  zvonok-setup --host cabinet.school --school "Школа № 5" --curator "Савина Инна Петровна"
+
+Run it again, without options, after an upgrade or a change of a configuration: it keeps secrets, data and earlier options, and restarts
+only what has changed. /usr/share/doc/zvonok-tools/manual/setup.md tells more.
+"""
+
+import argparse
+import fcntl
+import ipaddress
+import os
+import re
+import shutil
+import socket
+from pathlib import Path
+
+from ..dumps import BackupFolder
+from ..installation import SERVICES, Installation
+from ..system import Failed, run, say
+from . import broker, choices, configs, database, proxy, units
+from .choices import Choices
+
+#: Programs by which the servers' packages are recognised.
+SERVERS = {"postgresql": "pg_ctlcluster", "rabbitmq-server": "rabbitmq-plugins", "nginx-light": "nginx"}
+#: Readers start before those whom they read, so that nothing new is said to an old copy.
+START_ORDER = ["notifier", "canteen", "journal", "access", "ledger", "identity"]
+
+
+def host_name(text: str) -> str:
+    if not re.fullmatch(r"[a-z0-9]([a-z0-9.-]*[a-z0-9])?", text.lower()):
+        raise argparse.ArgumentTypeError(f"«{text}» is no name like cabinet.school: no https://, no port, Cyrillic as xn--…")
+    return text.lower()
+
+
+def address(text: str) -> str:
+    if not proxy.is_address(text) or (parsed := ipaddress.IPv4Address(text)).is_loopback or parsed.is_unspecified or parsed.is_global:
+        raise argparse.ArgumentTypeError(f"«{text}» is no address of a private network, like 10.0.0.1")
+    return text
+
+
+def placement(text: str) -> tuple[str, str]:
+    service, _, place = text.partition("=")
+    if service not in SERVICES or not place:
+        raise argparse.ArgumentTypeError(f"«{text}» is not like journal=10.0.0.2 or journal=here")
+    return service, place if place == "here" else address(place)
+
+
+def command_line() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--host", type=host_name, help="the name that people type: cabinet.school")
+    parser.add_argument("--certificate", type=os.path.abspath, metavar="FILE", help="for that name, with its chain, in PEM")
+    parser.add_argument("--key", type=os.path.abspath, metavar="FILE", help="the certificate's private key")
+    school = parser.add_argument_group("the first school")
+    school.add_argument("--school", metavar="NAME", help="as families read it")
+    school.add_argument("--curator", metavar="NAME", help="surname, name and patronymic of the person who gets the invitation")
+    school.add_argument("--gender", choices=["f", "m"], help="where the curator's name does not tell")
+    school.add_argument("--zone", help="the school's time zone (Europe/Moscow)")
+    more = parser.add_argument_group("more than one machine")
+    more.add_argument("--private-address", type=address, metavar="ADDRESS", help="this machine's address in the private network")
+    more.add_argument("--place", type=placement, action="append", metavar="SERVICE=ADDRESS", help="where a service runs, or `here`")
+    more.add_argument("--only", choices=SERVICES, metavar="SERVICE", help="run this one service by its file, and set up nothing else")
+    return parser
+
+
+def updated(chosen: Choices, options: argparse.Namespace) -> Choices:
+    """Earlier choices with those of this run; refuses what cannot work."""
+    for name in ("host", "certificate", "key", "private_address"):
+        setattr(chosen, name, getattr(options, name) or getattr(chosen, name))
+    chosen.places = {service: place for service, place in (chosen.places | dict(options.place or [])).items() if place != "here"}
+    if not chosen.host:
+        raise Failed("the first run needs --host, the name that people type")
+    if bool(chosen.certificate) != bool(chosen.key):
+        raise Failed("--certificate and --key go together")
+    if chosen.certificate:
+        proxy.refuse_unusable(chosen.certificate, chosen.key)
+    if chosen.places and not chosen.private_address:
+        raise Failed("--place needs --private-address, at which the other machine reaches this one")
+    if chosen.private_address in chosen.places.values():
+        raise Failed(f"{chosen.private_address} is this machine: say SERVICE=here")
+    if chosen.private_address:
+        try:
+            socket.create_server((chosen.private_address, 0)).close()
+        except OSError:
+            raise Failed(f"{chosen.private_address} is no address of this machine") from None
+    return chosen
+
+
+def refuse_unfit_machine(installation: Installation) -> None:
+    if not choices.FILE.exists() and installation.services():
+        raise Failed(
+            f"{installation.configs} was not made by zvonok-setup, which would replace the settings of your broker and proxy; "
+            "--only SERVICE runs one service by its file")
+    missing = [package for package, program in SERVERS.items() if not shutil.which(program)]
+    missing += [f"zvonok-{service}" for service in SERVICES if not installation.program(service).exists()]
+    if missing:
+        raise Failed(f"install these packages first: {' '.join(missing)}")
+
+
+def schedule_backups(installation: Installation) -> None:
+    """The first backup and drill run at once, through their units: what would fail at night fails now."""
+    for service in SERVICES:
+        run("systemctl", "enable", "--now", f"zvonok-backup@{service}.timer", f"zvonok-drill@{service}.timer")
+        if not BackupFolder(installation.backups, service).backups():
+            run("systemctl", "start", f"zvonok-backup@{service}.service")
+            run("systemctl", "start", f"zvonok-drill@{service}.service")
+
+
+def set_up_machine(installation: Installation, options: argparse.Namespace) -> None:
+    refuse_unfit_machine(installation)
+    chosen = updated(Choices.load(), options)
+    chosen.save()
+    say("configurations and certificate")
+    port = database.start()
+    configs.prepare(installation, chosen, port)
+    proxy.prepare_certificate(chosen)
+    say("broker")
+    broker.prepare(chosen)
+    say("database")
+    database.prepare(installation, chosen, port)
+    say("services")
+    for service in START_ORDER:
+        if service in chosen.places:
+            run("systemctl", "disable", "--now", f"zvonok-{service}")
+        else:
+            (configs.ELSEWHERE / f"{service}.yaml").unlink(missing_ok=True)
+            units.run_service(installation, service)
+    say("proxy")
+    proxy.prepare(chosen)
+    say("backups")
+    schedule_backups(installation)
+    say(f"Zvonok runs at https://{chosen.host}")
+    for service, place in chosen.places.items():
+        file = configs.for_other_machine(installation, service, chosen)
+        say(f"Copy {file} to {installation.config(service)} of {place}, and run there: zvonok-setup --only {service}")
+    if not installation.settings("notifier").get("mail.url"):
+        say(f"No letter is sent until {installation.config('notifier')} has mail.url and mail.from.")
+    if options.school:
+        given = {"--name": options.school, "--curator": options.curator, "--gender": options.gender, "--zone": options.zone}
+        say(installation.run("identity", "found-school", *(f"{name}={value}" for name, value in given.items() if value)).strip())
+
+
+def set_up_service(installation: Installation, service: str) -> None:
+    if service not in installation.services():
+        raise Failed(f"--only {service} needs the package zvonok-{service} and {installation.config(service)}")
+    installation.config(service).chmod(0o600)
+    installation.run(service, "migrate")
+    units.run_service(installation, service)
+    say(f"{service} runs on this machine")
+
+
+def main() -> None:
+    parser = command_line()
+    options = parser.parse_args()
+    if options.only and any(value for name, value in vars(options).items() if name != "only"):
+        parser.error("--only takes no other option")
+    if bool(options.school) != bool(options.curator) or (not options.school and (options.zone or options.gender)):
+        parser.error("--school and --curator go together, and --zone and --gender with them")
+    if os.geteuid() != 0:
+        raise Failed("run it as root")
+    # `su` leaves root without the folders of nginx and rabbitmq-plugins.
+    os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
+    with open(Path("/run/zvonok-setup.lock"), "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if options.only:
+            set_up_service(Installation(), options.only)
+        else:
+            set_up_machine(Installation(), options)

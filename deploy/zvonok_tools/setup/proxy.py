@@ -1,0 +1,69 @@
+"""nginx: the certificate and the site."""
+
+import ipaddress
+import ssl
+from pathlib import Path
+
+from ..installation import CONFIGS
+from ..system import Failed, run, say, succeeds, write_file
+from . import units
+from .choices import LOOPBACK, Choices, http_port
+
+TLS = CONFIGS / "tls"
+#: The site for cabinet.school with all services on this machine.
+TEMPLATE = Path("/usr/share/zvonok/site.conf")
+SITE = Path("/etc/nginx/sites-available/zvonok-setup")
+ENABLED = Path("/etc/nginx/sites-enabled/zvonok-setup")
+
+
+def is_address(host: str) -> bool:
+    try:
+        return bool(ipaddress.IPv4Address(host))
+    except ValueError:
+        return False
+
+
+def refuse_unusable(certificate: str, key: str) -> None:
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key, password="")
+    except OSError as error:
+        raise Failed(f"{certificate} and {key} are no certificate with its key, in PEM and without a password: {error}") from None
+
+
+def prepare_certificate(choices: Choices) -> None:
+    """Copies the operator's. Without one a self-signed one is made, and again when the name changes or a month is left."""
+    certificate, key = TLS / "proxy.pem", TLS / "proxy.key"
+    if choices.certificate:
+        write_file(key, Path(choices.key).read_text())
+        write_file(certificate, Path(choices.certificate).read_text(), 0o644)
+        return
+    kind, option = ("IP", "-checkip") if is_address(choices.host) else ("DNS", "-checkhost")
+    look = ["openssl", "x509", "-noout", "-in", str(certificate)]
+    if key.exists() and succeeds(*look, "-checkend", str(30 * 86400)) and "does match" in run(*look, option, choices.host):
+        return
+    write_file(key, run("openssl", "genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048"))
+    names = f"subjectAltName={kind}:{choices.host}"
+    write_file(certificate, run("openssl", "req", "-x509", "-key", key, "-days", "825", "-subj", "/O=Zvonok", "-addext", names), 0o644)
+    say("  made a self-signed certificate; browsers warn until --certificate and --key name a real one")
+
+
+def site(template: str, choices: Choices) -> str:
+    text = "# Written by zvonok-setup at every run.\n\n" + template.partition("\n\n")[2].replace("cabinet.school", choices.host)
+    for service, address in choices.places.items():
+        text = text.replace(f"server {LOOPBACK}:{http_port(service)}", f"server {address}:{http_port(service)}")
+    text += f"\nserver {{\n    listen 80;\n    server_name {choices.host};\n    return 301 https://$host$request_uri;\n}}\n"
+    if choices.places:
+        allowed = "".join(f"    allow {address};\n" for address in sorted(set(choices.places.values())))
+        text += (
+            "\n# The broker's management interface, for the services on other machines.\n"
+            f"server {{\n    listen {choices.private_address}:15672;\n{allowed}    deny all;\n"
+            f"    location / {{\n        proxy_pass http://{LOOPBACK}:15672;\n    }}\n}}\n")
+    return text
+
+
+def prepare(choices: Choices) -> None:
+    write_file(SITE, site(TEMPLATE.read_text(encoding="utf-8"), choices), 0o644)
+    if not ENABLED.is_symlink():
+        ENABLED.symlink_to(SITE)
+    run("nginx", "-t")
+    units.keep_current("nginx", [SITE, TLS / "proxy.pem"], "reload-or-restart")

@@ -1,0 +1,56 @@
+"""systemd: a unit is restarted only when something that it reads at its start has changed."""
+
+import hashlib
+from pathlib import Path
+
+from ..installation import Installation
+from ..system import run, say, write_file
+
+STARTED = Path("/var/lib/zvonok")
+#: Settings that name a file, each with the variable that overrides it.
+FILE_SETTINGS = {
+    "gosuslugi.authority": "GOSUSLUGI_AUTHORITY",
+    "gosuslugi.certificate": "GOSUSLUGI_CERTIFICATE",
+    "gosuslugi.key": "GOSUSLUGI_KEY",
+    "gosuslugi.portalCertificate": "GOSUSLUGI_PORTAL_CERTIFICATE",
+    "mail.authority": "MAIL_AUTHORITY",
+    "mail.dkimKey": "MAIL_DKIM_KEY",
+    "push.authority": "PUSH_AUTHORITY",
+    "rabbitmq.authority": "RABBITMQ_AUTHORITY",
+}
+
+
+def keep_current(unit: str, inputs: list[Path], verb: str = "restart") -> None:
+    """Enables and starts a unit; `verb` is used instead when `inputs` differ from those of its last start from here."""
+    digest = hashlib.sha256()
+    for path in inputs:
+        with open(path, "rb") as file:
+            digest.update(hashlib.file_digest(file, "sha256").digest())
+    stamp = STARTED / f"{unit}.started"
+    is_current = stamp.exists() and stamp.read_text() == digest.hexdigest()
+    run("systemctl", "enable", unit)
+    run("systemctl", "start" if is_current else verb, unit)
+    if not is_current:
+        say(f"  {unit} runs with its new files")
+        write_file(stamp, digest.hexdigest())
+
+
+def hand_over_files(installation: Installation, service: str) -> list[Path]:
+    """Lets systemd hand the service the files that its configuration names, which only root has to be able to read."""
+    files = {key: Path(path) for key, path in installation.settings(service).items() if key in FILE_SETTINGS and path}
+    lines = ["# Written by zvonok-setup from the service's configuration.", "[Service]"]
+    for key, path in sorted(files.items()):
+        lines += [f"LoadCredential={key}:{str(path).replace('%', '%%')}", f"Environment={FILE_SETTINGS[key]}=%d/{key}"]
+    write_file(Path(f"/etc/systemd/system/zvonok-{service}.service.d/files.conf"), "\n".join(lines) + "\n", 0o644)
+    return list(files.values())
+
+
+def run_service(installation: Installation, service: str) -> None:
+    """Checks a service, and has it running with its present program and configuration."""
+    installation.run(service, "check", "--offline")
+    files = hand_over_files(installation, service)
+    program = sorted(file for file in installation.program(service).parent.rglob("*") if file.is_file())
+    unit = Path(f"/lib/systemd/system/zvonok-{service}.service")
+    run("systemctl", "daemon-reload")
+    keep_current(f"zvonok-{service}", [unit, installation.config(service), *files, *program])
+    installation.wait_until_ready(service)
