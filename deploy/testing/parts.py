@@ -92,6 +92,11 @@ def released(run: Run, choice: list[str]) -> None:
     pytest(run, "released versions", choice, installation(run, "released", run.ports))
 
 
+def operations(run: Run, choice: list[str]) -> None:
+    """On the same ports, after the released versions."""
+    pytest(run, "backups and manual", choice, installation(run, "operations", run.ports))
+
+
 def browser(run: Run, choice: list[str]) -> None:
     place = installation(run, "browser", run.ports + 100)
     if run.phase("demo for the browser", ["deploy/up", "--detach", "--for-tests"], place):

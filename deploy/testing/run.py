@@ -14,8 +14,10 @@ from stack.supervisor import is_alive
 from testing import names, parts
 from testing.phases import Run
 
+#: Trials that are not part of everything, each with its file.
+LONG = {"Year": "Tests/Deploy/year.py", "Packages": "Tests/Deploy/packages.py", "Restore": "Tests/Operations/restore.py"}
 #: What is no module of Swift.
-OTHERS = ["Browser", "Released", "Deploy", "Checks", "Year", "Packages"]
+OTHERS = ["Browser", "Released", "Operations", "Deploy", "Checks", *LONG]
 
 
 def is_green(run: Run) -> bool:
@@ -38,8 +40,13 @@ def everything(run: Run) -> None:
     if not is_green(run):
         return
     parts.swift_tests(run, servers, None)
-    # The Swift tests keep every core busy. These two wait for brokers and services to start.
-    parts.side_by_side(run, lambda: parts.released(run, ["Tests/Released"]), lambda: parts.browser(run, ["Tests/Browser"]))
+
+    def released_and_operations() -> None:
+        parts.released(run, ["Tests/Released"])
+        parts.operations(run, ["Tests/Operations"])
+
+    # The Swift tests keep every core busy. These wait for brokers and services to start.
+    parts.side_by_side(run, released_and_operations, lambda: parts.browser(run, ["Tests/Browser"]))
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
@@ -70,18 +77,18 @@ def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
         parts.pytest(run, "commands and demo", names.pytest_choice(what, words))
     elif is_running:
         against_running(run, names.pytest_choice(what, words))
-    elif what in ("Browser", "Released"):
+    elif what in ("Browser", "Released", "Operations"):
         choice = names.pytest_choice(what, words)
         parts.build(run, None)
         if is_green(run):
-            (parts.browser if what == "Browser" else parts.released)(run, choice)
+            {"Browser": parts.browser, "Released": parts.released, "Operations": parts.operations}[what](run, choice)
     else:
         of_modules(run, names.modules(what, OTHERS), " ".join(words))
 
 
 def by_another_clock(run: Run, at: str, what: str, words: list[str]) -> None:
     """Builds, since nothing can be compiled by another clock, and becomes the same command at that moment."""
-    if what in ("Browser", "Released"):
+    if what in ("Browser", "Released", "Operations"):
         parts.build(run, None)
     elif what != "Deploy":
         parts.build(run, names.modules(what, OTHERS) if what else [])
@@ -94,7 +101,7 @@ def by_another_clock(run: Run, at: str, what: str, words: list[str]) -> None:
 def refuse_unknown(what: str, words: list[str]) -> None:
     """A slip of the pen is refused before anything is installed or built."""
     try:
-        if what in ("Browser", "Released", "Deploy"):
+        if what in ("Browser", "Released", "Operations", "Deploy"):
             names.pytest_choice(what, words)
         elif what and what not in OTHERS:
             names.swift_choice(names.modules(what, OTHERS), " ".join(words))
@@ -119,16 +126,16 @@ def main() -> None:
     what = next((other for other in OTHERS if other.lower() == arguments.what.lower()), arguments.what)
     if arguments.running and (what != "Browser" or arguments.at):
         parser.error("--running goes with Browser, and without --at")
-    if what in ("Checks", "Year", "Packages") and (arguments.at or arguments.words):
+    if what in ("Checks", *LONG) and (arguments.at or arguments.words):
         parser.error(f"{what} takes no --at and no names")
     refuse_unknown(what, arguments.words)
 
     if subprocess.run([ROOT / "deploy" / "install", "checks" if what == "Checks" else "tests"]).returncode != 0:
         sys.exit("deploy/test: deploy/install failed")
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
-    if what in ("Year", "Packages"):
+    if what in LONG:
         os.chdir(ROOT)
-        os.execv(parts.PYTHON, [str(parts.PYTHON), "-m", "pytest", "-v", "-s", f"Tests/Deploy/{what.lower()}.py"])
+        os.execv(parts.PYTHON, [str(parts.PYTHON), "-m", "pytest", "-v", "-s", LONG[what]])
 
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     run = Run()

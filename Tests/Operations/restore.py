@@ -1,0 +1,95 @@
+"""`deploy/test Restore`: each service of the demo loses its schema and is restored; the books and every page must be as before."""
+
+import json
+import os
+import time
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from site_of_tests import ROOT, SERVICES, Site, demo_layout
+
+# isort: split
+import pages
+from letters import inbox
+from stack import services, up
+
+
+def differences(before: Any, now: Any, place: str = "") -> Iterator[tuple[str, Any, Any]]:
+    if isinstance(before, dict) and isinstance(now, dict):
+        for key in before.keys() | now.keys():
+            yield from differences(before.get(key), now.get(key), f"{place}.{key}")
+    elif isinstance(before, list) and isinstance(now, list) and len(before) == len(now):
+        for one, other in zip(before, now, strict=True):
+            yield from differences(one, other, f"{place}[]")
+    elif before != now:
+        yield place, before, now
+
+
+class Pages:
+    """Every page that one of the demo's sign-ins gets, field by field."""
+
+    def __init__(self, site: Site) -> None:
+        self.demo = site.demo
+        # The first reading marks things as read.
+        first = pages.asked(self.demo, pages.askable(self.demo, site.openapi()))
+        # The audit log grows by this very reading.
+        self.addresses = [page for page, answer in first.items() if not isinstance(answer, int) and not page.endswith("/audit")]
+        self.known = pages.asked(self.demo, self.addresses)
+        #: What differs between two readings with no restore between them: tokens of forms, sessions, the time.
+        self.unsteady: set[tuple[str, str]] = set()
+        time.sleep(60)
+        self.unsteady = {(page, place) for page, place, _, _ in self.changes()}
+
+    def changes(self) -> list[tuple[str, str, Any, Any]]:
+        """Since the last reading."""
+        before, self.known = self.known, pages.asked(self.demo, self.addresses)
+        return [
+            (page, place, old, new) for page in self.addresses for place, old, new in differences(before[page], self.known[page])
+            # The export of a person's rows shows their versions, which hold the owner's epoch.
+            if (page, place) not in self.unsteady and not (page.endswith("/kept") and place.endswith(".version"))]
+
+
+@pytest.fixture(scope="module")
+def site() -> Iterator[Site]:
+    if "ZVONOK_RUN" not in os.environ:
+        os.environ.update(ZVONOK_RUN=str(ROOT / ".run-tests" / "restore"), ZVONOK_PORTS=os.environ.get("ZVONOK_TEST_PORTS", "26000"))
+    up.build(demo_layout())
+    demo = Site()
+    # Hourly work also runs at every start. It has not run since the demo was loaded, and would pass for an effect of the restore.
+    for service in SERVICES:
+        demo.stop(service)
+        (demo.layout.hold / service).unlink()
+    services.wait_until_ready(demo.layout, 180)
+    demo.settle()
+    yield demo
+    demo.end()
+
+
+@pytest.fixture(scope="module")
+def shown(site: Site) -> Pages:
+    read = Pages(site)
+    fields = {(page, place) for page, answer in read.known.items() for place, _ in pages.leaves(answer)}
+    print(f"\n{len(read.addresses)} pages with {len(fields)} fields, of which {len(read.unsteady)} change by themselves")
+    assert len(read.addresses) > 500
+    return read
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_a_restored_service_changes_nothing(site: Site, shown: Pages, service: str) -> None:
+    def state() -> tuple[str, int, int]:
+        return site.demo.run("ledger", "verify"), len(json.loads(inbox(site.demo))["messages"]), site.demo.queued()[1]
+
+    site.settle()
+    before = state()
+    site.deploy("backup", service)
+    site.lose(service)
+    began = time.monotonic()
+    site.deploy("restore", service)
+    restored = time.monotonic()
+    site.settle()
+    size = site.newest_backup(service).stat().st_size / 1e6
+    print(f"\n{service}: {size:.1f} MB, restored in {restored - began:.0f} s, all queues empty after {time.monotonic() - began:.0f} s")
+    changes = {f"{page} {place}": f"{str(old)[:150]} → {str(new)[:150]}" for page, place, old, new in shown.changes()}
+    assert state() == before, "the books, the number of letters and the number of dead letters"
+    assert not changes, f"{len(changes)} changes:\n" + "\n".join(map(": ".join, list(changes.items())[:60]))

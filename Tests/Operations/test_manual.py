@@ -1,0 +1,80 @@
+"""Every command line of the manual is run: here, by `deploy/test Packages`, or by what ELSEWHERE names."""
+
+import json
+import re
+import shlex
+import subprocess
+from pathlib import Path
+
+import manual
+import pytest
+from site_of_tests import ROOT, SERVICES, Site
+
+#: Beginnings of lines that this installation cannot run, each with what runs them and why not here.
+ELSEWHERE = {
+    "deploy/cluster": "is a long trial itself, and needs root",
+    "deploy/test": "runs tests that are part of this very run",
+}
+LINES = [line for page in manual.PAGES if page not in manual.OF_A_MACHINE for line in manual.commands(page)]
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Stands for /etc/zvonok, and holds what the lines name as FILE."""
+    made = tmp_path_factory.mktemp("manual")
+    (made / "register.csv").write_text("txn_id,date,account,sum\n1,2026-11-20,1000000009,100.00\n")
+    (made / "snils.csv").write_text("person_number,snils\nP1,112-233-445 95\n")
+    return made
+
+
+def filled(line: str, folder: Path) -> str:
+    """With this installation's values for the words in capitals."""
+    line = re.sub(r"--url \S+", "", line).replace(" --config FILE", "").replace("/etc/zvonok", str(folder))
+    line = line.replace("identity import-snils FILE", "GOSUSLUGI_SNILS_KEY=sixteen-signs-or-more identity import-snils snils.csv")
+    return line.replace("import-register sber FILE", "import-register sber register.csv").replace("change NAME", "change sber")
+
+
+def shell(line: str, site: Site, folder: Path) -> subprocess.CompletedProcess[str]:
+    """Runs a line with the functions that the manual's readers use."""
+    programs = site.layout.binary("identity").parent
+    functions = (ROOT / "deploy" / "zvonok_tools" / "commands.sh").read_text()
+    functions = functions.replace("/usr/lib/zvonok/$1/$1", f"{programs}/${{1^}}").replace("/etc/zvonok", str(site.layout.config))
+    topology = shlex.join([
+        str(ROOT / "deploy" / "topology"), "--programs", str(programs), "--configs", str(site.layout.config), "--url",
+        site.demo.facts["management"]])
+    script = f'{functions}\nzvonok-topology() {{ {topology} "$@"; }}\nset -eo pipefail\n{line}'
+    return subprocess.run(["bash", "-c", script], cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+
+
+@pytest.mark.parametrize("line", [line for line in dict.fromkeys(LINES) if not line.startswith(tuple(ELSEWHERE))])
+def test_a_line_of_the_manual_runs(site: Site, folder: Path, line: str) -> None:
+    program = line.split()[0]
+    assert program in (*SERVICES, "PROGRAM", "zvonok-topology", "openssl", "echo"), "nothing runs this line: name its test in ELSEWHERE"
+    for service in SERVICES if program == "PROGRAM" else [program]:
+        command = filled(line, folder).replace("PROGRAM", service)
+        if line.startswith("ledger") and "sber" in command and " add " not in command:
+            shell("ledger partners add sber --title Сбербанк --dialect sber --from 194.186.207.0/24", site, folder)
+        done = shell(command, site, folder)
+        # A sentence may name a command without its arguments.
+        if done.returncode != 0 and re.fullmatch(r"[a-z -]+", command) and "--" not in command and "Missing expected" in done.stdout:
+            done = shell(f"{command} --help", site, folder)
+        assert done.returncode == 0, done.stdout
+
+
+def test_the_guide_links_every_page_and_every_link_leads_somewhere() -> None:
+    guide = manual.PAGES[0].read_text()
+    assert [page.name for page in manual.PAGES[1:] if f"(manual/{page.name})" not in guide] == []
+    for page in manual.PAGES:
+        for file, heading in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", page.read_text()):
+            target = page.parent / file if file else page
+            assert target.exists(), f"{page.name} links {file}"
+            if heading:
+                headings = re.findall(r"^#+ (.*)", target.read_text(), re.MULTILINE)
+                assert heading in [re.sub(r"[^\w -]", "", one.lower()).replace(" ", "-") for one in headings], f"{page.name}: {heading}"
+
+
+def test_the_units_are_handed_every_file_that_a_setting_names(site: Site) -> None:
+    settings = [one for service in SERVICES for one in json.loads(shell(f"{service} settings --json", site, ROOT).stdout)]
+    script = "import json; from zvonok_tools.setup import units; print(json.dumps(units.FILE_SETTINGS))"
+    handed = json.loads(subprocess.run(["/usr/bin/python3", "-c", script], cwd=ROOT / "deploy", capture_output=True, check=True).stdout)
+    assert handed == {one["key"]: one["variable"] for one in settings if one["help"].startswith("file ")}
