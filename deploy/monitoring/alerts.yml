@@ -163,6 +163,38 @@ groups:
           summary: "Sales and charges have not been compared for more than a day."
           manual: failover.md#sales-and-charges-were-not-compared
 
+  - name: backups
+    rules:
+      - alert: BackupFailed
+        expr: max by (service) (zvonok_backup_failed) == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "The last backup of {{ $labels.service }} failed."
+          manual: backup.md#backing-up
+
+      - alert: BackupOld
+        expr: time() - max by (service) (zvonok_backup_success_timestamp_seconds) > 26 * 3600
+        for: 1h
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.service }} has no backup of the last day."
+          manual: backup.md#backing-up
+
+      - alert: DrillFailed
+        expr: max by (service) (zvonok_drill_failed) == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "The newest backup of {{ $labels.service }} did not pass the drill."
+          manual: backup.md#the-drill
+
+      - alert: DrillOld
+        expr: time() - max by (service) (zvonok_drill_success_timestamp_seconds) > 8 * 86400
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "No backup of {{ $labels.service }} has passed the drill for eight days."
+          manual: backup.md#the-drill
+
   - name: sales
     rules:
       - alert: SalesUnanswered
