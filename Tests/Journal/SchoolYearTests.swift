@@ -81,6 +81,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             #expect(try await mother.get(year).status == .notFound)
             let first = try await deputy.get(year).body
             #expect(first.contains("2-я четверть") && !first.contains("[["))
+            #expect(first.contains("<legend>урок 0</legend>") && first.contains("<legend>урок 1</legend>"))
             let quarters = [
                 "name-0": "1 четверть", "starts-0": "2026-09-01", "ends-0": "2026-10-25", "grades-0": "", "name-1": "2 четверть",
                 "starts-1": "2026-11-02", "ends-1": "2026-12-28", "name-2": "1 полугодие", "starts-2": "2026-09-01", "ends-2": "2026-12-28",

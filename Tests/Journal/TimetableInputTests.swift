@@ -39,6 +39,29 @@ import Web
         }
     }
 
+    @Test("On the page only an empty row removes a term; a program removes it by an empty name too") func termWithoutName() async throws {
+        try await school.story { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            let address = "\(root)/school-year/terms"
+            func count() async throws -> [Int] { try await school.database.rows("select count(*) from term", as: Int.self) }
+            let page = try await deputy.get("\(root)/school-year").body
+            #expect(page.contains("name=\"needs-names\" value=\"yes\""))
+            let both = [
+                "name-0": "1 полугодие", "starts-0": "2026-09-01", "ends-0": "2026-12-28", "name-1": "2 полугодие",
+                "starts-1": "2027-01-11", "ends-1": "2027-05-26",
+            ]
+            #expect(try await deputy.post(address, both).status == .seeOther)
+            let refused = try await deputy.post(address, both.merging(["needs-names": "yes", "name-1": " "]) { $1 })
+            Self.expect(refused, says: "Напишите название или очистите всю строку.", beside: "name-1")
+            #expect(try await count() == [2])
+            for removal in [["needs-names": "yes", "name-1": "", "starts-1": "", "ends-1": ""], ["name-1": ""]] {
+                #expect(try await deputy.post(address, both).status == .seeOther)
+                #expect(try await deputy.post(address, both.merging(removal) { $1 }).status == .seeOther)
+                #expect(try await count() == [1])
+            }
+        }
+    }
+
     @Test("A subject has 1 to 120 letters, in the week and on a single day", arguments: ["timetable-lines", "substitutions"])
     func subject(path: String) async throws {
         try await school.story { [self] client in

@@ -44,7 +44,7 @@ struct LessonInputs: Inputs {
 
         init(place: Int) {
             let ending = place == LessonWork.first ? "" : "-\(place)"
-            let error = Phrase.tr("A weight from 0 to 10, such as 1.5; 0 is outside the average.")
+            let error = Phrase.tr("From 0 to 10, such as 1.5.")
             self.place = place
             title = Input.line("work\(ending)", .tr("What the marks are for"), maximumLength: 200).assisted(suggestions: "kinds").optional
             weight =

@@ -34,9 +34,14 @@ struct SchoolYearForms {
         let (reader, inputs) = (try await visit.formReader(), Self.term)
         var wrong = FieldErrors()
         var terms: [SchoolCalendar.Term] = []
+        let needsNames = try reader.read(inputs.needsNames)
         for row in TermInputs.rows {
-            guard let name = reader.read(inputs.name.row(row), noting: &wrong) else { continue }
-            let (first, last) = (inputs.starts.row(row), inputs.ends.row(row))
+            let (title, first, last) = (inputs.name.row(row), inputs.starts.row(row), inputs.ends.row(row))
+            guard let name = reader.read(title, noting: &wrong) else {
+                let hasDays = [first, last].contains { reader.form[$0.name]?.allSatisfy(\.isWhitespace) == false }
+                if needsNames, hasDays, wrong[title] == nil { wrong[title] = visit.tr("Write the name, or empty the whole line.") }
+                continue
+            }
             let (starts, ends) = (reader.read(first, noting: &wrong), reader.read(last, noting: &wrong))
             let grades = reader.read(inputs.grades.row(row), noting: &wrong)
             if let starts, let ends, ends < starts { wrong[last] = visit.tr("Not before the first day.") }

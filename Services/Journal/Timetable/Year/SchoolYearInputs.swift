@@ -2,11 +2,13 @@ import Foundation
 import Kernel
 import Web
 
-/// The terms of a year, a row for each. A row without a name is none; the days of the others must be there.
+/// The terms of a year, a row for each. An empty row is none; a row with a name must have its days.
 struct TermInputs: Inputs {
     /// How many rows are read.
     static let rows = 0..<100
 
+    /// Refuses a row that has a day and no name. The page sends it; without it such a row is left out, which programs rely on.
+    let needsNames = Input.tick("needs-names")
     let name = Input.line("name-{row}", .tr("Name"), maximumLength: 40).optional
     let starts = Input.day("starts-{row}", .tr("First day"))
     let ends = Input.day("ends-{row}", .tr("Last day"))
