@@ -74,6 +74,24 @@ private struct OutingInputs: Inputs {
         #expect(["8:30", "08.30", "8-30", "8 30"].allSatisfy { read(inputs.starts, $0) == TimeOfDay("08:30") })
     }
 
+    @Test("a day beyond the range is refused with the range", arguments: ["9999-12-31", "31.12.9999", "0026-11-20"])
+    func farDay(text: String) {
+        let said = errors { _ = try reader(["from": text]).read(inputs.period.first) }
+        #expect(said == ["from": "Слишком далёкая дата: принимаются годы с 1900 по 2199."])
+    }
+
+    @Test("a refused form asks for the files that it had brought") func lostFiles() {
+        func said(files count: Int, _ errors: FieldErrors) -> String? {
+            let files = Array(repeating: FormFile(name: "справка.pdf", content: Data([1])), count: count)
+            return FormRenderer(for: visit, typed: Form(values: [:], files: ["photo": files]), errors: errors).field(inputs.photo).wrong
+        }
+        let (elsewhere, own) = (FieldErrors(inputs.title, "Нет."), FieldErrors(inputs.photo, "Велик."))
+        #expect(said(files: 0, elsewhere) == nil)
+        #expect(said(files: 1, elsewhere) == "Приложите файл ещё раз: браузер его не запомнил.")
+        #expect(said(files: 1, own) == "Велик.")
+        #expect(said(files: 2, own) == "Велик. Приложите файлы ещё раз: браузер их не запомнил.")
+    }
+
     @Test("a text is tidied before its letters are counted") func texts() {
         #expect(read(inputs.title, "  В \t\r\n музей\u{7}   ") == "В музей")
         #expect(read(inputs.about, " раз\r\nдва\rтри \n") == "раз\nдва\nтри")

@@ -68,8 +68,7 @@ extension WriteMessagePage {
             answers: answers?.text, school: read.sections.filter { !$0.isFurther }.map(\.section),
             further: read.sections.filter(\.isFurther).map(\.section), hasFurther: read.sections.contains(where: \.isFurther),
             wrongPeople: wrong[inputs.recipients], subject: form.field(inputs.subject, read.subject), text: form.field(inputs.text),
-            files: form.field(
-                inputs.files, hint: form.typed == nil ? nil : visit.tr("Choose the files once more: a browser does not keep them.")),
+            files: form.field(inputs.files),
             link: form.field(inputs.link), signature: read.signature)
     }
 

@@ -59,6 +59,14 @@ public struct FormRenderer: Sendable {
             let choices = declared.options.map { Field.Choice($0.text, $0.title?.text(for: visit) ?? $0.text, isChosen: $0.text == text) }
             return .choice(name, label, choices, hint: hint, wrong: wrong, id: id)
         case .file:
+            // A browser does not keep the files of a refused form. One file with an error of its own needs no second sentence.
+            let lost = typed?.files[name]?.count ?? 0
+            var wrong = wrong
+            if lost > 1 {
+                wrong = (wrong.map { $0 + " " } ?? "") + visit.tr("Attach the files again: the browser has not kept them.")
+            } else if lost == 1, wrong == nil {
+                wrong = visit.tr("Attach the file again: the browser has not kept it.")
+            }
             return .file(
                 name, label, accept: declared.accept, isMany: declared.isMany, hint: hint, wrong: wrong, isRequired: isRequired, id: id)
         }

@@ -123,11 +123,13 @@ extension Input<Day> {
         let definition = InputDefinition(
             name: name, control: .day, label: label, hint: hint, missing: .tr("Write a day."), summary: "a day, as 2026-11-20")
         return typed(definition, write: { day, _ in day.iso }) { text in
+            if let day = Day(text) { return day }
+            let unreadable = InputError(.tr("This is no day: write it like 14.05.2013."))
             // Bare digits are a day to a spreadsheet alone.
-            guard let day = Day(text) ?? (Int(text) == nil ? try? WrittenDay(text).day : nil) else {
-                throw InputError(.tr("This is no day: write it like 14.05.2013."))
+            guard Int(text) == nil else { throw unreadable }
+            do throws(WrittenDay.Refused) { return try WrittenDay(text).day } catch {
+                throw error == .tooFar ? InputError(.tr("This day is too far away: the years from 1900 to 2199 are taken.")) : unreadable
             }
-            return day
         }
     }
 
