@@ -129,6 +129,8 @@ def test_the_kitchen_writes_a_day(visitor, demo):
     submit(page, "Опубликовать день")
     expect(page.get_by_role("alert").filter(has_text="не опубликовано")).to_be_visible()
     page = kitchen.go(f"/canteen/kitchen/day?day={day}")
+    dish, price = (page.locator(f"[name={field}]").first.bounding_box()["width"] for field in ("dish-1", "price-1"))
+    assert dish > 2 * price
     page.locator("[name=price-1]").first.fill("95,50")
     submit(page, "Сохранить")
     submit(page, "Опубликовать день")

@@ -74,6 +74,12 @@ def test_a_test_is_made_taken_and_marked(visitor, demo, size):
     row = teacher.get_by_role("row").filter(has_text="3 из 3")
     expect(row.get_by_role("textbox")).to_have_value("5")
     fits(teacher)
+    results = teacher.url
+    row.locator("a[href*='/answers']").click()
+    # An answer without a space in it does not widen the page.
+    teacher.locator("main form p.said").last.evaluate("answer => answer.append('я'.repeat(300))")
+    fits(teacher)
+    teacher.goto(results)
     submit(teacher, "В журнал как контрольную работу")
     expect(teacher.locator("main")).to_contain_text(re.compile("Оценки стоят в журнале"))
     marks = demo.ask(

@@ -54,6 +54,11 @@ def test_a_wrong_mark_is_said_beside_its_field(visitor):
     expect(wrong).to_have_value("7")
     expect(wrong).to_have_attribute("aria-invalid", "true")
     expect(page.get_by_label("Тема")).to_have_value("Не теряется")
+    # The reason has a line of its own, and is as readable as the name when the row has the focus.
+    wrong.focus()
+    reason = page.locator("main table .wrong").first
+    expect(reason).to_have_css("display", "block")
+    expect(reason).to_have_css("color", reason.evaluate("reason => getComputedStyle(reason.parentElement).color"))
 
 
 def test_cash_is_taken_with_a_receipt(visitor, demo, family):
