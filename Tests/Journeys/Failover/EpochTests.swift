@@ -1,0 +1,110 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Access
+@testable import Canteen
+@testable import Identity
+@testable import Journal
+@testable import Ledger
+@testable import Messaging
+@testable import Notifier
+
+/// Every consumer of every message that carries a version gets the catalogue's example under different epochs and versions.
+@Suite("Every consumer follows the owner's epoch") struct EpochTests {
+    /// Consumers that keep no version of the example, so that no epoch can matter; with the reason.
+    private static let keepNoVersion: [String: String] = [
+        "access.transfers identity.transfer.changed.v1": "answers each message",
+        "canteen.transfers identity.transfer.changed.v1": "answers each message",
+        "journal.transfers identity.transfer.changed.v1": "answers each message",
+        "ledger.transfers identity.transfer.changed.v1": "answers each message",
+        "journal.pupils identity.pupil.changed.v1": "only releases lines that wait for the pupil",
+        "ledger.programmes journal.enrolment.changed.v1": "notes the first choice, which nothing takes back",
+        "access.erasures identity.person.erased.v1": "deletes",
+        "canteen.erasures identity.person.erased.v1": "deletes",
+        "journal.erasures identity.person.erased.v1": "deletes",
+        "notifier.erasures identity.person.erased.v1": "deletes",
+        "notifier.feed identity.transfer.changed.v1": "tells each step once",
+        "notifier.feed ledger.balance.low.v1": "tells the fact, and leaves the account in it aside",
+        "notifier.feed ledger.money.moved.v1": "tells the fact, and leaves the account in it aside",
+        "notifier.feed ledger.service.charged.v1": "tells the fact, and leaves the account in it aside",
+        "notifier.feed ledger.service.declined.v1": "tells the fact, and leaves the account in it aside",
+        "notifier.feed ledger.service.refunded.v1": "tells the fact, and leaves the account in it aside",
+    ]
+
+    /// What is replaced in an example that its consumer would pass over or put off.
+    private static let adjustments: [String: (from: String, to: String)] = [
+        "canteen.consents identity.consent.changed.v1": (ConsentKind.personalData.rawValue, ConsentKind.health.rawValue),
+        "notifier.feed canteen.menu.published.v1": (MenuPublished.example.day.iso, SchoolZone.moscow.day(of: Date()).iso),
+        "notifier.feed identity.transfer.changed.v1": (TransferChanged.example.toClassID.text, ClassChanged.example.classID.text),
+    ]
+
+    @Test(.database(IdentityService.migrations)) func identity() async throws { try await hold(IdentityService.self) }
+    @Test(.database(LedgerService.migrations)) func ledger() async throws { try await hold(LedgerService.self) }
+    @Test(.database(CanteenService.migrations)) func canteen() async throws { try await hold(CanteenService.self) }
+    @Test(.database(AccessService.migrations)) func access() async throws { try await hold(AccessService.self) }
+    @Test(.database(JournalService.migrations)) func journal() async throws { try await hold(JournalService.self) }
+    @Test(.database(NotifierService.migrations)) func notifier() async throws { try await hold(NotifierService.self) }
+
+    /// Which of the messages changed the database; thrown, so that the transaction is rolled back.
+    private struct Changes: Error {
+        let changed: [Bool]
+    }
+
+    private func hold<S: SchoolService>(_ service: S.Type) async throws {
+        let parts = try await S.parts(database: TestDatabase.current.database)
+        let steps: [(epoch: Int64, version: Int)] = [(1, 1000), (1, 1001), (2, 5), (1, 2000)]
+        var withoutVersion: Set<String> = []
+        for hearing in S.hearings(parts) {
+            for subscription in hearing.subscriptions {
+                guard let type = EventCatalogue.all.first(where: { $0.name == subscription.name }) else { continue }
+                let consumer = "\(hearing.queue) \(subscription.name)"
+                let bodies = try steps.compactMap { try Self.message(type, for: consumer, epoch: $0.epoch, version: $0.version) }
+                guard !bodies.isEmpty else {
+                    #expect(!(type is any VersionedEvent.Type), "\(consumer): the test finds no version in this state")
+                    continue
+                }
+                do {
+                    try await parts.database.transaction { tx in
+                        if hearing.queue == "notifier.feed" {
+                            try Directory.apply([Told(SchoolChanged.example)], in: tx)
+                            try Directory.apply([Told(ClassChanged.example)], in: tx)
+                        }
+                        var snapshots = [try Snapshot(without: ["outbox"], in: tx)]
+                        for body in bodies {
+                            try subscription.deliver(body, in: tx, parts.outbox)
+                            snapshots.append(try Snapshot(without: ["outbox"], in: tx))
+                        }
+                        throw Changes(changed: zip(snapshots, snapshots.dropFirst()).map { $0 != $1 })
+                    }
+                } catch let changes as Changes {
+                    if changes.changed[1] {
+                        #expect(changes.changed[2], "\(consumer) ignores a lower version of a higher epoch")
+                    } else {
+                        withoutVersion.insert(consumer)
+                    }
+                    #expect(!changes.changed[3], "\(consumer) takes a higher version of a lower epoch")
+                } catch {
+                    Issue.record("\(consumer) does not take the example: \(error)")
+                }
+            }
+        }
+        #expect(withoutVersion.sorted() == Self.keepNoVersion.keys.filter { $0.hasPrefix(S.name + ".") }.sorted())
+    }
+
+    /// The example with another version, its own or that of the account in it; nil when it has none.
+    private static func message<E: Event>(_ type: E.Type, for consumer: String, epoch: Int64, version: Int) throws -> [UInt8]? {
+        var example = String(decoding: try EventCoding.encoder.encode(type.example), as: UTF8.self)
+        if let (from, to) = adjustments[consumer] { example = example.replacing(from, with: to) }
+        let field = #/"version":\d+/#
+        guard example.contains(field) else { return nil }
+        let event = try EventCoding.decoder.decode(type, from: Data(example.replacing(field, with: "\"version\":\(version)").utf8))
+        return try Envelope.encode(
+            event, id: .v7(), service: "test", epoch: epoch, at: Date(), cause: nil, isRepublished: false, with: EventCoding.encoder)
+    }
+}
