@@ -57,16 +57,6 @@ extension DifferencesPage {
             visit.tr("No differences need checking"),
             visit.tr("Sales are compared with the accounts every night and after a failure of the database."))
     }
-
-    /// The accountant has dealt with a difference.
-    static func markChecked(_ visit: Visit, _ database: Database) async throws -> Answer {
-        let sale = try visit.uuid("sale")
-        try await database.transaction { tx in
-            guard let school = try Directory.schools(of: visit.viewer, .topUpAtDesk, in: tx).first else { throw Problem.notFound }
-            try SaleDifference.markChecked(sale: sale, school: school.id, by: visit.viewer.personID, in: tx)
-        }
-        return .seeOther(path)
-    }
 }
 
 extension DifferencesPage.Row {

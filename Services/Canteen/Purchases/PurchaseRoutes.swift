@@ -27,7 +27,7 @@ extension CanteenRoutes {
         ) { try await form.answer($0) }
         book.page("/canteen/sales/differences", .seePurchases, about: .anySchool) { try await DifferencesPage(for: $0, database) }
         book.post("/canteen/sales/differences/{sale}/checked", .topUpAtDesk, about: .anySchool) {
-            try await DifferencesPage.markChecked($0, database)
+            try await DifferenceForm.markChecked($0, database)
         }
     }
 }
