@@ -18,7 +18,7 @@ struct JournalRoutes {
         let database = database
         let gradebook = GradebookForm(database: database, outbox: outbox)
         let remarks = RemarkForm(database: database, outbox: outbox)
-        let lesson = GradebookForm.inputs
+        let lesson = GradebookForm.inputs.and(LessonLock.correction)
         var book = RouteBook(service: "/journal")
         book.get("/journal/diary", .seeDiary, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seeDiary, page: "diary", database)
