@@ -62,9 +62,16 @@ import Testing
             let head = try await school.reader(other.head, client)
             for id in ids {
                 let form = lesson(id, of: other.schoolClass, by: other.head, on: "2026-11-17")
-                #expect(try await head.post("\(otherRoot)/substitutions", form).status == .seeOther)
                 #expect(try await head.get("/journal/lessons/\(id.text)").status == .notFound)
+                #expect(try await head.post("\(otherRoot)/substitutions", form).status == .seeOther)
+                // As his token it names the lesson that he has added.
+                let page = try await head.get("/journal/lessons/\(id.text).json")
+                #expect(page.status == .ok && page.body.contains("2026-11-17"))
+                #expect(!page.body.contains("Клетка") && !page.body.contains(school.masha.text))
             }
+            let byToken = "/journal/lessons/\(own["id"] ?? "").json"
+            #expect(try await school.reader(school.stranger, client).get(byToken).body.contains(school.masha.text))
+            #expect(try await head.get(byToken).status == .notFound)
             #expect(try await kept() == before)
         }
     }

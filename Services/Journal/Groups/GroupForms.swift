@@ -106,6 +106,7 @@ struct GroupForms {
             if try StudyGroups.found(id, kind, title, subject, classes: classes, school: school, in: tx) {
                 try GroupStates.changed([id], in: tx)
             }
+            try FormTokens.note(reader.form, made: id, as: "group", visit, in: tx)
         }
         return .seeOther("/journal/groups/\(id.text)")
     }

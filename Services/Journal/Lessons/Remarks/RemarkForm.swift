@@ -66,6 +66,7 @@ struct RemarkForm {
                 try old.change(to: text, in: tx, outbox: outbox)
                 return .written
             }
+            try FormTokens.note(reader.form, made: id, as: "remark", visit, in: tx)
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             return try WriteRemark(
                 id: id, school: record.schoolID, person: child, day: visit.today,

@@ -203,6 +203,7 @@ struct SubstitutionForms {
             let added = LessonChange(
                 lesson: id, group: group, home: nil, held: wish.place, was: nil, now: wish.content, remark: wish.remark)
             try keep([added], planner.school, visit, in: tx)
+            try FormTokens.note(reader.form, made: id, as: "lesson", visit, in: tx)
             return wish.place.day
         }
         return try Self.back(visit, day)

@@ -62,6 +62,7 @@ struct LineForms {
             let line = wish.line(reader.form.newID("line", of: planner.school, at: visit.now), of: group, until: nil)
             try Self.check(line, learning: part, reader, planner, in: tx)
             try ReviseLine.save(line, school: planner.school, in: tx)
+            try FormTokens.note(reader.form, made: line.id, as: "line", visit, in: tx)
             return shown ?? record.classIDs.first
         }
     }
