@@ -18,7 +18,7 @@ enum FormKey {
 
     /// Of a form about a child.
     func of(_ form: Form, child: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
-        try await database.read { tx -> UUID in
+        try await database.transaction { tx -> UUID in
             guard let school = try Self.school(of: child, in: tx) else { return .v7(at: visit.now) }
             return try key(form, school, visit, in: tx)
         }
@@ -26,7 +26,7 @@ enum FormKey {
 
     /// Of a form about a school.
     func of(_ form: Form, school: UUID, _ visit: Visit, _ database: Database) async throws -> UUID {
-        try await database.read { try key(form, school, visit, in: $0) }
+        try await database.transaction { try key(form, school, visit, in: $0) }
     }
 
     /// What a path about a school or a child names: by its id, or by the token with which a program has made it.
@@ -43,7 +43,18 @@ enum FormKey {
     /// The version before kept things under the token itself: a form that it has done is not done a second time.
     private func key(_ form: Form, _ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
         guard let token: UUID = FormReader(form, for: visit)[Self.token] else { return .v7(at: visit.now) }
-        return try isKept(token, at: school, in: tx) ? token : Self.derived(from: form, at: school, visit.now)
+        let id = try isKept(token, at: school, in: tx) ? token : Self.derived(from: form, at: school, visit.now)
+        if let parameter { try FormTokens.note(form, made: id, as: parameter, visit, in: tx) }
+        return id
+    }
+
+    /// What paths call it, where their handlers do not ask ``named(_:_:_:)``.
+    private var parameter: String? {
+        switch self {
+        case .service: "service"
+        case .cardPayment: "payment"
+        case .transfer, .refund, .cashOut, .subsidy, .cardRefund, .subscription: nil
+        }
     }
 
     private func isKept(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> Bool {

@@ -66,7 +66,7 @@ import Testing
                 #expect(try await head.post("\(otherRoot)/substitutions", form).status == .seeOther)
                 // As his token it names the lesson that he has added.
                 let page = try await head.get("/journal/lessons/\(id.text).json")
-                #expect(page.status == .ok && page.body.contains("2026-11-17"))
+                #expect(page.status == .ok && page.body.contains("«А»"))
                 #expect(!page.body.contains("Клетка") && !page.body.contains(school.masha.text))
             }
             let byToken = "/journal/lessons/\(own["id"] ?? "").json"

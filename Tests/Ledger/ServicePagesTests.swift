@@ -63,7 +63,10 @@ import Web
     /// Enters a service through the form; returns its address in the catalogue and its id.
     private static func enter(_ staff: Browser, _ school: UUID, _ fields: [String: String]) async throws -> (path: String, id: String) {
         let form = ["title": "Робототехника", "provider": "Школа № 7", "rhythm": "month", "price": "3000", "from": "2026-09-01"].merging(fields) { $1 }
-        let seen = try await staff.post("/ledger/schools/\(school.text)/services", form)
+        let token = fields["id"] ?? UUID.v7().text
+        let seen = try await staff.post("/ledger/schools/\(school.text)/services", form.merging(["id": token]) { $1 })
+        // A program finds it by the token that it has sent, too.
+        #expect(try await staff.get("/ledger/schools/\(school.text)/services/\(token)").status == .ok)
         #expect(seen.status == .seeOther, "\(seen.body)")
         let path = try #require(seen.location)
         return (path, String(path.split(separator: "/").last ?? ""))

@@ -34,6 +34,7 @@ struct DietForm {
         try await database.transaction { tx in
             do {
                 try keep(child, visit, in: tx).say(id, kind, what, until: until, in: tx, at: visit.now)
+                try FormTokens.note(reader.form, made: id, as: "diet", visit, in: tx)
             } catch KeepDiet.Refused.tooMany {
                 throw tooMany
             } catch KeepDiet.Refused.noConsent {
