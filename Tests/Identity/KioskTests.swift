@@ -121,8 +121,9 @@ import Web
                 #expect(cabinet.body.contains(text), "\(text)")
             }
             for name in ["Ветров", "Анна", "Ольга", "Михаил", "7\u{a0}«Б»"] { #expect(!cabinet.body.contains(name), "ID-33: \(name)") }
-            let key = try await terminal.get("/identity/kiosk/renewal?to=/ledger/kiosk")
-            #expect(key.location == "/ledger/kiosk")
+            let tiles = Set(cabinet.body.matches(of: /href="\/identity\/kiosk\/renewal\?to=([^"]+)"/).map { String($0.output.1) })
+            #expect(tiles.isSuperset(of: ["/ledger/kiosk", "/canteen/kiosk", "/journal/kiosk", "/notifier/kiosk"]))
+            for tile in tiles { #expect(try await terminal.get("/identity/kiosk/renewal?to=\(tile)").location == tile) }
             #expect(try await terminal.get("/identity/kiosk/renewal?to=/identity/people").location == "/identity/kiosk/cabinet")
             let out = try await terminal.post("/identity/kiosk/exit")
             #expect(out.location == "/identity/kiosk?why=out")

@@ -19,5 +19,6 @@ enum KioskInputs {
     static let cabinet = "/identity/kiosk/cabinet"
     /// Where a key of the terminal leads.
     static let destination = Input<String>.choice(
-        "to", among: [cabinet, "/ledger/kiosk", "/canteen/kiosk", "/journal/kiosk"].map { (text: $0, value: $0, title: nil) })
+        "to",
+        among: [cabinet, "/ledger/kiosk", "/canteen/kiosk", "/journal/kiosk", "/notifier/kiosk"].map { (text: $0, value: $0, title: nil) })
 }
