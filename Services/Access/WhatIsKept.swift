@@ -1,5 +1,7 @@
 import Directory
+import Foundation
 import Lists
+import Postgres
 
 /// What Access keeps about people (ID-38): when one is forgotten, all of it goes. Whoever else knows his cards hears it too.
 enum WhatIsKept {
@@ -14,7 +16,14 @@ enum WhatIsKept {
         KeptTable("spare_card", about: ["person_id"], .blanked("person_id = null, card_id = null, given_on = null")),
         KeptTable("terminal_user", about: ["person_id"], .deleted),
         // The copy stands in the catalogue again; whether it is on the shelf, the next stocktaking says.
-        KeptTable("library_loan", about: ["person_id"], merely: ["lent_by", "taken_by"], .deleted),
+        KeptTable(
+            "library_loan", about: ["person_id"], merely: ["lent_by", "taken_by"],
+            shown: { reading, _ in
+                """
+                select t.*, b.title, b.author from library_loan t join library_book b on b.id = t.book_id
+                where t.person_id = \(reading.person)
+                """
+            }, .deleted),
         KeptTable("library_leaver", about: ["person_id"], .deleted),
         KeptTable("wardrobe_coat", about: ["person_id"], .deleted),
         KeptTable(

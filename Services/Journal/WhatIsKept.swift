@@ -1,6 +1,6 @@
 import Directory
-import Files
 import Foundation
+import Kernel
 import Lists
 import Postgres
 
@@ -18,7 +18,14 @@ enum WhatIsKept {
         KeptTable("owed_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
         KeptTable("earlier_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
         KeptTable("homework_task", about: [], signed: ["set_by"], .kept(classJournal)),
-        KeptTable("homework_task_pupil", about: ["person_id"], .deleted),
+        KeptTable(
+            "homework_task_pupil", about: ["person_id"],
+            shown: { reading, _ in
+                """
+                select t.*, h.day, h.subject, h.body, h.due_on from homework_task_pupil t join homework_task h on h.id = t.task_id
+                where t.person_id = \(reading.person)
+                """
+            }, .deleted),
         KeptTable("attendance", about: ["person_id"], .kept(classJournal)),
         // JR-15, D-10: remarks are for parents.
         KeptTable("remark", about: ["person_id"], signed: ["written_by"], isForGuardians: true, where: standing, .deleted),
@@ -27,7 +34,7 @@ enum WhatIsKept {
         KeptTable("absence_note", about: ["person_id"], merely: ["written_by", "confirmed_by"], isForGuardians: true, .deleted),
         KeptTable("lesson_release", about: ["person_id"], merely: ["given_by"], .kept(classJournal)),
         // Certificates on notes: they go with the note, too.
-        AttachedFile.kept(on: thingsWithFiles),
+        KeptTable("attached_file", about: ["added_by"], shown: { reading, _ in files(for: reading) }, .deleted),
         // Diplomas go with it, and so do the rounds.
         KeptTable("achievement", about: ["person_id"], merely: ["prepared_by"], signed: ["added_by", "confirmed_by"], .deleted),
         KeptTable(
@@ -77,10 +84,18 @@ enum WhatIsKept {
     /// What a teacher has taken back is read by nobody.
     private static let standing: @Sendable (UUID) -> SQL = { "t.person_id = \($0) and not t.ended" }
 
-    private static let thingsWithFiles: @Sendable (KeptReading) -> SQL = { reading in
+    /// The files that somebody has added, and those on a pupil's achievements, notes and own homework with the address of each.
+    private static func files(for reading: KeptReading) -> SQL {
         """
-        select id from achievement where person_id = \(reading.person)
-        union all select id from absence_note where person_id = \(reading.person) and not \(reading.isByPupil)
+        with thing as (
+            select id, 'achievements' as folder from achievement where person_id = \(reading.person)
+            union all select id, 'absence' from absence_note where person_id = \(reading.person) and not \(reading.isByPupil)
+            union all select task_id, 'extra-homework' from homework_task_pupil where person_id = \(reading.person))
+        select f.*, \("/journal/children/\(reading.person.text)/")::text || thing.folder || '/' || thing.id || '/files/' || f.id as address
+        from (
+            select * from attached_file where added_by = \(reading.person) and \(reading.isOwn)
+            union select * from attached_file where thing_id in (select id from thing)
+        ) f left join thing on thing.id = f.thing_id
         """
     }
 

@@ -47,6 +47,7 @@ import Web
             let home = try await mother.get("/access/library")
             Self.isWhole(home)
             #expect(home.body.contains("Капитанская дочка"))
+            #expect(try await mother.get("/access/children/\(school.masha.text)/kept").body.contains("Капитанская дочка"))
             let prolong = String(try #require(home.body.firstMatch(of: /action="(\/access\/library-loans\/[^"]*\/prolongation)"/)).output.1)
             let other = try await school.browser(client, school.otherMother)
             #expect(try await other.post(prolong).status == .notFound)

@@ -32,6 +32,9 @@ import Web
             #expect(page.contains("Рабочий лист") && page.contains("лист.txt") && page.contains("индивидуальное задание"))
             let file = String(try #require(page.firstMatch(of: /href="([^"]+\/extra-homework\/[^"]+\/files\/[^"]+)"/)?.output.1))
             for reader in [mother, pupil] { #expect(try await reader.bytes(file) == sheet) }
+            let export = try await pupil.get("/journal/kept").body.replacing("\\/", with: "/")
+            #expect(export.contains("Рабочий лист") && export.contains("\"\(file)\""))
+            #expect(try await !classmate.get("/journal/kept").body.contains("Рабочий лист"))
             #expect(try await !classmate.get(others).body.contains("Рабочий лист"))
             #expect(try await classmate.get(file).status == .notFound)
             #expect(try await classmate.get(file.replacing(school.masha.text, with: school.egor.text)).status == .notFound)

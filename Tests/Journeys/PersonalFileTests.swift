@@ -102,6 +102,12 @@ extension KeptReading {
         }
         #expect(try await marks(book, .by(world.mother, of: world.child)) == ["note", "certificate", "diploma"])
         #expect(try await marks(book, .by(world.child, of: world.child, isPupil: true)) == ["diploma", "test"])
+        let files = try await file(book, .by(world.mother, of: world.child)).parts.filter { $0.table == "attached_file" }.flatMap(\.rows)
+        #expect(files.count == 2)
+        for row in files {
+            let folder = row["name"]?.contains("certificate") == true ? "absence" : "achievements"
+            #expect(row["address"] == "/journal/children/\(world.child.text)/\(folder)/\(row["thing_id"] ?? "")/files/\(row["id"] ?? "")")
+        }
     }
 
     @Test("Ledger: refunds, cash-outs, subsidies and paid services are in the child's file", .database(LedgerService.migrations))
