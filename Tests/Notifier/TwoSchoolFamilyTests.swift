@@ -124,6 +124,31 @@ import Testing
         }
     }
 
+    @Test("MS-02: groups of addressees name their school to her, and not to a mother of one school") func addressees() async throws {
+        try await story { [self] browsers in
+            let page = try await browsers.of(mother).get("/notifier/messages/new").body
+            for number in 1...2 { #expect(page.contains("Администрация · Школа \(number)")) }
+            let other = try await browsers.of(school.mother(1)).get("/notifier/messages/new").body
+            #expect(other.contains("Администрация") && !other.contains("Администрация · "))
+        }
+    }
+
+    @Test("an adult with the portfolio alone is told why she can write to nobody, and is promised no diary offline") func nobody()
+        async throws
+    {
+        try await story { [self] browsers in
+            #expect(try await browsers.of(mother).get("/notifier/home").body.contains("дневник, посещаемость и питание"))
+            let grants = children.map { Guardianship(childID: $0.id, topics: [.portfolio], isPrimary: false, until: nil, isLegal: false) }
+            let rights = RightsChanged(personID: mother.id, version: 3, roles: [], children: grants)
+            try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+            let hers = try await browsers.of(mother, closed: Set(Topic.allCases).subtracting([.portfolio]))
+            let page = try await hers.get("/notifier/messages/new").body
+            #expect(page.contains("некому писать") && !page.contains("action=\"/notifier/messages\""))
+            let home = try await hers.get("/notifier/home")
+            #expect(home.status == .ok && !home.body.contains("дневник, посещаемость и питание") && !home.body.contains("Записку об"))
+        }
+    }
+
     @Test("BY-10: a teacher who has left for another school is in no address book of this one, and it is not in his") func left()
         async throws
     {

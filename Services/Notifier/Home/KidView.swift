@@ -155,6 +155,9 @@ struct HomePage: Page {
     let lede: String
     let kids: [KidView]
     let hasNoKids: Bool
+    /// What may be promised without a connection: diary, attendance and meals; a note of absence.
+    let hasOfflineDay: Bool
+    let hasOfflineNote: Bool
     /// What waits for the reader: consents without which no letters come.
     let missing: [MissingConsent]
     /// And what his children need of him, then what he has to decide at his work.
@@ -221,10 +224,13 @@ extension HomePage {
         let kids = days.map { KidView($0, visit.words(catalogue, zone: $0.zone)) }
         let words = visit.words(catalogue, zone: days.first?.zone)
         let day = days.first?.day ?? visit.today
+        let menu = visit.menuSections
         let waits = WaitsForReader.all(of: zip(days, kids), noted: read.noted, low: read.low, read.stopped, visit) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
-            lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty, missing: read.missing,
+            lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty,
+            hasOfflineDay: menu.isSuperset(of: ["diary", "attendance", "meals"]), hasOfflineNote: menu.contains("absence"),
+            missing: read.missing,
             waits: waits, diets: visit.sections.contains("diets") ? "/canteen/diets/waiting" : nil, news: read.news,
             isAwaited: !(read.missing.isEmpty && waits.isEmpty && read.news.isEmpty))
     }

@@ -18,6 +18,8 @@ struct AddressBook: Sendable {
     }
 
     private(set) var entries: [Entry] = []
+    /// Where he works, learns or has a child.
+    private(set) var schools: Set<UUID> = []
     /// For whom a guardian answers; of everybody else nobody.
     private let family: Set<UUID>
 
@@ -39,6 +41,7 @@ struct AddressBook: Sendable {
         }
         for child in children where !child.hasLeft { try add(familyOf: child, isPupil: writer.isPupil, at: now, in: tx) }
         let roles = try Directory.roles(of: writer.personID, in: tx)
+        schools = Set(children.filter { !$0.hasLeft }.map(\.schoolID) + roles.map(\.schoolID))
         for held in roles { try add(held, in: tx) }
         if let school = roles.first(where: { $0.role == .subjectTeacher })?.schoolID {
             let today = try Directory.zone(of: school, in: tx).day(of: now)

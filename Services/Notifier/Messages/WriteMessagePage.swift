@@ -39,6 +39,8 @@ struct WriteMessagePage: Page {
     /// Clubs and courses (MS-03).
     let further: [Section]
     let hasFurther: Bool
+    /// There is nobody to choose and nobody to answer: the page says why instead of showing the form.
+    let hasNobody: Bool
     let wrongPeople: String?
     let subject: Field
     let text: Field
@@ -67,6 +69,7 @@ extension WriteMessagePage {
             copied: read.isCopied ? visit.tr("What you write to a child of another family, its parents read too.") : nil,
             answers: answers?.text, school: read.sections.filter { !$0.isFurther }.map(\.section),
             further: read.sections.filter(\.isFurther).map(\.section), hasFurther: read.sections.contains(where: \.isFurther),
+            hasNobody: read.receiver == nil && read.sections.isEmpty,
             wrongPeople: wrong[inputs.recipients], subject: form.field(inputs.subject, read.subject), text: form.field(inputs.text),
             files: form.field(inputs.files),
             link: form.field(inputs.link), signature: read.signature)
@@ -106,8 +109,12 @@ extension WriteMessagePage {
                     isTicked: ticked.contains(key))
                 let isOpen =
                     opened == key || whole.isTicked || people.contains(where: \.isTicked) || (index == 0 && opened == nil && ticked.isEmpty)
+                var title = names.name(of: audience, visit)
+                if book.schools.count > 1, let id = try audience.school(in: tx), let school = try Directory.school(id, in: tx) {
+                    title += " · \(school.name)"
+                }
                 let section = Section(
-                    id: "people-\(index)", title: names.name(of: audience, visit), whole: entry.isWhole ? whole : nil, people: people,
+                    id: "people-\(index)", title: title, whole: entry.isWhole ? whole : nil, people: people,
                     more: isShown
                         ? nil : "/notifier/messages/new?open=\(key.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")",
                     isOpen: isOpen,
