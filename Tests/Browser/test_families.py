@@ -126,7 +126,7 @@ def test_a_transfer_to_another_class_waits_for_the_school(visitor, guardian):
     page.goto(place)
     expect(page.locator("header p", has_text=wanted)).to_be_visible()
     finds(page, lambda page: page.get_by_text("завершён", exact=True))
-    assert page.get_by_text("перешло", exact=True).count() == 4
+    assert page.get_by_text("на новом месте", exact=True).count() == 4
 
 
 def test_both_parents_decide_alike(visitor, demo):

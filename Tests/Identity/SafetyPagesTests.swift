@@ -232,7 +232,24 @@ import Web
             #expect(!page.body.contains("[["))
             let json = try await browser.get("/identity/profile/export.json")
             #expect(json.body.contains("\"table\":\"person\"") && !json.body.contains("argon2"))
+            let cashier = try await school.id("S3")
+            try await school.database.transaction { tx in
+                for (permission, service) in [("seePortfolio", "journal"), ("askRefund", "ledger")] {
+                    try tx.execute(
+                        """
+                        insert into look (child_id, day_on, viewer_id, permission, service, as_guardian, roles, first_at, last_at, times)
+                        values (\(anna), current_date, \(cashier), \(permission), \(service), false, '{}', now(), now(), 1)
+                        """)
+                }
+                try tx.execute(
+                    """
+                    insert into invitation (id, kind, code_hash, school_id, child_id, issued_at, issued_by, expires_at)
+                    select \(UUID.v7()), 'family', 'hash', school_id, person_id, now(), \(cashier), now() from pupil where person_id = \(anna)
+                    """)
+            }
             let child = try await browser.get("/identity/children/\(anna.text)/export")
+            #expect(child.body.contains("<dd>Портфолио</dd>") && child.body.contains("<dt>Для кого</dt>"))
+            #expect(child.body.matches(of: /<dd>([A-Za-z ]+)<\/dd>/).map { String($0.output.1) } == [], "no English on a Russian page")
             #expect(child.body.contains("Ветров Михаил") && !child.body.contains("misha@example.org"))
             let other = Browser(await browser.sameClient)
             _ = try await signIn(other, "misha")

@@ -29,6 +29,13 @@ import Testing
                 #expect(page.body.contains("Ольга") && !page.body.contains("Анна"), "\(path)")
                 #expect(try await here.get(path).body.contains("Анна"), "\(path)")
             }
+            let (own, others) = (try await there.get(person + "/roles").body, try await here.get(person + "/roles").body)
+            #expect(own.contains("<h2>Гимназия на горе</h2>") && !own.contains("роль и в другой школе"))
+            #expect(others.contains("роль и в другой школе") && !others.contains("Гимназия на горе") && !others.contains("session-row"))
+            for path in [person, "/identity/people?q=olga"] {
+                let page = try await here.get(path).body
+                #expect(!page.contains("Гимназия на горе"), "\(path)")
+            }
             #expect(try await !there.get(person).body.contains(person + "/password"))
             let refused = try await there.post(person + "/password")
             #expect(refused.status == .forbidden)

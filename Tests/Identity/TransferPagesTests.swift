@@ -74,7 +74,7 @@ import Web
             #expect(inbox.body.contains("Ждут вашего решения") && inbox.body.contains("/identity/transfers/\(id.text)"))
             #expect(inbox.body.contains("aria-current=\"page\">Прибывшие и выбывшие"))
             let one = try await receiver.get("/identity/transfers/\(id.text)")
-            for text in ["2 карты", "готово", "ещё нет ответа", "Принять", "Причина отказа"] { #expect(one.body.contains(text), "\(text)") }
+            for text in ["2 карты", "можно переводить", "ещё нет ответа", "Принять", "Причина отказа"] { #expect(one.body.contains(text), "\(text)") }
             let mute = try await receiver.post("/identity/transfers/\(id.text)/refusal", ["reason": ""])
             #expect(mute.status == .unprocessableContent && mute.body.contains("Напишите причину"))
             let taken = try await receiver.post("/identity/transfers/\(id.text)/confirmation")
@@ -96,10 +96,11 @@ import Web
             #expect(try await receiver.get(reminded.location ?? "").body.contains("спросили ещё раз"))
             #expect(try await two.said().map(\.version) == [1, 2, 3])
             // The family may go on meanwhile: its child's place is settled.
-            #expect(try await mother.get(path).body.contains("В другой класс или школу"))
+            let meanwhile = try await mother.get(path).body
+            for text in ["В другой класс или школу", "замечания учителей", "ещё в пути"] { #expect(meanwhile.contains(text), "\(text)") }
             try await two.answer(id, .canteen, .done, version: 3, count: 1)
             let done = try await mother.get(path)
-            for text in ["7\u{a0}«А», Гимназия на горе", "завершён", "перешло", "Раньше"] { #expect(done.body.contains(text), "\(text)") }
+            for text in ["7\u{a0}«А», Гимназия на горе", "завершён", "на новом месте", "Раньше"] { #expect(done.body.contains(text), "\(text)") }
             let json = try await mother.get(path + ".json", accept: "application/json")
             #expect(json.body.contains("\"state\":\"done\""))
         }

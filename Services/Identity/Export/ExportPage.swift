@@ -57,15 +57,26 @@ struct ExportPage: Page {
         parts = export.parts.map { part in
             Part(
                 table: part.table, title: visit.tr(part.title),
-                rows: part.rows.map { row in
-                    Row(
-                        facts: zip(part.labels, row).compactMap { label, value in
-                            value.map { Fact(label: visit.tr(label), value: visit.kept($0)) }
-                        })
-                })
+                rows: part.rows.map { Row(facts: Self.facts(of: $0, in: part, visit)) })
         }
         others = visit.viewer.isPupil || !visit.viewer.children.isEmpty ? ProfileSafety.elsewhere(visit) : []
         hasOthers = !others.isEmpty
+    }
+
+    /// A row in the reader's words; the file for programs keeps the codes.
+    private static func facts(of row: [String?], in part: PersonalExport.Part, _ visit: Visit) -> [Fact] {
+        let values = zip(part.labels, row).compactMap { label, value in value.map { (label: label, value: $0) } }
+        let service = values.first { $0.label == "Part of the system" }?.value ?? ""
+        return values.compactMap { label, value -> Fact? in
+            let words: String
+            switch (part.table, label) {
+            case ("look", "What"): words = visit.tr(LookSection.english(value, service: service))
+            case ("look", "Part of the system"): return nil
+            case ("invitation", "For whom"): words = visit.tr(InvitationKind(rawValue: value)?.text ?? value)
+            default: words = visit.kept(value)
+            }
+            return Fact(label: visit.tr(label), value: words)
+        }
     }
 }
 

@@ -164,7 +164,7 @@ struct PersonalRecord: Sendable {
             table: "look", about: ["child_id"], merely: ["viewer_id"], title: "Who looked",
             columns: [
                 .init("t.day_on", "When"), .init("(select x.surname || ' ' || x.given_name from person x where x.id = t.viewer_id)", "By whom"),
-                .init("t.permission", "What"),
+                .init("t.permission", "What"), .init("t.service", "Part of the system"),
             ], order: "t.day_on", end: .deleted),
         PersonalRecord(
             table: "merging", about: ["kept_id", "extra_id"], merely: ["merged_by", "undone_by"], title: "Merged accounts",

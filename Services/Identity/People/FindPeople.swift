@@ -32,7 +32,7 @@ struct FindPeople: Sendable {
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, k.grade, k.letter,
                 coalesce((select array_agg(distinct r.role order by r.role) from role_held r
-                          where r.person_id = p.id and not r.ended), '{}'),
+                          where r.person_id = p.id and not r.ended and r.school_id = any(\(schools))), '{}'),
                 coalesce((select array_agg(c.surname || ' ' || c.given_name
                                 || coalesce(', ' || ck.grade || ' «' || ck.letter || '»', '') order by c.surname, c.given_name)
                           from guardianship g join person c on c.id = g.child_id
@@ -99,12 +99,13 @@ struct PersonCard: Sendable, Equatable {
     let lastSeenAt: Date?
 
     /// - Parameter schools: those of whoever reads it: children who learn elsewhere are not among the relatives.
+    ///   When some are given, roles at other schools are left out too.
     static func read(_ id: UUID, at schools: [UUID] = [], in transaction: borrowing Transaction) throws -> PersonCard? {
         let found = try transaction.first(
             """
             select p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, p.birth_on, u.class_id,
                    coalesce(s.name, (select min(x.name) from role_held r join school x on x.id = r.school_id
-                                     where r.person_id = p.id and not r.ended)),
+                                     where r.person_id = p.id and not r.ended and (\(schools.isEmpty) or x.id = any(\(schools))))),
                    u.account_number, u.pupil_code, l.name, coalesce(l.must_change, false),
                    (select max(x.last_seen_at) from session x where x.person_id = p.id), k.grade, k.letter
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
@@ -115,7 +116,10 @@ struct PersonCard: Sendable, Equatable {
             String?.self, String?.self, String?.self, String?.self, Bool.self, Date?.self, Int?.self, String?.self)
         guard let row = found else { return nil }
         let roles = try transaction.rows(
-            "select distinct role from role_held where person_id = \(id) and not ended order by role", as: String.self)
+            """
+            select distinct role from role_held
+            where person_id = \(id) and not ended and (\(schools.isEmpty) or school_id = any(\(schools))) order by role
+            """, as: String.self)
         let relatives = try transaction.rows(
             """
             select r.id, r.surname, r.given_name, r.patronymic, g.relation, k.grade, k.letter,

@@ -6,7 +6,7 @@ import Web
 
 /// What whoever looks after somebody sees of his roles, second step and consents.
 struct PersonSafety: Sendable, Equatable {
-    /// At all schools.
+    /// At the reader's schools.
     let roles: [HeldRole]
     let factor: SecondFactor
     let consents: [ConsentLine]
@@ -16,8 +16,10 @@ struct PersonSafety: Sendable, Equatable {
 
     static func read(_ personID: UUID, for viewer: UUID, in transaction: borrowing Transaction) throws -> PersonSafety {
         let administered = Set(try SchoolsOf.keeper(viewer, Role.administering, in: transaction))
+        let own = administered.union(try SchoolsOf.keeper(viewer, [.secretary], in: transaction))
         return PersonSafety(
-            roles: try HeldRole.of(personID, in: transaction), factor: try SecondFactor.read(of: personID, in: transaction),
+            roles: try HeldRole.of(personID, in: transaction).filter { own.contains($0.schoolID) },
+            factor: try SecondFactor.read(of: personID, in: transaction),
             consents: try ConsentsOf.read(personID, in: transaction),
             deletionDue: try DeletionState.read(personID, in: transaction).open?.dueAt,
             mayAppoint: !administered.isDisjoint(with: try SchoolsOf.person(personID, in: transaction)))

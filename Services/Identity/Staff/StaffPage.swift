@@ -72,7 +72,7 @@ struct StaffPage: Page {
     }
 }
 
-/// The roles of one person at the schools that the reader administers, and at the others.
+/// The roles of one person at the schools that the reader administers. Of other schools it says only that there are some.
 struct RolesPage: Page {
     static let template = "staff/roles"
 
@@ -96,6 +96,7 @@ struct RolesPage: Page {
     let name: String
     let places: [Place]
     let hasNone: Bool
+    let worksElsewhere: Bool
     /// Why nothing can be given; nil when it can.
     let refusal: String?
     let mayGive: Bool
@@ -105,12 +106,14 @@ struct RolesPage: Page {
     let subject: Field
 
     init(
-        _ visit: Visit, _ card: PersonCard, _ held: [HeldRole], schools: [(rules: SchoolRules, appointment: Appointment)],
+        _ visit: Visit, _ card: PersonCard, _ all: [HeldRole], schools: [(rules: SchoolRules, appointment: Appointment)],
         typed: [String: String] = [:], wrong: [String: String] = [:]
     ) {
         title = visit.tr("Roles: %@", card.name.full)
         id = card.id
         name = card.name.full
+        let held = all.filter { role in schools.contains { $0.rules.id == role.schoolID } }
+        worksElsewhere = held.count < all.count
         var names: [String] = []
         for role in held where !names.contains(role.schoolName) { names.append(role.schoolName) }
         places = names.map { name in
@@ -129,7 +132,7 @@ struct RolesPage: Page {
                                 action: "/identity/roles/\(role.id.text)/end", decision: visit.tr("Take the role away")) : nil)
                 })
         }
-        hasNone = held.isEmpty
+        hasNone = all.isEmpty
         let givable = Role.allCases.filter { role in schools.contains { $0.appointment.refusal(of: role) == nil } }
         mayGive = !givable.isEmpty && card.kind != .pupil
         refusal = mayGive
