@@ -42,12 +42,8 @@ def play(installation: Installation, traffic: Traffic, names: list[str]) -> None
         gap = traffic.longest_gap(phase.began, phase.healed)
         print(f"{time.strftime('%T')}   no sales for {gap:.1f} s; {machine} comes back", flush=True)
         heal(machine)
-        try:
-            phase.note = recover(installation, machine)
-            traffic.wait_for_steady_sales(100)
-        except Failed as failure:
-            traffic.errors.append(f"{name}: {failure}")
-            return
+        phase.note = recover(installation, machine)
+        traffic.wait_for_steady_sales(100)
 
 
 def recover(installation: Installation, machine: str) -> str:

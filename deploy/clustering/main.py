@@ -76,10 +76,14 @@ def trial(arguments: argparse.Namespace, layout: Layout) -> int:
     print(f"ready after {time.monotonic() - began:.0f} s", flush=True)
     with Traffic(demo, installation) as traffic:
         traffic.wait_for_steady_sales(60)
-        if arguments.is_upgrade:
-            upgrade.play(installation, traffic, current)
-        else:
-            faults.play(installation, traffic, arguments.trials or faults.NAMES)
+        try:
+            if arguments.is_upgrade:
+                upgrade.play(installation, traffic, current)
+            else:
+                faults.play(installation, traffic, arguments.trials or faults.NAMES)
+        except Failed as failure:
+            # What was played until then is still counted.
+            traffic.errors.append(f"{traffic.phases[-1].name}: {failure}")
     return 0 if report.show(installation, demo, traffic) else 1
 
 

@@ -185,7 +185,10 @@ class Traffic:
 
         def is_written() -> bool:
             status, text = self.demo.request(self.teacher, address, form=form)
-            if 400 <= status < 500:
+            if status == 401:
+                # Her token lasts five minutes; the page's script renews it in the same way.
+                self.demo.request(self.teacher, "/identity/session/renewal?to=/", headers={"Accept": "text/html"})
+            elif 400 <= status < 500:
                 raise Failed(f"a remark was refused: {status} {text[:200]}")
             return status < 400
 
