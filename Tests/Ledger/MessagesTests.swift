@@ -115,7 +115,7 @@ import Testing
         #expect(
             LedgerHearings.all.map(\.queue) == [
                 "ledger.directory", "ledger.pupils", "ledger.charges", "ledger.transfers", "ledger.tills", "ledger.bans",
-                "ledger.programmes",
+                "ledger.programmes", "ledger.comparisons",
             ])
         #expect(LedgerHearings.charges.bindings == [Charge.name, WithdrawCharge.name])
         #expect(!LedgerHearings.directory.bindings.contains(PersonChanged.name))
