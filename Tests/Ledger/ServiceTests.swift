@@ -74,6 +74,16 @@ import Testing
         #expect(said.filter { $0 == ServiceCharged.name }.count == 2 && said.filter { $0 == SubscriptionChanged.name }.count == 2)
     }
 
+    @Test("the charge of a paid service is not reported to Canteen, which would list it as a sale that it has lost")
+    func notCompared() async throws {
+        try await school.open()
+        try await school.topUp(school.masha, 10_000)
+        try await subscribe(school.masha, try await offer(.month, 3_000), agreed: .roubles(1_100))
+        #expect(try await balance(school.masha) == .roubles(8_900))
+        let query = ChargesQueried(queryID: .v7(), from: school.now - 86_400, until: school.now + 86_400, chargeIDs: [])
+        #expect(try await school.database.read { try ReportCharges(query: query).run(in: $0) }.charges.isEmpty)
+    }
+
     @Test("ID-35: who leaves and comes back within what he has paid pays nothing for it again")
     func comesBack() async throws {
         try await school.open()

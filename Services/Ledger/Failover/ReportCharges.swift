@@ -15,8 +15,9 @@ struct ReportCharges {
     var maximumUnnamed = 1000
 
     func run(in transaction: borrowing Transaction) throws -> ChargesReported {
+        // Ledger charges paid services by itself: Canteen has no sale for them.
         let unnamed: SQL = """
-            from charge k where k.state = 'posted' and k.decided_at < \(query.until)
+            from charge k where k.state = 'posted' and k.purchase is distinct from 'service' and k.decided_at < \(query.until)
                 and k.id not in (select unnest(\(query.chargeIDs)))
             """
         let cut = try transaction.first(
