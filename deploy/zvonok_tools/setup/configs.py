@@ -58,7 +58,12 @@ def prepare(installation: Installation, choices: Choices, database_port: str) ->
 
 def for_other_machine(installation: Installation, service: str, choices: Choices) -> Path:
     """The service's configuration as it reads from the machine that it is placed on."""
-    settings = installation.settings(service)
+    settings: dict[str, Any] = dict(installation.settings(service))
+    # A service reads a number or a flag only where it stands without quotes.
+    for setting in json.loads(run(installation.program(service), "settings", "--json")):
+        if setting["kind"] != "text" and setting["key"] in settings:
+            text = settings[setting["key"]]
+            settings[setting["key"]] = int(text) if setting["kind"] == "number" else text.lower() == "true"
     settings["postgres.url"] = make_dsn(settings["postgres.url"], host=choices.private_address)
     for key in ("rabbitmq.url", "rabbitmq.management"):
         settings[key] = installation.setting(service, key).replace(f"@{LOOPBACK}", f"@{choices.private_address}")
