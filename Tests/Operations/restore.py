@@ -33,8 +33,9 @@ class Pages:
         self.demo = site.demo
         # The first reading marks things as read.
         first = pages.asked(self.demo, pages.askable(self.demo, site.openapi()))
-        # The audit log grows by this very reading.
-        self.addresses = [page for page, answer in first.items() if not isinstance(answer, int) and not page.endswith("/audit")]
+        # The audit log, and the looks in a child's export, grow by this very reading.
+        self.addresses = [
+            page for page, answer in first.items() if not isinstance(answer, int) and not page.endswith(("/audit", "/export"))]
         self.known = pages.asked(self.demo, self.addresses)
         #: What differs between two readings with no restore between them: tokens of forms, sessions, the time.
         self.unsteady: set[tuple[str, str]] = set()
@@ -46,8 +47,8 @@ class Pages:
         before, self.known = self.known, pages.asked(self.demo, self.addresses)
         return [
             (page, place, old, new) for page in self.addresses for place, old, new in differences(before[page], self.known[page])
-            # The export of a person's rows shows their versions, which hold the owner's epoch.
-            if (page, place) not in self.unsteady and not (page.endswith("/kept") and place.endswith(".version"))]
+            # The export of a person's rows shows their versions, which hold the owner's epoch, and when they were heard.
+            if (page, place) not in self.unsteady and not (page.endswith("/kept") and place.endswith(("version", ".heard_at")))]
 
 
 @pytest.fixture(scope="module")
