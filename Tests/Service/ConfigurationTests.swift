@@ -45,6 +45,13 @@ import Testing
         #expect(reader.int(forKey: "postgres.poolSize") == 6)
     }
 
+    @Test("a number or a flag in quotes counts as without them")
+    func quoted() async throws {
+        let reader = try await load("http:\n  port: \"8005\"\ntill:\n  isOffline: \"True\"\n", Self.required).reader
+        #expect(reader.int(forKey: "http.port") == 8005)
+        #expect(reader.bool(forKey: "till.isOffline") == true)
+    }
+
     @Test("a misspelt key is refused with the key that was meant", arguments: [
         ("http:\n  prot: 1\n", "http.port"), ("till:\n  waitMiliseconds: 1\n", "till.waitMilliseconds"),
         ("postgres: { poolsize: 3 }\n", "postgres.poolSize"), ("rabitmq:\n  url: x\n", "rabbitmq.url"),

@@ -56,7 +56,12 @@ public struct ServiceConfiguration: Sendable {
         var providers: [any ConfigProvider] = [environmentProvider]
         if let fileProvider { providers.append(fileProvider) }
         let given = ConfigReader(providers: providers)
-        let reader = ConfigReader(providers: providers + [standard])
+        // A number or a flag in quotes is a text to YAML, and asking the file for a number would pass it over.
+        let typed = settings.filter { $0.kind != .text && !$0.isSecret }.compactMap { setting in
+            given.string(forKey: ConfigKey(setting.key)).map { (setting.variable, $0.lowercased()) }
+        }
+        let asTexts = EnvironmentVariablesProvider(environmentVariables: Dictionary(typed, uniquingKeysWith: { first, _ in first }))
+        let reader = ConfigReader(providers: [asTexts] + providers + [standard])
 
         var printed: [String] = []
         for setting in settings.sorted(by: { $0.key < $1.key }) {
