@@ -37,7 +37,7 @@ class Database:
             self.machines.start(
                 name, "etcd", "etcd", "--name", name, "--data-dir", REACHABLE / f"etcd-{name}", "--initial-cluster", peers,
                 "--listen-peer-urls", f"{address}:2380", "--initial-advertise-peer-urls", f"{address}:2380",
-                "--listen-client-urls", f"{address}:2379", "--advertise-client-urls", f"{address}:2379", "--pre-vote")
+                "--listen-client-urls", f"{address}:2379", "--advertise-client-urls", f"{address}:2379", "--pre-vote", "--enable-v2")
         for name in DATABASES:
             folder = REACHABLE / name
             secrets_file.write_private(folder / "patroni.yaml", json.dumps(self.configuration(name), indent=1))
@@ -51,7 +51,8 @@ class Database:
         return {
             "scope": "zvonok", "name": name,
             "restapi": {"listen": "0.0.0.0:8008", "connect_address": f"{name}:8008"},
-            "etcd3": {"hosts": [f"{ADDRESSES[member]}:2379" for member in ETCD]},
+            # Not `etcd3`: over it Patroni 3.0.2 lets a thawed primary overwrite the lock of its successor.
+            "etcd": {"hosts": [f"{ADDRESSES[member]}:2379" for member in ETCD]},
             # The machine's own watchdog would reset all of these machines, and the real one.
             "watchdog": {"mode": "off"},
             "bootstrap": {
