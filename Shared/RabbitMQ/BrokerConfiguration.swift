@@ -31,7 +31,9 @@ public struct BrokerConfiguration: Sendable {
     public var changeTimeout: Duration = .seconds(60)
     /// How long sent bytes may stay without acknowledgement before the socket gives up.
     public var sendTimeout: Duration = .seconds(20)
-    /// How long a published batch may stay without its confirms, time spent blocked by the broker not counted.
+    /// How long a published batch may stay without any confirm, time spent blocked by the broker not counted.
+    ///
+    /// With several nodes it is two heartbeats: a cluster never answers a batch that was published while a queue elected its leader.
     public var confirmTimeout: Duration = .seconds(20)
     /// How reconnecting is paced.
     public var recovery = RecoveryPolicy()
@@ -66,6 +68,7 @@ public struct BrokerConfiguration: Sendable {
         virtualHost = path.isEmpty ? "/" : path
         self.name = name
         self.heartbeatSeconds = max(1, heartbeatSeconds ?? (nodes.count > 1 ? 2 : 10))
+        if nodes.count > 1 { confirmTimeout = .seconds(self.heartbeatSeconds) * 2 }
         self.trustedAuthority = trustedAuthority
     }
 

@@ -138,7 +138,9 @@ public actor Publisher {
     private func awaitConfirms(_ batch: inout Batch, _ connection: Connection) async throws {
         var deadline = ContinuousClock.now + configuration.confirmTimeout
         while !batch.confirms.isComplete {
-            if try !read(within: .milliseconds(50), &batch, connection) {
+            if try read(within: .milliseconds(50), &batch, connection) {
+                deadline = ContinuousClock.now + configuration.confirmTimeout
+            } else {
                 try await pause(&deadline, batch, connection)
             }
         }

@@ -70,4 +70,10 @@ import Testing
         #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", name: "test").heartbeatSeconds == 2)
         #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", heartbeatSeconds: 7, name: "test").heartbeatSeconds == 7)
     }
+
+    @Test("a cluster gets two heartbeats for its confirms, a single node twenty seconds") func confirmTimeouts() throws {
+        #expect(try BrokerConfiguration(url: "amqp://a:b@one", heartbeatSeconds: 1, name: "test").confirmTimeout == .seconds(20))
+        #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", name: "test").confirmTimeout == .seconds(4))
+        #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", heartbeatSeconds: 7, name: "test").confirmTimeout == .seconds(14))
+    }
 }
