@@ -249,14 +249,14 @@ private final class Clubs: Sendable {
         for _ in 1...6 {
             if Bool.random(using: &dice) { stands = words.randomElement(using: &dice) ?? "" }
             let (typed, was) = (form["f"]?[0] ?? "", form["was"]?[0] ?? "")
-            switch Form(values: form).wish(for: "f", was: "was", choice: "take", now: stands) {
+            switch Form(values: form).edit(of: "f", was: "was", choice: "take", now: stands) {
             case .nothing:
                 #expect(tidy(typed) == tidy(was) || tidy(typed) == tidy(stands) || form["take"]?.last == "theirs")
                 return
             case .write(let text):
                 #expect(text == tidy(typed) && tidy(was) == tidy(stands) && form["take"]?.last != "")
                 return
-            case .decide:
+            case .conflict:
                 #expect(tidy(typed) != tidy(stands) && (tidy(was) != tidy(stands) || form["take"] == [""]))
                 form["was"] = [stands]
                 form["take"] = [[""], ["", "mine"], ["", "theirs"]].randomElement(using: &dice)
@@ -265,7 +265,7 @@ private final class Clubs: Sendable {
     }
 
     @Test("a program that does not say what it saw writes as it always did") func program() {
-        #expect(Form(values: ["f": ["а"]]).wish(for: "f", was: "was", choice: "take", now: "б") == .write("а"))
-        #expect(Form(values: [:]).wish(for: "f", was: "was", choice: "take", now: "б") == .nothing)
+        #expect(Form(values: ["f": ["а"]]).edit(of: "f", was: "was", choice: "take", now: "б") == .write("а"))
+        #expect(Form(values: [:]).edit(of: "f", was: "was", choice: "take", now: "б") == .nothing)
     }
 }

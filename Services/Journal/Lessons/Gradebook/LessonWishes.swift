@@ -14,10 +14,10 @@ struct LessonWishes {
 
     /// Whether what was typed into a field is to be written.
     mutating func isWanted(_ field: String, now: String) -> Bool {
-        switch reader.form.wish(for: field, was: inputs.cells.was(field).name, choice: inputs.choice.row(field).name, now: now) {
+        switch reader.form.edit(of: field, was: inputs.cells.was(field).name, choice: inputs.choice.row(field).name, now: now) {
         case .nothing: return false
         case .write: return true
-        case .decide:
+        case .conflict:
             undecided.insert(field)
             return false
         }

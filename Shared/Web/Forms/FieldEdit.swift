@@ -1,28 +1,28 @@
 import Foundation
 
-/// What somebody wants of a field that others write too: held against what it said when his page was made and what it says now.
-public enum Wish: Sendable, Equatable {
-    /// He left it as it was, or wants what is there already.
+/// What to do with a field that several people edit, given its text when the page was made, its stored text now and what was typed.
+public enum FieldEdit: Sendable, Equatable {
+    /// The field was left as it was, or already holds what was typed.
     case nothing
     case write(String)
-    /// Others wrote there meanwhile: he sees both and decides.
-    case decide
+    /// Somebody else changed it meanwhile: the page shows both texts and asks which to keep.
+    case conflict
 }
 
 extension Form {
-    /// What is wanted of a field.
+    /// Compares what was typed into a field with what the page showed and what is stored now.
     ///
     /// The page sends along what the field said, in `was`. Where both have written, it is shown again with the new text in `was` and a choice
     /// between `mine` and `theirs`, before which stands a hidden empty one: whoever does not choose is asked again. A program that sends no `was`
     /// writes without being asked.
-    public func wish(for field: String, was: String, choice: String, now: String) -> Wish {
+    public func edit(of field: String, was: String, choice: String, now: String) -> FieldEdit {
         guard let typed = self[field]?.tidied, typed != now.tidied else { return .nothing }
         guard let was = self[was]?.tidied else { return .write(typed) }
         guard typed != was else { return .nothing }
-        guard now.tidied == was else { return .decide }
+        guard now.tidied == was else { return .conflict }
         switch all(choice).last {
         case "theirs": return .nothing
-        case "": return .decide
+        case "": return .conflict
         default: return .write(typed)
         }
     }
