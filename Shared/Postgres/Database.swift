@@ -111,6 +111,18 @@ public final class Database: Sendable {
         }
     }
 
+    /// Runs one statement on its own and makes a record of each row.
+    public func records<Value: Record & Sendable>(_ sql: SQL, as type: Value.Type) async throws -> [Value] {
+        try await records(sql) { try Value(row: $0) }
+    }
+
+    /// Runs one statement on its own and makes a value of each row.
+    public func records<Value: Sendable>(_ sql: SQL, _ decode: @escaping @Sendable (DatabaseRow) throws -> Value) async throws -> [Value] {
+        try await repeating { _ in
+            try await pool.withConnection { try await $0.alone(sql) { try NamedResult.map($0, decode) } }
+        }
+    }
+
     /// Waits for a channel's notifications on a connection of its own, which is made again when it breaks.
     ///
     /// An empty text follows each new connection: whoever listens may have missed something before it.

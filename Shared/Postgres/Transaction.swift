@@ -104,7 +104,7 @@ enum Rows {
         let columns = Int(PQnfields(result))
         var wanted = 0
         for type in repeat each types {
-            try checkType(type, result, column: wanted, of: columns)
+            if wanted < columns { try checkType(type, result, column: Int32(wanted)) }
             wanted += 1
         }
         guard wanted == columns else {
@@ -113,21 +113,18 @@ enum Rows {
         var rows: [(repeat each C)] = []
         rows.reserveCapacity(count)
         for row in 0..<count {
-            var column = 0
+            var column: Int32 = 0
             func next<T: Column>(_ type: T.Type) throws -> T {
                 defer { column += 1 }
-                return try cell(type, result, row: row, column: column)
+                return try cell(type, result, row: Int32(row), column: column, serverType: PostgresType(oid: PQftype(result, column)))
             }
             rows.append((repeat try next(each types)))
         }
         return rows
     }
 
-    private static func checkType<T: Column>(
-        _ type: T.Type, _ result: OpaquePointer?, column: Int, of columns: Int
-    ) throws {
-        guard column < columns else { return }
-        let oid = PQftype(result, Int32(column))
+    static func checkType<T: Column>(_ type: T.Type, _ result: OpaquePointer?, column: Int32) throws {
+        let oid = PQftype(result, column)
         guard T.postgresType.oid == oid || T.readableTypes.contains(where: { $0.oid == oid }) else {
             throw RowMismatch(
                 column: name(result, column), expected: "\(T.self)",
@@ -135,20 +132,18 @@ enum Rows {
         }
     }
 
-    private static func cell<T: Column>(_ type: T.Type, _ result: OpaquePointer?, row: Int, column: Int) throws -> T {
-        let (row, index) = (Int32(row), Int32(column))
-        let oid = PostgresType(oid: PQftype(result, index))
+    static func cell<T: Column>(_ type: T.Type, _ result: OpaquePointer?, row: Int32, column: Int32, serverType: PostgresType) throws -> T {
         do throws(ColumnMismatch) {
-            if PQgetisnull(result, row, index) == 1 { return try T.decode(nil, type: oid) }
+            if PQgetisnull(result, row, column) == 1 { return try T.decode(nil, type: serverType) }
             let bytes = UnsafeRawBufferPointer(
-                start: PQgetvalue(result, row, index), count: Int(PQgetlength(result, row, index)))
-            return try T.decode(bytes, type: oid)
+                start: PQgetvalue(result, row, column), count: Int(PQgetlength(result, row, column)))
+            return try T.decode(bytes, type: serverType)
         } catch {
             throw RowMismatch(column: name(result, column), expected: "\(T.self)", reason: error.reason)
         }
     }
 
-    private static func name(_ result: OpaquePointer?, _ column: Int) -> String {
-        PQfname(result, Int32(column)).map { String(cString: $0) } ?? "\(column)"
+    private static func name(_ result: OpaquePointer?, _ column: Int32) -> String {
+        PQfname(result, column).map { String(cString: $0) } ?? "\(column)"
     }
 }

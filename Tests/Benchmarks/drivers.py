@@ -26,6 +26,7 @@ def benchmarks():
             context, "postgres-update", "update figure set value = value + 1 where id = :id"),
         "postgres-select": lambda context: statement(
             context, "postgres-select", "select value from figure where id = :id"),
+        "postgres-rows": rows_by_name,
         "publish": publish,
         "consume": consume,
         "session": session,
@@ -47,6 +48,15 @@ def statement(context: Context, name: str, sql: str) -> list[Row]:
             lambda: pgbench(context, script))
     title = f"{name.replace('-', ' ')}, {CONNECTIONS} connections"
     return [ratio_row(title, "statements/s", ours, "pgbench", raw, 0.85)]
+
+
+def rows_by_name(context: Context) -> list[Row]:
+    """The same rows read by the names of their columns and by their positions."""
+    context.make_database()
+    load = ["--conninfo", context.conninfo, "--connections", 1, "--seconds", SECONDS]
+    named, placed = context.alternately(
+        lambda: context.ours("postgres-rows", *load, "--by-name"), lambda: context.ours("postgres-rows", *load))
+    return [ratio_row("1,000 rows read by name", "statements/s", named, "by position", placed, 0.95)]
 
 
 def pgbench(context: Context, script: Path) -> float:
