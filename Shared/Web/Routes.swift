@@ -1,0 +1,85 @@
+public import Foundation
+public import Kernel
+
+/// Makes the address of a route. A test holds every route that is named here to the services' route books.
+///
+/// ```swift
+/// Routes.address("/journal/children/{child}/diary", child, query: ["week": monday], fragment: "homework")
+/// ```
+public enum Routes {
+    /// - Parameters:
+    ///   - route: the path as its route book has it, written as a literal.
+    ///   - values: one for each `{parameter}` of the route, in order.
+    ///   - query: a parameter whose value is nil is left out.
+    public static func address(
+        _ route: StaticString, _ values: any AddressValue..., query: KeyValuePairs<String, (any AddressValue)?> = [:],
+        fragment: String? = nil
+    ) -> String {
+        var address: [UInt8] = []
+        var remaining = values[...]
+        var isInParameter = false
+        route.withUTF8Buffer { bytes in
+            for byte in bytes {
+                if isInParameter {
+                    isInParameter = byte != UInt8(ascii: "}")
+                } else if byte == UInt8(ascii: "{"), let value = remaining.popFirst() {
+                    isInParameter = true
+                    append(value.addressText, to: &address)
+                } else {
+                    address.append(byte)
+                }
+            }
+        }
+        var separator = UInt8(ascii: "?")
+        for case (let name, let value?) in query {
+            address.append(separator)
+            append(name, to: &address)
+            address.append(UInt8(ascii: "="))
+            append(value.addressText, to: &address)
+            separator = UInt8(ascii: "&")
+        }
+        if let fragment {
+            address.append(UInt8(ascii: "#"))
+            append(fragment, to: &address)
+        }
+        return String(decoding: address, as: UTF8.self)
+    }
+
+    private static let hexadecimalDigits: [UInt8] = Array("0123456789ABCDEF".utf8)
+
+    /// Percent-encodes all but the unreserved characters of RFC 3986, and «:» and «,», which separate nothing in a path or a query.
+    private static func append(_ text: String, to address: inout [UInt8]) {
+        for byte in text.utf8 {
+            switch Unicode.Scalar(byte) {
+            case "a"..."z", "A"..."Z", "0"..."9", "-", ".", "_", "~", ":", ",": address.append(byte)
+            default: address += [UInt8(ascii: "%"), hexadecimalDigits[Int(byte >> 4)], hexadecimalDigits[Int(byte & 15)]]
+            }
+        }
+    }
+}
+
+/// What may stand for a parameter of a route or of its query.
+public protocol AddressValue {
+    /// The value as the route reads it, before percent-encoding.
+    var addressText: String { get }
+}
+
+extension String: AddressValue {
+    public var addressText: String { self }
+}
+
+extension UUID: AddressValue {
+    public var addressText: String { text }
+}
+
+extension Int: AddressValue {
+    public var addressText: String { description }
+}
+
+extension Int64: AddressValue {
+    public var addressText: String { description }
+}
+
+extension Day: AddressValue {
+    public var addressText: String { description }
+}

@@ -1,0 +1,24 @@
+import Foundation
+import Kernel
+import Testing
+import Web
+
+@Suite("Addresses of routes") struct RoutesTests {
+    @Test("values fill the parameters in order, and a query leaves out what is nil") func filled() throws {
+        let child = UUID.v7()
+        let (week, subject) = (Day("2026-11-16"), nil as String?)
+        #expect(
+            Routes.address("/a/{child}/b/{number}.csv", child, 7, query: ["subject": subject, "week": week, "page": 2], fragment: "day-3")
+                == "/a/\(child.text)/b/7.csv?week=2026-11-16&page=2#day-3")
+        #expect(Routes.address("/a", query: ["subject": subject]) == "/a")
+    }
+
+    @Test("a text stays one value, whatever it holds", arguments: ["a/b?c#d", "x&y=z", "50% +1", "Русский язык", "{child}", "\"><\n"])
+    func escaped(_ text: String) throws {
+        let address = try #require(URLComponents(string: Routes.address("/a/{name}/b", text, query: ["q": text], fragment: text)))
+        #expect(address.percentEncodedPath.split(separator: "/").map { String($0).removingPercentEncoding } == ["a", text, "b"])
+        #expect(address.queryItems == [URLQueryItem(name: "q", value: text)])
+        #expect(address.percentEncodedQuery?.contains("+") == false)
+        #expect(address.fragment == text)
+    }
+}
