@@ -2,6 +2,7 @@
 
 import json
 import re
+import socket
 import subprocess
 import sys
 import threading
@@ -48,8 +49,9 @@ class Broker(HTTPServer):
             "        print(name, words[words.index('grow') + 1], file=members)\n")
         tool.chmod(0o755)
 
-    def topology(self, what: str) -> tuple[int, str]:
-        words = [what, "--url", f"http://admin:secret@127.0.0.1:{self.server_port}", "--share", str(self.folder / "share.json")]
+    def topology(self, what: str, hosts_before: str = "") -> tuple[int, str]:
+        url = f"http://admin:secret@{hosts_before}127.0.0.1:{self.server_port}"
+        words = [what, "--url", url, "--share", str(self.folder / "share.json")]
         done = subprocess.run([sys.executable, TOPOLOGY, *words], capture_output=True, text=True, env={"PATH": str(self.folder)})
         return done.returncode, done.stdout + done.stderr
 
@@ -133,3 +135,15 @@ def test_partitions_and_stopped_nodes_are_named(broker: Broker) -> None:
 def test_one_node_needs_one_member(broker: Broker) -> None:
     broker.nodes = {"mq1": broker.nodes["mq1"]}
     assert broker.topology("check") == (0, "the broker is as the code names it\n")
+
+
+def test_of_several_hosts_the_first_that_answers_is_asked(broker: Broker) -> None:
+    with socket.socket() as not_listening:
+        not_listening.bind(("127.0.0.1", 0))
+        status, said = broker.topology("apply", hosts_before=f"127.0.0.1:{not_listening.getsockname()[1]},")
+    assert status == 0 and said.count("asking the next host") == 1 and "secret" not in said
+
+
+@pytest.mark.parametrize("hosts_before", [",", "127.0.0.1:port,"])
+def test_a_mistyped_host_is_refused(broker: Broker, hosts_before: str) -> None:
+    assert broker.topology("check", hosts_before) == (1, "topology: --url must look like http://user:password@host:15672\n")
