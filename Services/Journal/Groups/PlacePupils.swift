@@ -52,7 +52,7 @@ struct PlacePupils {
         let named = Set(teachers.values.compactMap(\.self))
         guard !named.isEmpty else { return }
         guard let school = try Directory.schoolClass(schoolClass, in: transaction)?.schoolID,
-            named.isSubset(of: try Directory.staff(ofSchool: school, roles: GroupForms.teachers, in: transaction).map(\.id))
+            named.isSubset(of: try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: transaction).map(\.id))
         else { throw Refused.noTeacherHere }
     }
 }

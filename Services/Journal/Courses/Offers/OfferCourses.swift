@@ -14,7 +14,7 @@ struct OfferCourses {
     static let opened = Problem(.conflict, "The course has opened: close its group instead")
 
     static func staff(of school: UUID, in transaction: borrowing Transaction) throws -> [PersonRecord] {
-        try Directory.staff(ofSchool: school, roles: GroupForms.teachers, in: transaction)
+        try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: transaction)
     }
 
     func make(_ visit: Visit) async throws -> Answer {

@@ -22,7 +22,7 @@ struct Planner: Sendable {
         let roles = try Directory.roles(of: Set(timetable.teacherNames.keys), in: transaction)
         named = Set(roles.filter { $0.value.contains { $0.schoolID == school } }.keys)
         classes = try Directory.classes(ofSchool: school, in: transaction)
-        staff = try Directory.staff(ofSchool: school, roles: GroupForms.teachers, in: transaction)
+        staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: transaction)
         names = Dictionary(staff.map { ($0.id, $0.name.initials) }, uniquingKeysWith: { $1 }).merging(timetable.teacherNames) { $1 }
     }
 

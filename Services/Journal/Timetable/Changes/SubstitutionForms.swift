@@ -28,7 +28,7 @@ struct SubstitutionForms {
     func absent(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let (reader, inputs) = (try await visit.formReader(), Self.absence)
-        let staff = try await database.read { try Directory.staff(ofSchool: school, roles: GroupForms.teachers, in: $0) }
+        let staff = try await database.read { try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: $0) }
         let chosen = reader[inputs.teacher]
         let errors = staff.contains { $0.id == chosen } ? FieldErrors() : FieldErrors(inputs.teacher, visit.tr("Choose the teacher."))
         let (teacher, days) = try reader.read(inputs.teacher, inputs.days, besides: errors)

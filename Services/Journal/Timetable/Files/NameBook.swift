@@ -28,7 +28,7 @@ struct NameBook: Sendable {
         let rows = try transaction.rows(
             "select kind, name, meaning from timetable_name where school_id = \(school)", as: String.self, String.self, String.self)
         let classes = try Directory.classes(ofSchool: school, in: transaction)
-        let staff = try Directory.staff(ofSchool: school, roles: GroupForms.teachers.union([.classTeacher]), in: transaction)
+        let staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles.union([.classTeacher]), in: transaction)
         (self.classes, self.staff) = (classes, staff)
         let all = rows.compactMap { kind, name, meaning in Kind(rawValue: kind).map { (Name(kind: $0, text: name), meaning) } }
         // A class that has ended since, or a teacher who has left, is asked for anew.

@@ -12,9 +12,6 @@ struct GroupForms {
     let database: Database
     let outbox: Outbox
 
-    /// Whose lessons there may be: a role that reaches its own groups, and those who reach all of them.
-    static let teachers: Set<Role> = [.subjectTeacher, .deputyHead, .director]
-
     static let learnsByContract = Problem(.conflict, "This child learns here by a contract: terminate the contract instead")
     static let isOfProgramme = Problem(.conflict, "This group belongs to a programme: it is over on the last day that stands there")
 
@@ -134,7 +131,7 @@ struct GroupForms {
         var errors = FieldErrors()
         let subject = group.subject ?? reader.read(inputs.subject, noting: &errors) ?? ""
         let (teacher, from) = try reader.read(inputs.teacher, inputs.from, besides: errors)
-        let staff = try await database.read { try Directory.staff(ofSchool: group.schoolID, roles: Self.teachers, in: $0) }
+        let staff = try await database.read { try Directory.staff(ofSchool: group.schoolID, roles: StudyGroups.teacherRoles, in: $0) }
         guard staff.contains(where: { $0.id == teacher }) else {
             throw FieldErrors(inputs.teacher, visit.tr("Choose a teacher of the school."))
         }

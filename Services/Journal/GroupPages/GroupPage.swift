@@ -185,7 +185,7 @@ extension GroupPage {
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
             mayManage = powers.may(.manageGroups, group)
             mayWrite = powers.may(.enterLessons, group)
-            staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: GroupForms.teachers, in: tx) : []
+            staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: StudyGroups.teacherRoles, in: tx) : []
             let isListed = !record.kind.takesWholeClasses && record.kind != .subgroup
             choosable = mayManage && isListed ? all.filter { record.classIDs.isEmpty || record.classIDs.contains($0.id) } : []
             let contracted = try record.kind == .supplementary ? StudyContract.learners(of: group, on: today, in: tx) : []

@@ -208,7 +208,7 @@ extension ClassGroupsPage {
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
             mayManage = powers.may(.manageGroups, schoolClass)
             open = Set(powers.groups(for: .seeGroups))
-            staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: GroupForms.teachers, in: tx) : []
+            staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: StudyGroups.teacherRoles, in: tx) : []
             subjects =
                 try mayManage
                 ? tx.rows(
