@@ -191,8 +191,8 @@ let sharedTests: [Target] = [
 ]
 let serviceTests: [Target] = services.map { name in
     let extra: [String: [Target.Dependency]] = [
-        "Access": ["Tables"], "Canteen": ["Tables"], "Identity": ["Curl", "Tables"], "Journal": ["Spreadsheet", "Tables"], "Ledger": ["Canteen", "Curl"],
-        "Notifier": ["Mail", .crypto],
+        "Access": ["Tables"], "Canteen": ["Tables", .argumentParser], "Identity": ["Curl", "Tables"], "Journal": ["Spreadsheet", "Tables"],
+        "Ledger": ["Canteen", "Curl", "Tables", .argumentParser], "Notifier": ["Mail", .crypto],
     ]
     let beside = [
         "Identity": ["openid_provider.py", "portal_persons.json"], "Ledger": ["acquirer_check.py"], "Notifier": ["sms_gateway.py"],

@@ -129,7 +129,7 @@ struct RowReader {
         let needed = kind.columns.filter(\.isRequired).compactMap { places[$0.key] }.max() ?? 0
         let isCut = cells.count <= needed
         let hasMore = cells.dropFirst(header.count).contains { !$0.isEmpty }
-        return isCut || hasMore ? Sentence("%@ fields where the header has %@", "\(cells.count)", "\(header.count)") : nil
+        return isCut || hasMore ? .cells(cells.count, underHeaderOf: header.count) : nil
     }
 
     /// Whether a column names its value once for a block: never twice in a row, and left empty at least as often.

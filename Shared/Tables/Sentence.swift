@@ -21,6 +21,11 @@ public struct Sentence: Sendable, Hashable, Codable, CustomStringConvertible {
             whole += part.element
         }
     }
+
+    /// What is said of a row with too many or too few cells.
+    static func cells(_ count: Int, underHeaderOf columns: Int) -> Sentence {
+        Sentence("%@ fields where the header has %@", "\(count)", "\(columns)")
+    }
 }
 
 /// A file that cannot be read as a whole, and what to do about it.
@@ -30,4 +35,7 @@ public struct FileRefused: Error, Sendable, Equatable, CustomStringConvertible {
     public init(_ sentence: Sentence) { self.sentence = sentence }
 
     public var description: String { "\(sentence)" }
+
+    /// Whether the file is over ``TableLimits``. No other way of reading it may be tried then.
+    public var isTooLarge: Bool { self == TableLimits.tooLarge }
 }

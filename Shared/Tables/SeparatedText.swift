@@ -34,9 +34,16 @@ struct SeparatedText {
         return found.isEmpty ? [UInt8(ascii: ",")] : found
     }
 
-    /// - Parameter most: after how many rows to stop, for a first look.
+    /// The first of the separators that divides the first row; a comma where none does.
+    var separatorOfHeader: UInt8 {
+        if let named { return named }
+        let dividing = Self.separators.first { ((try? sheet(by: $0, maximumRows: 1))?.rows.first?.cells.count ?? 0) > 1 }
+        return dividing ?? UInt8(ascii: ",")
+    }
+
+    /// - Parameter maximumRows: after how many rows to stop, for a first look.
     /// - Throws: ``FileRefused`` when there are more rows than any list has.
-    func sheet(by separator: UInt8, most: Int = .max) throws(FileRefused) -> Sheet {
+    func sheet(by separator: UInt8, maximumRows: Int = .max) throws(FileRefused) -> Sheet {
         var rows: [Sheet.Row] = []
         var damage: [(row: Int, why: Sentence)] = []
         var cells: [String] = []
@@ -55,7 +62,7 @@ struct SeparatedText {
             cells = []
             hasCell = false
         }
-        while place < text.count, rows.count < most {
+        while place < text.count, rows.count < maximumRows {
             let byte = text[place]
             place += 1
             if isQuoted {

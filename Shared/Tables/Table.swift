@@ -23,6 +23,10 @@ public struct Table: Sendable {
         public func refusal(of column: String) -> Sentence? { refusals[column] }
 
         var named: [String: String] { values }
+
+        func setting(_ column: String, to value: String) -> Row {
+            Row(line: line, cells: cells, values: values.merging([column: value]) { _, new in new }, refusals: refusals)
+        }
     }
 
     /// Something that could not be read before anybody asked what it means.
@@ -31,6 +35,9 @@ public struct Table: Sendable {
         public let why: Sentence
         /// The cells of the row, where it has any.
         public let cells: [String]
+
+        /// In English, as commands print it.
+        public var reason: String { "\(why)" }
     }
 
     public let kind: TableKind

@@ -46,7 +46,7 @@ public struct TableFile: Sendable {
             form = .text
             let separated = SeparatedText(try TextBytes.decode(data).text)
             var looks: [Sheet] = []
-            for separator in separated.candidates { looks.append(try separated.sheet(by: separator, most: 60)) }
+            for separator in separated.candidates { looks.append(try separated.sheet(by: separator, maximumRows: 60)) }
             (text, separators, sheets) = (separated, separated.candidates, looks)
         }
     }

@@ -80,7 +80,7 @@ import Testing
 
     @Test("a card list is repeatable, reports bad lines and keeps those whose person has not come") func cardList() async throws {
         let (school, outbox) = (school, outbox)
-        let table = CSVTable("person_number,kind,number\nP1,serviceCard,0012345678\nP2,serviceCard,\"188,24911\"\nP1,spoon,1\nP3,fob,12x\n")
+        let table = try NamedRows(text: "person_number,kind,number\nP1,serviceCard,0012345678\nP2,serviceCard,\"188,24911\"\nP1,spoon,1\nP3,fob,12x\n")
         func run() async throws -> ImportCards.Report {
             try await database.transaction { try ImportCards(table, school: school).run(in: $0, outbox: outbox) }
         }
@@ -111,7 +111,7 @@ import Testing
         let (school, outbox) = (school, outbox)
         let pupils = [pupil("P0217"), pupil("P0218")]
         let list = "person_number;kind;number\nP0217;serviceCard;123456\nP0218;serviceCard;23456789\n"
-        let table = CardList.withZeros(try CSVTable(Data(list.utf8), name: "cards.csv", as: CardList.cards))
+        let table = CardList.withZeros(try NamedRows(Data(list.utf8), name: "cards.csv", as: CardList.cards))
         let report = try await database.transaction { tx in
             _ = try RegisterDevice(school: school, name: "gate-1", place: "Главный вход", direction: nil).run(in: tx, outbox: outbox)
             try Directory.apply(pupils.map { Told($0) }, in: tx)
@@ -132,7 +132,7 @@ import Testing
             try Directory.apply([Told(masha)], in: tx)
         }
         let log = TerminalLog("      901\t2026-12-17 08:05:11\t1\t0\t1\t0\n      901\t2026-12-17 13:40:02\t1\t0\t1\t0\n")
-        let users = try CSVTable(Data("user,person_number\n901,P0217\n".utf8), name: "users.csv", as: CardList.users)
+        let users = try NamedRows(Data("user,person_number\n901,P0217\n".utf8), name: "users.csv", as: CardList.users)
         let evening = SchoolZone.moscow.date(try #require(Day("2026-12-17")), try #require(TimeOfDay("20:00")))
         for passages in [2, 0] {
             let done = try await ImportLog(log, device: "wall", users: users).run(database, outbox, at: evening)

@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Support
+import Tables
 import Testing
 import Web
 
@@ -9,7 +10,7 @@ import Web
 @Suite struct AccessRulesTests {
     @Test("every notation of one real card matches every other") func notations() throws {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../deploy/demo/data/access-events/em4100-vectors.csv")
-        let table = CSVTable(try String(contentsOf: root, encoding: .utf8))
+        let table = try NamedRows(text: String(contentsOf: root, encoding: .utf8))
         let forms: [(String, CardNumber.Notation)] = [
             ("id40_hex", .hex), ("dez8", .dez8), ("dez10", .dez10), ("d5_5", .fiveFive), ("d3_5a", .threeFiveA), ("d3_5b", .threeFiveB),
             ("d3_5c", .threeFiveC), ("dez14", .dez14), ("w26_bits", .wiegand26), ("w26_hex_left", .wiegand26Bytes), ("w34_bits", .wiegand34),
@@ -28,7 +29,7 @@ import Web
 
     @Test("real reader frames give their card, and a frame with a wrong parity bit is refused") func frames() throws {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../deploy/demo/data/access-events/wiegand-vectors.csv")
-        for row in CSVTable(try String(contentsOf: root, encoding: .utf8)).rows {
+        for row in try NamedRows(text: String(contentsOf: root, encoding: .utf8)).rows {
             let number = try CardNumber(row["raw_hex_left_aligned"], as: .wiegand26Bytes)
             #expect(number == (try CardNumber("\(row["facility"]),\(row["card"])")))
         }

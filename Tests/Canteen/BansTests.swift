@@ -7,6 +7,7 @@ import Postgres
 import Service
 import Support
 import Synchronization
+import Tables
 import Testing
 
 @testable import Canteen
@@ -123,7 +124,7 @@ import Testing
     func meals() async throws {
         try await canteen.open()
         let menu = ImportMenu(
-            CSVTable("ration,shift,date,meal,dish,yield_g,kcal,price_rub\nНапитки,,\(canteen.today),Обед,Чай,250,120,30.50"), school: canteen.school)
+            try NamedRows(text: "ration,shift,date,meal,dish,yield_g,kcal,price_rub\nНапитки,,\(canteen.today),Обед,Чай,250,120,30.50"), school: canteen.school)
         let served = try await canteen.database.transaction { [canteen] tx in
             _ = try menu.run(in: tx, outbox: canteen.outbox)
             return try MenuOfDay.served(school: canteen.school, day: canteen.today, in: tx)

@@ -7,6 +7,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -75,7 +76,7 @@ import Web
             1-4 классы,\(tomorrow),Обед,Суп,250,40,"глютен, сельдерей"
             1-4 классы,\(tomorrow),Обед,Компот,200,10,
             """
-        let menu = ImportMenu(CSVTable(list), school: canteen.school)
+        let menu = ImportMenu(try NamedRows(text: list), school: canteen.school)
         _ = try await canteen.database.transaction { [outbox = canteen.outbox] in try menu.run(in: $0, outbox: outbox) }
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen

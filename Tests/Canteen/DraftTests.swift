@@ -6,6 +6,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -35,7 +36,7 @@ import Web
 
     @Test("A day is made from the cycle, corrected and published whole; nothing of it is seen before, nor while a price is missing")
     func day() async throws {
-        let list = CycleList(CSVTable(Self.cycle()), ration: "1-4 классы")
+        let list = CycleList(try NamedRows(text: Self.cycle()), ration: "1-4 классы")
         #expect(list.bad.isEmpty && list.days.count == 10)
         try await canteen.database.transaction { [school = canteen.school] in
             try CyclicMenu.replace("1-4 классы", with: list.days, school: school, in: $0)
@@ -71,11 +72,11 @@ import Web
     func known() async throws {
         let day = canteen.today + 3
         let menu = ImportMenu(
-            CSVTable(
-                """
-                ration,date,meal,dish,yield_g,price_rub,kcal,protein_g,fat_g,carbs_g,recipe_no,allergens
-                1-4 классы,\(day),Обед,Плов,200,90,310,14.2,12,36.4,265,
-                """), school: canteen.school)
+            try NamedRows(
+                text: """
+                    ration,date,meal,dish,yield_g,price_rub,kcal,protein_g,fat_g,carbs_g,recipe_no,allergens
+                    1-4 классы,\(day),Обед,Плов,200,90,310,14.2,12,36.4,265,
+                    """), school: canteen.school)
         _ = try await canteen.database.transaction { [outbox = canteen.outbox] in try menu.run(in: $0, outbox: outbox) }
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen

@@ -5,6 +5,7 @@ import Logging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -19,7 +20,7 @@ import Web
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
         let text = try String(
             contentsOf: root.appendingPathComponent("deploy/demo/data/menu-federal-tm2025/cycle10.csv"), encoding: .utf8)
-        let list = CycleList(CSVTable(text), ration: "1-4 классы")
+        let list = CycleList(try NamedRows(text: text), ration: "1-4 классы")
         #expect(list.bad.isEmpty && list.days.count == 10)
         try await canteen.database.transaction { [school = canteen.school] in
             try CyclicMenu.replace("1-4 классы", with: list.days, school: school, in: $0)
@@ -141,7 +142,8 @@ import Web
         let monday = canteen.today + 3
         #expect(try await said() == ["\(monday) false"])
         let menu = ImportMenu(
-            CSVTable("ration,shift,date,meal,dish,yield_g,price_rub\n1-4 классы,,\(monday),Обед,Плов,250,80"), school: canteen.school)
+            try NamedRows(text: "ration,shift,date,meal,dish,yield_g,price_rub\n1-4 классы,,\(monday),Обед,Плов,250,80"),
+            school: canteen.school)
         _ = try await canteen.database.transaction { [canteen] in try menu.run(in: $0, outbox: canteen.outbox) }
         #expect(try await said() == ["\(monday) false", "\(monday) true"])
         #expect(try await remind.remind(at: afternoon + 120) == 0)
@@ -153,7 +155,7 @@ import Web
             "1-4 классы,,\(canteen.today),Обед,\($0.0),250,80,\($0.1),\($0.2),\($0.3),\($0.4)"
         }
         let head = "ration,shift,date,meal,dish,yield_g,price_rub,kcal,protein_g,fat_g,carbs_g\n"
-        let menu = ImportMenu(CSVTable(head + lines.joined(separator: "\n")), school: canteen.school)
+        let menu = ImportMenu(try NamedRows(text: head + lines.joined(separator: "\n")), school: canteen.school)
         _ = try await canteen.database.transaction { [outbox = canteen.outbox] in try menu.run(in: $0, outbox: outbox) }
         try await Counter.story(canteen) { counter in
             let page = try await counter.mother().get("/canteen/children/\(counter.canteen.masha.text)/menu")

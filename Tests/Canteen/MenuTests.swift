@@ -12,24 +12,24 @@ import Testing
 @Suite("Menus", .database(CanteenService.migrations)) struct MenuTests {
     let canteen = CanteenOfTests()
 
-    private static func kaspiysk() throws -> CSVTable {
+    private static func kaspiysk() throws -> NamedRows {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-        return CSVTable(
-            try String(
+        return try NamedRows(
+            text: String(
                 contentsOf: root.appendingPathComponent("deploy/demo/data/menu-kaspiysk-2026-04/menu.csv"), encoding: .utf8))
     }
 
     @Test("a name that is too long makes a bad line") func longNames() async throws {
         let (long, school) = (String(repeating: "я", count: 201), canteen.school)
-        let menu = CSVTable("date,ration,shift,meal,dish,price_rub\n2026-11-20,\(long),,Обед,Суп,40\n2026-11-23,,\(long),Обед,Суп,40\n")
+        let menu = try NamedRows(text: "date,ration,shift,meal,dish,price_rub\n2026-11-20,\(long),,Обед,Суп,40\n2026-11-23,,\(long),Обед,Суп,40\n")
         let lines: [Int] = try await bring(menu).bad.map(\.line)
         #expect(lines == [2, 3])
-        let products = ImportProducts(CSVTable("name,price,group\n\(long),35,Выпечка\n"), school: school)
+        let products = ImportProducts(try NamedRows(text: "name,price,group\n\(long),35,Выпечка\n"), school: school)
         let (changed, bad) = try await canteen.database.transaction { try products.run(in: $0) }
         #expect(changed == 0 && bad.count == 1)
     }
 
-    private func bring(_ table: CSVTable, movedBy days: Int = 0) async throws -> ImportMenu.Report {
+    private func bring(_ table: NamedRows, movedBy days: Int = 0) async throws -> ImportMenu.Report {
         let menu = ImportMenu(table, school: canteen.school, movedBy: days)
         return try await canteen.database.transaction { [canteen] in try menu.run(in: $0, outbox: canteen.outbox) }
     }
@@ -69,8 +69,8 @@ import Testing
     @Test("Bad lines are named; their day stays as it was, and the others come in")
     func badLines() async throws {
         let report = try await bring(
-            CSVTable(
-                """
+            try NamedRows(
+                text: """
                 ration,shift,date,meal,dish,yield_g,price_rub
                 1-4 классы,первая смена,2026-04-01,Обед,Борщ,250,"34,36"
                 1-4 классы,первая смена,1 апреля,Обед,Хлеб,30,2
@@ -81,12 +81,12 @@ import Testing
                 """))
         #expect(report.bad.map(\.line) == [3, 4, 5, 6])
         #expect(report.days == 1 && report.dishes == 1)
-        #expect(try await bring(CSVTable("a,b\n1,2\n")).bad.count == 1)
+        #expect(try await bring(NamedRows(text: "a,b\n1,2\n")).bad.count == 1)
     }
 
     /// A kitchen's file, as it comes.
     private func bring(file text: String) async throws -> ImportMenu.Report {
-        try await bring(try CSVTable(Data(text.utf8), name: "menu.csv", as: MenuLists.menu))
+        try await bring(try NamedRows(Data(text.utf8), name: "menu.csv", as: MenuLists.menu))
     }
 
     private func meals(_ day: String) async throws -> [ImportMenu.Meal] {
@@ -134,8 +134,8 @@ import Testing
 
     @Test("A changed day is announced again with a higher version, and republishing tells the newest")
     func changed() async throws {
-        func table(_ price: Int) -> CSVTable {
-            CSVTable("ration,shift,date,meal,dish,yield_g,price_rub\nвсе,,2026-04-01,Обед,Борщ,250,\(price)\n")
+        func table(_ price: Int) throws -> NamedRows {
+            try NamedRows(text: "ration,shift,date,meal,dish,yield_g,price_rub\nвсе,,2026-04-01,Обед,Борщ,250,\(price)\n")
         }
         _ = try await bring(table(30))
         _ = try await bring(table(31))
@@ -151,8 +151,8 @@ import Testing
     func bundle() async throws {
         try await canteen.open()
         _ = try await bring(
-            CSVTable(
-                """
+            try NamedRows(
+                text: """
                 ration,shift,date,meal,dish,yield_g,price_rub
                 все,,\(canteen.today),Обед,Борщ,250,30.50
                 все,,\(canteen.today),Обед,Чай,200,10

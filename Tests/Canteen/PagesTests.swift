@@ -9,6 +9,7 @@ import Logging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -79,8 +80,8 @@ struct Counter: Sendable {
 
     private func serve() async throws {
         let menu = ImportMenu(
-            CSVTable(
-                """
+            try NamedRows(
+                text: """
                 ration,shift,date,meal,dish,yield_g,kcal,price_rub
                 все,,\(canteen.today),Обед,Борщ <красный>,250,120,30.50
                 все,,\(canteen.today),Обед,Компот,200,80,10

@@ -7,6 +7,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -57,14 +58,14 @@ import Web
 
     private func serve() async throws {
         let menu = ImportMenu(
-            CSVTable(
-                """
-                ration,shift,date,meal,dish,yield_g,price_rub
-                1-4 классы,,\(canteen.today),Обед,Суп молочный,250,80
-                5-11 классы,,\(canteen.today),Обед,Борщ,250,95
-                5-11 классы,,\(canteen.today),Завтрак,Омлет,150,60
-                ОВЗ,,\(canteen.today),Обед,Суп протёртый,250,110
-                """), school: canteen.school)
+            try NamedRows(
+                text: """
+                    ration,shift,date,meal,dish,yield_g,price_rub
+                    1-4 классы,,\(canteen.today),Обед,Суп молочный,250,80
+                    5-11 классы,,\(canteen.today),Обед,Борщ,250,95
+                    5-11 классы,,\(canteen.today),Завтрак,Омлет,150,60
+                    ОВЗ,,\(canteen.today),Обед,Суп протёртый,250,110
+                    """), school: canteen.school)
         _ = try await canteen.database.transaction { [canteen] in try menu.run(in: $0, outbox: canteen.outbox) }
     }
 

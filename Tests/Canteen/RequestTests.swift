@@ -8,6 +8,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Canteen
@@ -20,7 +21,8 @@ extension CanteenOfTests {
                 "1-4 классы,,\(day),Обед,Борщ,250,80", "1-4 классы,,\(day),Завтрак,Каша,200,50", "5-11 классы,,\(day),Обед,Плов,200,95",
             ]
         }
-        let menu = ImportMenu(CSVTable("ration,shift,date,meal,dish,yield_g,price_rub\n" + lines.joined(separator: "\n")), school: school)
+        let menu = ImportMenu(
+            try NamedRows(text: "ration,shift,date,meal,dish,yield_g,price_rub\n" + lines.joined(separator: "\n")), school: school)
         _ = try await database.transaction { [outbox] in try menu.run(in: $0, outbox: outbox) }
     }
 

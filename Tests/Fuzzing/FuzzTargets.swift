@@ -13,12 +13,15 @@ enum FuzzTargets {
         ])
 
     static func table(_ input: Data) async {
+        if let text = String(validating: input, as: UTF8.self), let written = try? NamedRows(text: text) {
+            mustBeKept(written.rows.flatMap(\.named.values))
+        }
         guard !isExcel97(input), let file = try? TableFile(input, name: "list") else { return }
         mustBeKept(((try? file.grids()) ?? []).flatMap(\.rows).flatMap(\.cells))
         _ = FileColumns(of: file, as: pupils)
         guard let table = try? Table(file, as: [pupils]) else { return }
         mustBeKept(table.rows.flatMap(\.named.values))
-        _ = CSVTable(table)
+        _ = NamedRows(table)
     }
 
     static func timetable(_ input: Data) async {

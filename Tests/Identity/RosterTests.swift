@@ -8,20 +8,6 @@ import Testing
 @Suite("Roster") struct RosterTests {
     static let pupils = "school,class,pupil_number,surname,given_name,patronymic,gender,birth_date\n"
 
-    @Test("Quotes, commas in them, empty lines, a byte order mark and Windows line ends are read")
-    func csv() {
-        let table = CSVTable("\u{feff}school,name\r\n7,\"Школа \"\"Набережная\"\", корпус 2\"\r\n\r\n8,\"в две\nстроки\"\r\n9,конец")
-        #expect(table.columns == ["school", "name"])
-        #expect(table.rows.map { $0["name"] } == ["Школа \"Набережная\", корпус 2", "в две\nстроки", "конец"])
-        #expect(table.rows.map(\.line) == [2, 4, 6])
-        #expect(table.damage.isEmpty)
-    }
-
-    @Test("A semicolon between fields is what spreadsheets write here")
-    func semicolon() {
-        #expect(CSVTable("school;name\n7;Школа, корпус 2\n").rows.first?["name"] == "Школа, корпус 2")
-    }
-
     @Test("A bad line is reported with file, line and reason, and the others are taken")
     func badLines() throws {
         let text = Self.pupils + """

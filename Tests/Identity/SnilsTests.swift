@@ -2,6 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 import Support
+import Tables
 import Testing
 
 @testable import Identity
@@ -136,7 +137,7 @@ import Testing
     @Test("A file of numbers is taken line by line")
     func file() async throws {
         try await school.open()
-        let table = CSVTable("person_number,snils\nG1,112-233-445 95\nG9,123-456-789 64\nG2,1\nG3,112-233-445 95\n")
+        let table = try NamedRows(text: "person_number,snils\nG1,112-233-445 95\nG9,123-456-789 64\nG2,1\nG3,112-233-445 95\n")
         let report = try await ImportSnils(table: table, book: book, now: school.now).run(school.database)
         #expect(report.taken == 1)
         #expect(report.badLines.map(\.line) == [3, 4, 5])

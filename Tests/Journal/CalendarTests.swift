@@ -6,6 +6,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -20,7 +21,7 @@ import Web
             let form = ["work": "Контрольная; «Листья, корни»", "homework": "§ 13\nи рисунок"]
             #expect(try await biologist.post(school.lesson, form).status == .seeOther)
             try await school.database.transaction { tx in
-                _ = try ImportCalendar(table: CSVTable("date,works_as,name\n2026-11-27,holiday,Праздник\n")).run(
+                _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n")).run(
                     school: school.school, in: tx)
             }
             try await school.database.execute(

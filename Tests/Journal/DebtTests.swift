@@ -5,6 +5,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -19,7 +20,7 @@ import Web
             let list =
                 "pupil_number,year,grade,part,subject,value\nP1,2025,6,year,Алгебра,2\nP1,2025,6,year,Музыка,5\nP2,2025,6,year,Алгебра,3\n"
             _ = try await school.database.transaction { [school] tx in
-                try ImportResults(table: CSVTable(list)).run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
+                try ImportResults(table: NamedRows(text: list)).run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
             }
             let home = "/journal/schools/\(school.school.text)/debts"
             let director = try await school.reader(school.director, client)

@@ -4,6 +4,7 @@ import Kernel
 import Messaging
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Directory
@@ -50,7 +51,7 @@ struct TwoClasses: Sendable {
     }
 
     func importTimetable(_ lines: String) async throws {
-        let table = CSVTable("class,day,number,subject,teacher,room\n" + lines)
+        let table = try NamedRows(text: "class,day,number,subject,teacher,room\n" + lines)
         let report = try await database.transaction { [school] tx in try ImportTimetable(table: table).run(school: school, in: tx) }
         #expect(report.bad == [])
     }

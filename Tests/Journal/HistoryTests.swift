@@ -6,6 +6,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -35,13 +36,15 @@ import Testing
             try Directory.apply([person(masha, "Маша", "P1"), person(egor, "Егор", "P2"), person(biologist, "Анна", "S1")], in: tx)
             try Directory.apply([pupil(masha, 1), pupil(egor, 2)], in: tx)
             let lists = [
-                try ImportBells(table: CSVTable("number,starts,ends\n2,9:25,10:10\n3,10:30,11:15\n4,12:20,13:05\n")).run(
+                try ImportBells(table: NamedRows(text: "number,starts,ends\n2,9:25,10:10\n3,10:30,11:15\n4,12:20,13:05\n")).run(
                     school: school, in: tx),
-                try ImportTerms(table: CSVTable("name,starts,ends\n1,2026-09-01,2026-10-25\n2,2026-11-02,2026-12-28\n")).run(
+                try ImportTerms(table: NamedRows(text: "name,starts,ends\n1,2026-09-01,2026-10-25\n2,2026-11-02,2026-12-28\n")).run(
                     school: school, in: tx),
                 try ImportTimetable(
-                    table: CSVTable(
-                        "class,day,number,subject,teacher,room\n7Б,wed,2,Биология,S1,12\n7Б,fri,3,Биология,S1,12\n7Б,fri,4,История,,14\n")
+                    table: try NamedRows(
+                        text:
+                            "class,day,number,subject,teacher,room\n7Б,wed,2,Биология,S1,12\n7Б,fri,3,Биология,S1,12\n7Б,fri,4,История,,14\n"
+                    )
                 ).run(school: school, at: Self.now, in: tx),
             ]
             guard lists.allSatisfy(\.bad.isEmpty) else { throw Unacceptable("\(lists)") }
@@ -56,12 +59,12 @@ import Testing
     }
 
     private func lessons(_ text: String) async throws -> ImportReport {
-        let (list, school, outbox) = (ImportLessons(table: CSVTable(text)), school, outbox)
+        let (list, school, outbox) = (ImportLessons(table: try NamedRows(text: text)), school, outbox)
         return try await database.transaction { try list.run(school: school, at: Self.now, in: $0, outbox: outbox) }
     }
 
     private func take(_ list: PupilList, _ text: String) async throws -> ImportReport {
-        let (list, school, outbox) = (ImportPupilList(list: list, table: CSVTable(text)), school, outbox)
+        let (list, school, outbox) = (ImportPupilList(list: list, table: try NamedRows(text: text)), school, outbox)
         return try await database.transaction { try list.run(school: school, at: Self.now, in: $0, outbox: outbox) }
     }
 

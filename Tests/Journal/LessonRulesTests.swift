@@ -6,6 +6,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -50,7 +51,7 @@ import Web
         try await school.grow(["9А"])
         try await school.database.transaction { tx in
             let bells = "number,starts,ends\n0,14:00,14:45\n2,9:25,10:10\n3,10:30,11:15\n"
-            _ = try ImportBells(table: CSVTable(bells)).run(school: school.school, in: tx)
+            _ = try ImportBells(table: NamedRows(text: bells)).run(school: school.school, in: tx)
         }
         let list = "class,day,number,subject\n7Б,mon,0,Разговоры о важном\n7Б,mon,3,Химия\n7Б,mon,2,Физика\n"
         _ = try await school.take(try FileTimetable(Data(list.utf8)), from: Self.monday)

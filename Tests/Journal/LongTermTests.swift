@@ -4,6 +4,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -18,7 +19,7 @@ import Testing
             let sent = try await deputy.post("\(year)/terms", ["name-0": "Год", "starts-0": "2026-09-01", "ends-0": "2199-05-31"])
             #expect(sent.status == .unprocessableContent && sent.body.contains("проверьте годы"))
             let long = String(repeating: "я", count: 201)
-            let list = CSVTable("name,starts,ends\nГод,2026-09-01,2199-05-31\n\(long),2026-09-01,2026-10-25\n")
+            let list = try NamedRows(text: "name,starts,ends\nГод,2026-09-01,2199-05-31\n\(long),2026-09-01,2026-10-25\n")
             let refused = try await school.database.transaction { tx in
                 try ImportTerms(table: list).run(school: school.school, in: tx).bad.count
             }

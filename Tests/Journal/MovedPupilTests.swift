@@ -7,6 +7,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -52,7 +53,8 @@ import Web
                     personID: school.masha, version: 2, schoolID: other, classID: otherClass, accountNumber: "0270000001",
                     pupilCode: "I44F2EUE1", rosterNumber: "P1", ended: false)
                 try Directory.apply([Told(moved)], in: tx)
-                _ = try ImportTerms(table: CSVTable("name,starts,ends\n2 четверть,2026-11-02,2026-12-28\n")).run(school: other, in: tx)
+                _ = try ImportTerms(table: NamedRows(text: "name,starts,ends\n2 четверть,2026-11-02,2026-12-28\n")).run(
+                    school: other, in: tx)
                 try WhenPupilIsTransferred.react(to: Received(transfer), in: tx, school.outbox)
                 try lesson.run(at: School.noon, in: tx, outbox: school.outbox)
             }

@@ -10,6 +10,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -79,9 +80,9 @@ struct School: Sendable {
             try Directory.apply(people, in: tx)
             try Directory.apply([pupil(masha, 1), pupil(egor, 2)].map { Told($0) }, in: tx)
             try Directory.apply(told, in: tx)
-            let bells = try ImportBells(table: CSVTable("number,starts,ends\n2,9:25,10:10\n3,10:30,11:15\n4,12:20,13:05\n")).run(school: school, in: tx)
-            let terms = try ImportTerms(table: CSVTable("name,starts,ends\n2-я четверть,2026-11-02,2026-12-28\n")).run(school: school, in: tx)
-            let lessons = try ImportTimetable(table: CSVTable(Self.timetable)).run(school: school, at: Self.noon, in: tx)
+            let bells = try ImportBells(table: NamedRows(text: "number,starts,ends\n2,9:25,10:10\n3,10:30,11:15\n4,12:20,13:05\n")).run(school: school, in: tx)
+            let terms = try ImportTerms(table: NamedRows(text: "name,starts,ends\n2-я четверть,2026-11-02,2026-12-28\n")).run(school: school, in: tx)
+            let lessons = try ImportTimetable(table: NamedRows(text: Self.timetable)).run(school: school, at: Self.noon, in: tx)
             guard bells.bad + terms.bad + lessons.bad == [] else { throw Unacceptable("\(bells) \(terms) \(lessons)") }
         }
     }
@@ -289,8 +290,8 @@ struct School: Sendable {
         try await school.open()
         let marks = ImportPupilList(
             list: .marks,
-            table: CSVTable(
-                """
+            table: try NamedRows(
+                text: """
                 pupil_number,date,number,subject,value,weight,work,comment
                 P1,2026-11-20,3,Биология,5,2,Контрольная,аккуратно
                 P2,2026-11-20,,История,4,,,
@@ -327,7 +328,7 @@ struct School: Sendable {
         #expect(try await school.database.rows("select value from mark where person_id = \(ninth)", as: String.self) == ["5"])
 
         let absences = ImportPupilList(
-            list: .absences, table: CSVTable("pupil_number,date,number,state\nP2,2026-11-18,,absent\nP1,2026-11-20,3,absent\nP1,2026-11-18,2,где-то\n"))
+            list: .absences, table: try NamedRows(text: "pupil_number,date,number,state\nP2,2026-11-18,,absent\nP1,2026-11-20,3,absent\nP1,2026-11-18,2,где-то\n"))
         let report = try await school.database.transaction { [school] tx in
             try absences.run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
         }
@@ -347,7 +348,7 @@ struct School: Sendable {
         #expect(try await announce() == 4)
         #expect(try await announce() == 0)
         try await school.database.transaction { [school] tx in
-            _ = try ImportCalendar(table: CSVTable("date,works_as,name\n2026-11-27,holiday,Праздник\n2026-11-21,fri,Перенос\nсреда,fri,\n"))
+            _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n2026-11-21,fri,Перенос\nсреда,fri,\n"))
                 .run(school: school.school, in: tx)
         }
         #expect(try await announce() == 2)

@@ -5,6 +5,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -125,7 +126,7 @@ import Web
 
             // Planned for the next quarter, it is that quarter's page which comes again, and which is shown afterwards.
             let terms = "name,starts,ends\n2-я четверть,2026-11-02,2026-12-28\n3-я четверть,2027-01-11,2027-03-21\n"
-            let list = ImportTerms(table: CSVTable(terms))
+            let list = ImportTerms(table: try NamedRows(text: terms))
             _ = try await school.database.transaction { [school] in try list.run(school: school.school, in: $0) }
             let next = ["subject": "Биология", "lesson": "2027-01-15/3", "title": "Стебель"]
             #expect(try await director.post(works, next).body.contains("value=\"2027-01-15/3\" selected"))
@@ -378,7 +379,8 @@ import Web
                 """
             for _ in 1...2 {
                 let report = try await school.database.transaction { [school] tx in
-                    try ImportResults(table: CSVTable(list)).run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
+                    try ImportResults(table: NamedRows(text: list)).run(
+                        school: school.school, at: School.noon, in: tx, outbox: school.outbox)
                 }
                 #expect(report.taken == 4 && report.bad.map(\.line) == [6, 7, 8, 9, 10], "\(report)")
             }

@@ -5,6 +5,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -35,7 +36,8 @@ import Testing
             #expect(told.flatMap(\.holidays).map(\.first.iso) == ["2026-12-29"])
         }
         try await school.database.transaction { [school] tx in
-            _ = try ImportCalendar(table: CSVTable("date,works_as,name\n2026-11-27,holiday,Праздник\n")).run(school: school.school, in: tx)
+            _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n")).run(
+                school: school.school, in: tx)
         }
         let told = try await announce()
         #expect(told.map(\.version) == [1, 2] && told.last?.holidays.first?.name == "Праздник")

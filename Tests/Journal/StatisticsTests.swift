@@ -7,6 +7,7 @@ import Logging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -92,7 +93,8 @@ import Web
                     ], in: tx)
                 try Directory.apply(
                     [Told(ClassChanged(classID: theirClass, schoolID: other, version: 1, grade: 7, letter: "А", ended: false))], in: tx)
-                _ = try ImportTerms(table: CSVTable("name,starts,ends\n2-я четверть,2026-11-02,2026-12-28\n")).run(school: other, in: tx)
+                _ = try ImportTerms(table: NamedRows(text: "name,starts,ends\n2-я четверть,2026-11-02,2026-12-28\n")).run(
+                    school: other, in: tx)
             }
             try await mark([pupil: "5"], of: theirClass, at: other)
             let round = StandingRound(database: school.database, logger: Logger(label: "test"))

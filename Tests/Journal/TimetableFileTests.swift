@@ -60,7 +60,7 @@ private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().a
                 row.map { $0.isEmpty ? .empty : .text($0) }
             })
         let book = try Table(try TableFile(try sheet.xlsx(), name: "Расписание.xlsx"), as: [LessonList.kind])
-        #expect(words(try LessonList.read(CSVTable(book))) == ["7Б * 1/1 Алгебра Ветрова А. П. 1", "7Б * 2/2 Музыка 1"])
+        #expect(words(try LessonList.read(NamedRows(book))) == ["7Б * 1/1 Алгебра Ветрова А. П. 1", "7Б * 2/2 Музыка 1"])
     }
 
     @Test("aSc's XML: the card's room wins, a double lesson is two cards, what has no card is listed by name") func asc() throws {

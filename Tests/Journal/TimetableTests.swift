@@ -5,6 +5,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -80,7 +81,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
     func nearestLesson() async throws {
         try await divided.open()
         let found = try await divided.school.database.transaction { [school = divided.school] tx in
-            let terms = CSVTable("name,starts,ends\n2,2026-11-02,2026-12-30\n3,2027-01-11,2027-03-21\n")
+            let terms = try NamedRows(text: "name,starts,ends\n2,2026-11-02,2026-12-30\n3,2027-01-11,2027-03-21\n")
             _ = try ImportTerms(table: terms).run(school: school.school, in: tx)
             let timetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
             return try ["2027-01-08", "2027-01-11", "2027-01-18"].map {
@@ -93,7 +94,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
     @Test("A school day that is moved to a Sunday stands in the timetable of its week alone") func sunday() async throws {
         try await story { [school = divided.school] client in
             try await school.database.transaction { tx in
-                _ = try ImportCalendar(table: CSVTable("date,works_as,name\n2026-11-22,tue,\n")).run(school: school.school, in: tx)
+                _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-22,tue,\n")).run(school: school.school, in: tx)
             }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let week = try await ShownTimetable.read(mother)
@@ -182,7 +183,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                         "7Б,\(weekday),\(number),\(["Алгебра", "Химия"].randomElement(using: &dice) ?? ""),S1,\(Int.random(in: 1...2, using: &dice))\n"
                 }
             }
-            let list = ImportTimetable(table: CSVTable(lines))
+            let list = ImportTimetable(table: try NamedRows(text: lines))
             for _ in 1...2 {
                 let report = try await school.database.transaction { tx in
                     try list.run(school: school.school, from: first, at: School.noon, in: tx)

@@ -5,6 +5,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -102,7 +103,7 @@ extension School {
         let second = "class;day;number;subject;teacher;room\n7Б;mon;1;Математика;S001;201\n"
         for (text, from) in [(first, Day("2026-11-02")), (second, nil)] as [(String, Day?)] {
             let report = try await school.database.transaction { [school] tx in
-                try ImportTimetable(table: CSVTable(text)).run(school: school.school, from: from, at: School.noon, in: tx)
+                try ImportTimetable(table: NamedRows(text: text)).run(school: school.school, from: from, at: School.noon, in: tx)
             }
             #expect(report.bad == [] && report.taken == (from == nil ? 1 : 5))
         }
@@ -128,8 +129,8 @@ extension School {
 
     @Test("TI-1, TI-2: a real school's XHSTT archive comes in whole; its names are explained once and known in the next file")
     func archive() async throws {
-        let map = CSVTable(
-            try String(contentsOf: root.appendingPathComponent("deploy/demo/school/xhstt-map.csv"), encoding: .utf8))
+        let map = try NamedRows(
+            text: String(contentsOf: root.appendingPathComponent("deploy/demo/school/xhstt-map.csv"), encoding: .utf8))
         let names = Dictionary(grouping: map.rows, by: { $0["kind"] }).mapValues { rows in
             Dictionary(rows.map { ($0["reference"], $0["name"]) }, uniquingKeysWith: { $1 })
         }
@@ -192,7 +193,7 @@ struct OutsideTimetableTests {
     private func data(_ name: String) throws -> Data { try Data(contentsOf: #require(folder).appendingPathComponent(name)) }
 
     /// When each teacher teaches in two weeks by the lines of a table, by roster number.
-    private func hours(_ table: CSVTable) -> [String: [String]] {
+    private func hours(_ table: NamedRows) -> [String: [String]] {
         let times = Set(table.rows.map { $0["start"] }).sorted()
         let days = ["mon", "tue", "wed", "thu", "fri", "sat"]
         var hours: [String: Set<String>] = [:]
@@ -208,7 +209,7 @@ struct OutsideTimetableTests {
 
     @Test("A grammar school with subgroups, merged classes and lessons of a whole grade", arguments: ["lom-2007.csv", "asc-lom-2007.xml"])
     func grammarSchool(_ name: String) async throws {
-        let table = CSVTable(String(decoding: try data("lom-2007.csv"), as: UTF8.self))
+        let table = try NamedRows(text: String(decoding: try data("lom-2007.csv"), as: UTF8.self))
         let expected = hours(table)
         let file = try FileTimetable(try data(name))
         #expect(file.left == [])
@@ -226,7 +227,7 @@ struct OutsideTimetableTests {
     @Test("TI-1: on the page all of a school's file is taken, and what is broken in it is listed by name") func page() async throws {
         let broken = "1,,когда-то,08:15,8 б,Физика,T21,\n2,,mon,08:15,8 б,,T21,\n3,,mon,08:15,,Музика,T21,\n"
         let whole = try data("lom-2007.csv")
-        let (file, table) = (try FileTimetable(whole), CSVTable(String(decoding: whole, as: UTF8.self)))
+        let (file, table) = (try FileTimetable(whole), try NamedRows(text: String(decoding: whole, as: UTF8.self)))
         try await school.open()
         try await school.grow(Set(file.lessons.flatMap(\.classes)), staff: Array(hours(table).keys))
         try await school.serve { [school] client in
@@ -249,7 +250,7 @@ struct OutsideTimetableTests {
     @Test("A college with two weeks in turn, whose groups are no classes of ours: each is named once, then all of it comes in")
     func college() async throws {
         let file = try FileTimetable(try data("medcollege-ru.csv"))
-        let table = CSVTable(String(decoding: try data("medcollege-ru.csv"), as: UTF8.self))
+        let table = try NamedRows(text: String(decoding: try data("medcollege-ru.csv"), as: UTF8.self))
         let expected = hours(table)
         #expect(file.left == [])
         let names = Set(file.lessons.flatMap(\.classes)).sorted()

@@ -164,9 +164,11 @@ struct FormedSchool: Sendable {
             try self.settle(in: tx)
             let week = "class,day,number,subject,teacher,room\n7Б,wed,2,Биология,000014,12\n7Б,fri,3,Биология,000014,12\n"
             let lists = [
-                try ImportBells(table: CSVTable("number,starts,ends\n2,9:25,10:10\n3,10:30,11:15\n")).run(school: self.school, in: tx),
-                try ImportTerms(table: CSVTable("name,starts,ends\n2 четверть,2026-11-02,2026-12-29\n")).run(school: self.school, in: tx),
-                try ImportTimetable(table: CSVTable(week)).run(school: self.school, at: Self.now, in: tx),
+                try ImportBells(table: NamedRows(text: "number,starts,ends\n2,9:25,10:10\n3,10:30,11:15\n")).run(
+                    school: self.school, in: tx),
+                try ImportTerms(table: NamedRows(text: "name,starts,ends\n2 четверть,2026-11-02,2026-12-29\n")).run(
+                    school: self.school, in: tx),
+                try ImportTimetable(table: NamedRows(text: week)).run(school: self.school, at: Self.now, in: tx),
             ]
             guard lists.allSatisfy(\.bad.isEmpty) else { throw Unacceptable("\(lists)") }
         }
@@ -174,10 +176,10 @@ struct FormedSchool: Sendable {
         /// A list that is brought by a command.
         func command(
             _ name: String, _ kind: TableKind, _ tables: [SQL],
-            _ run: @escaping @Sendable (CSVTable, borrowing Transaction, Outbox) throws -> ImportReport
+            _ run: @escaping @Sendable (NamedRows, borrowing Transaction, Outbox) throws -> ImportReport
         ) -> FormedList {
             FormedList(name, state: tables) { file, tx in
-                let report = try run(CSVTable(try Table(file, as: [kind])), tx, Outbox(service: "journal"))
+                let report = try run(NamedRows(try Table(file, as: [kind])), tx, Outbox(service: "journal"))
                 return report.bad.map { "\($0.line): \($0.reason)" }
                     + (report.waiting > 0 ? ["\(report.waiting) rows wait for their pupils"] : [])
             }
@@ -238,5 +240,5 @@ struct FormedSchool: Sendable {
 }
 
 extension Table {
-    fileprivate var asOldOne: CSVTable { CSVTable(self) }
+    fileprivate var asOldOne: NamedRows { NamedRows(self) }
 }

@@ -6,6 +6,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Access
@@ -65,15 +66,16 @@ import Testing
                 """
             try await journal.database.transaction { [outbox = journal.outbox] tx in
                 let days = "date,works_as,name\n\(today),mon,Учёба\n\(yesterday),mon,Учёба\n"
-                _ = try ImportBells(table: CSVTable("number,starts,ends\n3,23:10,23:55\n")).run(school: school, in: tx)
-                _ = try ImportCalendar(table: CSVTable(days)).run(school: school, in: tx)
-                _ = try ImportTimetable(table: CSVTable("class,day,number,subject,teacher,room\n7Б,mon,3,Физика,,\n")).run(
+                _ = try ImportBells(table: NamedRows(text: "number,starts,ends\n3,23:10,23:55\n")).run(school: school, in: tx)
+                _ = try ImportCalendar(table: NamedRows(text: days)).run(school: school, in: tx)
+                _ = try ImportTimetable(table: NamedRows(text: "class,day,number,subject,teacher,room\n7Б,mon,3,Физика,,\n")).run(
                     school: school, from: yesterday, in: tx)
-                _ = try ImportLessons(table: CSVTable("class,date,number,topic,homework\n7Б,\(yesterday),3,Рычаг,§ 7\n"))
+                _ = try ImportLessons(table: NamedRows(text: "class,date,number,topic,homework\n7Б,\(yesterday),3,Рычаг,§ 7\n"))
                     .run(school: school, at: now, in: tx, outbox: outbox)
-                let marks = try ImportPupilList(list: .marks, table: CSVTable(lists)).run(school: school, at: now, in: tx, outbox: outbox)
+                let marks = try ImportPupilList(list: .marks, table: NamedRows(text: lists)).run(
+                    school: school, at: now, in: tx, outbox: outbox)
                 let words = try ImportPupilList(
-                    list: .remarks, table: CSVTable("pupil_number,date,text,for\nP1,\(yesterday),Вчерашнее замечание,parents\n")
+                    list: .remarks, table: try NamedRows(text: "pupil_number,date,text,for\nP1,\(yesterday),Вчерашнее замечание,parents\n")
                 ).run(school: school, at: now, in: tx, outbox: outbox)
                 #expect(marks.taken == 2 && words.taken == 1, "\(marks) \(words)")
             }

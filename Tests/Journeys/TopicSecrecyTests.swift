@@ -6,6 +6,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Access
@@ -72,7 +73,7 @@ import Testing
         try await walk.settle()
         let things = try await World.OfCanteen.settle(world, in: walk.database)
         let menu = ImportMenu(
-            CSVTable("ration,shift,date,meal,dish,yield_g,price_rub\nвсе,,\(walk.today),Обед,Борщ,250,80"), school: world.school)
+            try NamedRows(text: "ration,shift,date,meal,dish,yield_g,price_rub\nвсе,,\(walk.today),Обед,Борщ,250,80"), school: world.school)
         let items = [SoldItem(name: "Купленное", quantity: 1, price: Money(kopecks: 4_500), parts: [])]
         try await walk.database.transaction { tx in
             _ = try menu.run(in: tx, outbox: Outbox(service: "canteen"))

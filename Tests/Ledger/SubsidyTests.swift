@@ -4,6 +4,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Ledger
@@ -216,8 +217,8 @@ import Testing
     @Test("AC-08: a list enters what is new, leaves what is known, and says which lines are bad")
     func list() async throws {
         try await school.open()
-        let table = CSVTable(
-            """
+        let table = try NamedRows(
+            text: """
             account,title,certificate,issuer,valid_from,valid_until,pays_for,amount,every
             0270000001,Питание многодетных,17/1,УСЗН,2026-11-01,2027-05-31,collective,128,schoolDay
             I44F2EUE2,Питание многодетных,17/2,УСЗН,2026-11-01,2027-05-31,collective,"128,50",month
@@ -230,7 +231,7 @@ import Testing
         let again = try await ImportSubsidies(table).run(school.database, at: school.now)
         #expect(again.entered == 0 && again.known == 2)
         let count = try await school.database.transaction { [school] in
-            try $0.remember(calendar: CSVTable("date,works_as,name\n2026-11-23,holiday,День школы\n2026-11-28,fri,Суббота за пятницу"), of: school.school)
+            try $0.remember(calendar: NamedRows(text: "date,works_as,name\n2026-11-23,holiday,День школы\n2026-11-28,fri,Суббота за пятницу"), of: school.school)
         }
         #expect(count.days == 2 && count.bad == [])
         #expect(try await bringUpToDate(days: 3) == 0)

@@ -6,6 +6,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Ledger
@@ -81,7 +82,7 @@ import Testing
                 0270-000-001,Питание,1577-720-575,УСЗН,2026-11-01,2027-05-31,collective,200 руб,schoolDay
                 """
             let areNew = try await school.database.transaction { tx in
-                try CSVTable(list).rows.map { try ImportSubsidies.enter($0, in: tx, nil, at: school.now) }
+                try NamedRows(text: list).rows.map { try ImportSubsidies.enter($0, in: tx, nil, at: school.now) }
             }
             #expect(areNew == [false, true])
         }

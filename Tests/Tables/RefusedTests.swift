@@ -93,13 +93,4 @@ import Testing
         )
         #expect(forgotten.rows.map { $0["class"] } == ["7Б", "7Б", "", ""])
     }
-
-    @Test("Whoever asks by names of columns gets what the old reader gave him")
-    func named() throws {
-        let text = "Name,price,Group\n\"Чай, чёрный\",\"20\",\"два\nряда\"\n  сок ,35.50,\n"
-        let kind = TableKind("products", keys: ["name", "price", "group"])
-        let (old, new) = (CSVTable(text), CSVTable(try table(text, as: [kind])))
-        #expect(new.columns == old.columns && new.damage == old.damage && new.rows.map(\.line) == old.rows.map(\.line))
-        for column in old.columns { #expect(new.rows.map { $0[column] } == old.rows.map { $0[column] }) }
-    }
 }

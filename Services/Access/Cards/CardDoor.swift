@@ -14,7 +14,7 @@ extension ListDoor {
             hint: "Whose card it is (surname, name and class, or the number of the lists) and the number that is printed on it."),
         kind: CardList.cards, example: [("ФИО", "Лосев Фёдор Ильич"), ("Класс", "7Б"), ("Номер карты", "0001234567")]
     ) { table, bringing, tx, outbox in
-        let report = try ImportCards(CardList.withZeros(CSVTable(table)), school: bringing.school)
+        let report = try ImportCards(CardList.withZeros(NamedRows(table)), school: bringing.school)
             .run(in: tx, outbox: outbox) { bringing.done.add(1) }
         return ListOutcome(
             [

@@ -43,19 +43,12 @@ enum CardList {
     static let logColumns = ["номер в терминале", "дата и время", "", "направление", "", "", "", "", "", ""]
 
     /// Reads a list of cards. Numbers whose zeros a spreadsheet has dropped get them back.
-    static func read(_ path: String) throws -> CSVTable { withZeros(try CSVTable(contentsOfFile: path, as: cards)) }
+    static func read(_ path: String) throws -> NamedRows { withZeros(try NamedRows(contentsOfFile: path, as: cards)) }
 
-    static func withZeros(_ table: CSVTable) -> CSVTable {
+    static func withZeros(_ table: NamedRows) -> NamedRows {
         let numbers = table.rows.map { $0["number"] }.filter { !$0.isEmpty }
         guard let length = lostLength(of: numbers) else { return table }
-        return CSVTable(
-            columns: table.columns,
-            rows: table.rows.map { row in
-                var fields = Dictionary(table.columns.map { ($0, row[$0]) }, uniquingKeysWith: { first, _ in first })
-                let number = row["number"]
-                fields["number"] = number.isEmpty ? "" : String(repeating: "0", count: max(0, length - number.count)) + number
-                return CSVTable.Row(line: row.line, fields: fields)
-            }, damage: table.damage)
+        return table.mapping("number") { $0.isEmpty ? "" : String(repeating: "0", count: max(0, length - $0.count)) + $0 }
     }
 
     /// How long the numbers were before a spreadsheet took them for quantities; nil where it did not.

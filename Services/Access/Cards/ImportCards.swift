@@ -45,7 +45,7 @@ struct ImportCards {
     let lines: [Line]
     private let unreadable: [BadLine]
 
-    init(_ table: CSVTable, school: UUID) {
+    init(_ table: NamedRows, school: UUID) {
         var lines: [Line] = []
         var bad = table.damage.map { BadLine(line: $0.line, why: Sentence($0.reason)) }
         if !table.columns.contains("number") {
@@ -66,7 +66,7 @@ struct ImportCards {
         let why: Sentence
     }
 
-    private static func read(_ row: CSVTable.Row) throws(Refused) -> Line {
+    private static func read(_ row: Table.Row) throws(Refused) -> Line {
         let (person, name) = (row["person_number"], row["person_name"])
         guard !person.isEmpty || !name.isEmpty else {
             throw Refused(why: Sentence("Whose card is it? Write the number of the lists, or surname, name and class."))

@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Tables
 
 /// What a terminal has stored becomes passages, by the same rules as live readings. Importing it again changes nothing.
 struct ImportLog: Sendable {
@@ -17,7 +18,7 @@ struct ImportLog: Sendable {
     var last = Day(daysSince1970: 60_000)
 
     /// - Parameter users: `user,person_number`
-    init(_ log: TerminalLog, device: String, users: CSVTable, movedBy moveDays: Int = 0) {
+    init(_ log: TerminalLog, device: String, users: NamedRows, movedBy moveDays: Int = 0) {
         self.log = log
         self.device = device
         numbers = Dictionary(users.rows.map { ($0["user"], $0["person_number"]) }, uniquingKeysWith: { first, _ in first })

@@ -25,7 +25,7 @@ struct ImportLogCommand: AsyncParsableCommand {
 
     func run() async throws {
         let text = try String(contentsOfFile: file, encoding: .utf8)
-        let table = try CSVTable(contentsOfFile: users, as: CardList.users)
+        let table = try NamedRows(contentsOfFile: users, as: CardList.users)
         var log = ImportLog(TerminalLog(text), device: device, users: table, movedBy: moveDays)
         log.first = since.flatMap { Day($0) } ?? log.first
         log.last = until.flatMap { Day($0) } ?? log.last

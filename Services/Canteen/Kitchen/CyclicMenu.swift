@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Tables
 
 /// The menu that comes again every two weeks, or every four: by day of the cycle, a ration at a time.
 ///
@@ -41,12 +42,25 @@ struct CyclicMenu: Sendable {
 
 /// A cyclic menu as a list: `day_no,meal,dish,yield_g,price_rub,kcal,…,recipe_no`, one dish a row, for one ration.
 struct CycleList: Sendable {
+    /// The day and the meal may be named beside their first dish only.
+    static let kind = TableKind(
+        "cycle",
+        [
+            .init("day_no", "день цикла", "номер дня", "день", value: .number, isRequired: true, isBlockwise: true),
+            .init("meal", "приём пищи", value: .line, isRequired: true, isBlockwise: true),
+            .init("dish", "блюдо", "наименование блюда", isRequired: true),
+            .init("yield_g", "выход", "выход, г", "выход блюда"), .init("price_rub", "цена", "стоимость", value: .decimal),
+            .init("kcal", "калорийность", "ккал", value: .decimal), .init("protein_g", "белки", value: .decimal),
+            .init("fat_g", "жиры", value: .decimal), .init("carbs_g", "углеводы", value: .decimal),
+            .init("recipe_no", "№ рецептуры", "№ рец."), .init("allergens", "аллергены"),
+        ])
+
     let days: [Int: [DraftMeal]]
     let bad: [ImportMenu.BadLine]
 
-    init(_ table: CSVTable, ration: String) {
+    init(_ table: NamedRows, ration: String) {
         var days: [Int: [DraftMeal]] = [:]
-        var bad = table.damage.map { ImportMenu.BadLine(line: $0.line, reason: $0.reason) }
+        var bad = table.damage.map { ImportMenu.BadLine(line: $0.line, why: $0.why) }
         if let missing = ["day_no", "meal", "dish"].first(where: { !table.columns.contains($0) }) {
             bad.append(.init(line: 1, reason: "there is no column \(missing)"))
         }

@@ -1,6 +1,7 @@
 import Directory
 import Foundation
 import Kernel
+import Lists
 import Messaging
 import Postgres
 import Tables
@@ -108,12 +109,25 @@ struct DraftForm {
     func load(_ visit: Visit) async throws -> Answer {
         let (reader, inputs) = (try await visit.formReader(), Self.upload)
         let (ration, upload) = try reader.read(inputs.ration, inputs.list)
+        let table: NamedRows
         if let file = try? await TableFile.read(upload.content, name: upload.name), file.form != .text {
-            return try await take(file, ration: ration, for: reader[inputs.day], visit)
+            if let menu = FederalMenu((try? file.grids()) ?? [], ration: ration) {
+                return try await take(menu, ration: ration, for: reader[inputs.day], visit)
+            }
+            guard let cycle = try? Table(file, as: [CycleList.kind]) else {
+                throw FieldErrors(inputs.list, visit.tr("This is neither a cyclic menu nor a day's menu in the form of the monitoring."))
+            }
+            table = NamedRows(cycle)
+        } else {
+            do { table = try NamedRows(upload.content, name: upload.name, as: CycleList.kind) } catch {
+                throw FieldErrors(inputs.list, visit.tr(error.sentence))
+            }
         }
-        let text = String(validating: upload.content, as: UTF8.self) ?? Windows1251.decode(upload.content)
-        let list = CycleList(CSVTable(text ?? ""), ration: ration)
-        if let bad = list.bad.first { throw FieldErrors(inputs.list, visit.tr("Line %@ cannot be read. Nothing was changed.", bad.line)) }
+        let list = CycleList(table, ration: ration)
+        if let bad = list.bad.first {
+            let refusal = table.refusal.map { visit.tr($0.sentence) }
+            throw FieldErrors(inputs.list, refusal ?? visit.tr("Line %@ cannot be read. Nothing was changed.", bad.line))
+        }
         if list.days.isEmpty { throw FieldErrors(inputs.list, visit.tr("The list is empty.")) }
         try await database.transaction { tx in
             try CyclicMenu.replace(ration, with: list.days, school: self.school(visit, in: tx).id, in: tx)
@@ -122,10 +136,7 @@ struct DraftForm {
     }
 
     /// A file in a form of the federal monitoring: the cyclic menu, or a day's, which goes into the draft of the day that the page shows.
-    private func take(_ file: TableFile, ration: String, for day: Day?, _ visit: Visit) async throws -> Answer {
-        guard let menu = FederalMenu((try? file.grids()) ?? [], ration: ration) else {
-            throw FieldErrors(Self.upload.list, visit.tr("This is neither a cyclic menu nor a day's menu in the form of the monitoring."))
-        }
+    private func take(_ menu: FederalMenu, ration: String, for day: Day?, _ visit: Visit) async throws -> Answer {
         let target = day ?? visit.today + 1
         try await database.transaction { tx in
             let school = try self.school(visit, in: tx)

@@ -17,7 +17,7 @@ struct ImportMenuCommand: AsyncParsableCommand {
     @Option(help: "Days to add to every date.") var moveDays = 0
 
     func run() async throws {
-        let table = try CSVTable(contentsOfFile: file, as: MenuLists.menu)
+        let table = try NamedRows(contentsOfFile: file, as: MenuLists.menu)
         let (name, days) = (school, moveDays)
         let report = try await withParts(of: CanteenService.self, options) { parts in
             let menu = ImportMenu(table, school: try await chosenSchool(name, parts.database), movedBy: days)
@@ -39,7 +39,7 @@ struct ImportProductsCommand: AsyncParsableCommand {
     @Option(help: "The school's name; not needed where there is one.") var school: String?
 
     func run() async throws {
-        let table = try CSVTable(contentsOfFile: file, as: MenuLists.products)
+        let table = try NamedRows(contentsOfFile: file, as: MenuLists.products)
         let name = school
         let (changed, bad) = try await withParts(of: CanteenService.self, options) { parts in
             let id = try await chosenSchool(name, parts.database)

@@ -98,10 +98,10 @@ struct ImportMenu {
     func beginning(_ first: Day) -> ImportMenu { ImportMenu(school: school, days: days.filter { $0.key >= first }, bad: bad) }
 
     /// - Parameter shift: days to add to every date, so that a menu of last spring can be served again.
-    init(_ table: CSVTable, school: UUID, movedBy shift: Int = 0) {
+    init(_ table: NamedRows, school: UUID, movedBy shift: Int = 0) {
         self.school = school
         var days: [Day: [Meal]] = [:]
-        var bad = table.damage.map { BadLine(line: $0.line, reason: $0.reason) }
+        var bad = table.damage.map { BadLine(line: $0.line, why: $0.why) }
         if let missing = ["date", "meal", "dish", "price_rub"].first(where: { !table.columns.contains($0) }) {
             bad.append(BadLine(line: 1, why: Sentence("there is no column «%@»", missing)))
         } else {
@@ -139,13 +139,13 @@ struct ImportMenu {
     }
 
     private static func isSame(
-        _ row: CSVTable.Row, _ day: Day?, _ last: (day: Day, ration: String, shift: String, kind: MealKind)?
+        _ row: Table.Row, _ day: Day?, _ last: (day: Day, ration: String, shift: String, kind: MealKind)?
     ) -> Bool {
         last.map { $0.day == day && $0.ration == row["ration"] && $0.shift == row["shift"] } ?? false
     }
 
     /// - Parameter block: the meal of the rows before, where this one names none.
-    private static func read(_ row: CSVTable.Row, in block: MealKind?) throws(BadLine) -> (Day, MealKind, Dish) {
+    private static func read(_ row: Table.Row, in block: MealKind?) throws(BadLine) -> (Day, MealKind, Dish) {
         guard let day = Day(row["date"]) else { throw BadLine(line: row.line, why: Sentence("«%@» is no day: write it like 14.05.2026.", row["date"])) }
         guard let kind = block ?? MealKind(written: row["meal"]) else {
             throw BadLine(line: row.line, why: Sentence("«%@» is no meal: Завтрак, Второй завтрак, Обед or Полдник.", row["meal"]))

@@ -5,10 +5,10 @@ import Tables
 
 /// The buffet's price list: `name,price,group`. What it does not name stays on sale.
 struct ImportProducts: Sendable {
-    let table: CSVTable
+    let table: NamedRows
     let school: UUID
 
-    init(_ table: CSVTable, school: UUID) {
+    init(_ table: NamedRows, school: UUID) {
         self.table = table
         self.school = school
     }
@@ -16,7 +16,7 @@ struct ImportProducts: Sendable {
     /// - Returns: how many products are new or have another price, and the lines that are none.
     func run(in transaction: borrowing Transaction) throws -> (changed: Int, bad: [ImportMenu.BadLine]) {
         var changed = 0
-        var bad = table.damage.map { ImportMenu.BadLine(line: $0.line, reason: $0.reason) }
+        var bad = table.damage.map { ImportMenu.BadLine(line: $0.line, why: $0.why) }
         for row in table.rows {
             guard let price = Money(row["price"]), price > .zero, !row["name"].isEmpty else {
                 bad.append(.init(line: row.line, why: Sentence("A product has a name and a price above zero, not «%@».", row["price"])))

@@ -21,7 +21,7 @@ extension ListDoor {
         ], afterwards: { await CanteenService.ordersChanged.tell($0) }
     ) { table, bringing, tx, outbox in
         let today = try Directory.zone(of: bringing.school, in: tx).day(of: bringing.now)
-        let whole = ImportMenu(CSVTable(table), school: bringing.school)
+        let whole = ImportMenu(NamedRows(table), school: bringing.school)
         let menu = whole.beginning(today)
         let report = try menu.run(in: tx, outbox: outbox)
         bringing.done.add(table.rows.count)
@@ -40,7 +40,7 @@ extension ListDoor {
             hint: "Product, price and group. What the list does not name stays on sale."),
         kind: MenuLists.products, example: [("Название", "Булочка с маком"), ("Цена", "35,00"), ("Группа", "Выпечка")]
     ) { table, bringing, tx, _ in
-        let (changed, bad) = try ImportProducts(CSVTable(table), school: bringing.school).run(in: tx)
+        let (changed, bad) = try ImportProducts(NamedRows(table), school: bringing.school).run(in: tx)
         bringing.done.add(table.rows.count)
         return ListOutcome(
             [.init("new or changed", changed), .init("as before", table.rows.count + table.damage.count - changed - bad.count)],

@@ -21,7 +21,7 @@ struct ImportSnilsCommand: AsyncParsableCommand {
     var paths: [String]
 
     func run() async throws {
-        let tables = try paths.map { ($0, try CSVTable(contentsOfFile: $0, as: ImportSnils.list)) }
+        let tables = try paths.map { ($0, try NamedRows(contentsOfFile: $0, as: ImportSnils.list)) }
         let (taken, bad) = try await withParts(of: IdentityService.self, options) { parts -> (Int, [String]) in
             guard let book = PortalSettings.book(parts.configuration) else {
                 throw ValidationError("gosuslugi.snilsKey is not set: the numbers cannot be stored safely.")
@@ -49,7 +49,7 @@ struct ImportSnils: Sendable {
             .init("snils", "СНИЛС", value: .line, isRequired: true),
         ])
 
-    let table: CSVTable
+    let table: NamedRows
     let book: SnilsBook
     let now: Date
 

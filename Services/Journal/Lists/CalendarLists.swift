@@ -13,7 +13,7 @@ enum WeekdayName {
 ///
 /// The list is the whole truth about the shifts and weekdays that it names.
 struct ImportBells {
-    let table: CSVTable
+    let table: NamedRows
 
     func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
         var report = ImportReport(table, columns: ["number", "starts", "ends"])
@@ -51,7 +51,7 @@ struct ImportBells {
         return report
     }
 
-    private static func plan(_ row: CSVTable.Row) -> SchoolBells.Plan? {
+    private static func plan(_ row: Table.Row) -> SchoolBells.Plan? {
         var plan = SchoolBells.Plan()
         if !row["shift"].isEmpty {
             guard let shift = Int(row["shift"]), (1...3).contains(shift) else { return nil }
@@ -67,7 +67,7 @@ struct ImportBells {
 
 /// The parts of the school year: `name,starts,ends`, and `grades` (`10-11`) for those that only some have. The list is the whole truth.
 struct ImportTerms {
-    let table: CSVTable
+    let table: NamedRows
     /// Terms that ended before this day stay; nil where the list speaks of all years.
     var since: Day?
 
@@ -120,7 +120,7 @@ struct ImportTerms {
 
 /// Days unlike their weekday: `date,works_as,name`, where `works_as` is `mon` … `sun` or `holiday`.
 struct ImportCalendar {
-    let table: CSVTable
+    let table: NamedRows
     /// Days before this one stay as they are; nil where the list speaks of all years.
     var since: Day?
 

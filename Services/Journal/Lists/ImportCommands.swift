@@ -15,7 +15,7 @@ struct ListOptions: ParsableArguments {
     @Option(help: "The school's name; may be left out when there is only one.")
     var school: String?
 
-    func table(_ kind: TableKind) throws -> CSVTable { try CSVTable(contentsOfFile: file, as: kind) }
+    func table(_ kind: TableKind) throws -> NamedRows { try NamedRows(contentsOfFile: file, as: kind) }
 
     /// Takes a list in one transaction, announces what it changed and prints what became of it.
     func take(
@@ -119,7 +119,7 @@ struct ImportXHSTTCommand: AsyncParsableCommand {
 
     func run() async throws {
         let archive = try XHSTTTimetable(Data(contentsOf: URL(filePath: list.file)), solution: solution - 1)
-        let timetable = ImportTimetable(archive: archive, map: try CSVTable(contentsOfFile: map, as: ListKind.archiveNames))
+        let timetable = ImportTimetable(archive: archive, map: try NamedRows(contentsOfFile: map, as: ListKind.archiveNames))
         try await list.take { [from] in try timetable.run(school: $1, from: from, in: $2) }
     }
 }

@@ -4,13 +4,14 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Tables
 
 /// Topics and homework of lessons: `class,date,number,subject,topic,homework,due`, and `group` where a class is divided.
 ///
 /// An empty cell contradicts nothing that is written. An earlier lesson was held as the list says, whatever the timetable has there
 /// today; one of today or later must stand in it.
 struct ImportLessons {
-    let table: CSVTable
+    let table: NamedRows
 
     /// What the gradebook's page takes, in characters.
     private static let longest = 500
@@ -23,7 +24,7 @@ struct ImportLessons {
 
     /// A line whose class and day are known.
     private struct Line {
-        let row: CSVTable.Row
+        let row: Table.Row
         let schoolClass: ClassRecord
         let day: Day
     }
@@ -74,7 +75,7 @@ struct ImportLessons {
         return report
     }
 
-    private static func read(_ row: CSVTable.Row, _ classes: [ClassName: ClassRecord]) throws(Refused) -> Line {
+    private static func read(_ row: Table.Row, _ classes: [ClassName: ClassRecord]) throws(Refused) -> Line {
         guard let name = ClassName(row["class"]), let schoolClass = classes[name] else {
             throw Refused("there is no class «\(row["class"])»")
         }
@@ -118,7 +119,7 @@ struct ImportLessons {
         return SchoolTimetable.Slot(number: number, subject: row["subject"], rooms: [], teachers: [])
     }
 
-    private static func text(_ row: CSVTable.Row, _ column: String) throws(Refused) -> String? {
+    private static func text(_ row: Table.Row, _ column: String) throws(Refused) -> String? {
         let text = row[column]
         guard text.count <= longest else { throw Refused("the \(column) has more than \(longest) characters") }
         return text.isEmpty ? nil : text

@@ -31,8 +31,8 @@ struct ImportReport: Sendable, Equatable {
 
     init() {}
 
-    init(_ table: CSVTable, columns: [String]) {
-        bad = table.damage.map { BadLine(line: $0.line, reason: $0.reason) }
+    init(_ table: NamedRows, columns: [String]) {
+        bad = table.damage.map { BadLine(line: $0.line, why: $0.why) }
         let missing = columns.filter { !table.columns.contains($0) }
         if !missing.isEmpty { bad.append(BadLine(line: 1, reason: "columns are missing: \(missing.joined(separator: ", "))")) }
     }

@@ -31,7 +31,7 @@ struct ImportTimetable {
     let lines: [ListedLesson]
     let start: ImportReport
 
-    init(table: CSVTable) {
+    init(table: NamedRows) {
         var report = ImportReport(table, columns: ["class", "day", "number", "subject"])
         lines = table.rows.compactMap { row in
             guard let weekday = WeekdayName.number(row["day"]) else {
@@ -66,7 +66,7 @@ struct ImportTimetable {
     /// - Parameters:
     ///   - archive: placements of an XHSTT solution; day 1 is Monday.
     ///   - map: `kind,reference,name`: the archive's names of classes, teachers, courses and rooms, and ours.
-    init(archive: XHSTTTimetable, map table: CSVTable) {
+    init(archive: XHSTTTimetable, map table: NamedRows) {
         var report = ImportReport(table, columns: ["kind", "reference", "name"])
         var names: [String: [String: String]] = [:]
         for row in table.rows { names[row["kind"], default: [:]][row["reference"]] = row["name"] }

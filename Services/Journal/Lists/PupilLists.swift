@@ -83,7 +83,7 @@ struct PupilLine: Sendable {
 /// Takes marks, absences or remarks from a list; a line about somebody unknown waits for him.
 struct ImportPupilList {
     let list: PupilList
-    let table: CSVTable
+    let table: NamedRows
 
     func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
         var report = ImportReport(table, columns: list.columns)

@@ -41,7 +41,7 @@ extension ListDoor {
     /// - Parameter run: imports a list that speaks of the year that begins on the given day.
     private static func year(
         _ name: String, _ words: Words, kind: TableKind, example: [(title: String, value: String)],
-        _ run: @escaping @Sendable (CSVTable, Day, UUID, borrowing Transaction) throws -> ImportReport
+        _ run: @escaping @Sendable (NamedRows, Day, UUID, borrowing Transaction) throws -> ImportReport
     ) -> ListDoor {
         ListDoor(
             "/journal/schools/{school}/\(name)", .manageTimetable,
@@ -50,7 +50,7 @@ extension ListDoor {
             let school = bringing.school
             let today = try Directory.zone(of: school, in: tx).day(of: bringing.now)
             let before = (try SchoolCalendar.of(school: school, in: tx), try SchoolBells.of(school: school, in: tx))
-            let report = try run(CSVTable(table), before.0.firstDay(ofYearWith: today), school, tx)
+            let report = try run(NamedRows(table), before.0.firstDay(ofYearWith: today), school, tx)
             let after = (try SchoolCalendar.of(school: school, in: tx), try SchoolBells.of(school: school, in: tx))
             let isWhole = report.bad.isEmpty
             if isWhole, !bringing.isLook { try AnnounceClassDays(school: school).run(at: bringing.now, in: tx, outbox: outbox) }

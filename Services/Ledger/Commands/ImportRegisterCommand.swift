@@ -17,7 +17,7 @@ struct ImportRegisterCommand: AsyncParsableCommand {
     @OptionGroup var options: ServiceOptions
 
     func run() async throws {
-        let register = try PartnerRegister.read(Data(contentsOf: URL(fileURLWithPath: file)), name: file)
+        let register = try PartnerRegister.read(Data(contentsOf: URL(fileURLWithPath: file), options: .mappedIfSafe), name: file)
         guard register.damage.isEmpty else {
             for sentence in register.damage.prefix(20) { print(sentence) }
             throw ValidationError("nothing was brought in: \(register.damage.count) faults.")

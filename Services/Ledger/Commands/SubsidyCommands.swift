@@ -19,7 +19,7 @@ struct ImportSubsidiesCommand: AsyncParsableCommand {
     @Argument(help: "The list.") var file: String
 
     func run() async throws {
-        let table = try CSVTable(contentsOfFile: file, as: LedgerLists.subsidies)
+        let table = try NamedRows(contentsOfFile: file, as: LedgerLists.subsidies)
         let report = try await withParts(of: LedgerService.self, options) { parts in
             try await ImportSubsidies(table).run(parts.database, parts.outbox, at: Date())
         }
@@ -36,9 +36,9 @@ struct ImportSubsidies {
         var bad: [String] = []
     }
 
-    let table: CSVTable
+    let table: NamedRows
 
-    init(_ table: CSVTable) { self.table = table }
+    init(_ table: NamedRows) { self.table = table }
 
     /// Why a line is not taken.
     struct LineRefused: Error, CustomStringConvertible {
@@ -61,7 +61,7 @@ struct ImportSubsidies {
     }
 
     /// - Returns: whether it is new.
-    static func enter(_ row: CSVTable.Row, in transaction: borrowing Transaction, _ outbox: Outbox?, at now: Date) throws -> Bool {
+    static func enter(_ row: Table.Row, in transaction: borrowing Transaction, _ outbox: Outbox?, at now: Date) throws -> Bool {
         guard let from = Day(row["valid_from"]), let until = Day(row["valid_until"]), let amount = Money(row["amount"]),
             let purpose = SubsidyPurpose(rawValue: row["pays_for"]), let rhythm = SubsidyRhythm(rawValue: row["every"])
         else { throw LineRefused(description: "days, sum, pays_for or every cannot be read") }
@@ -92,7 +92,7 @@ struct ImportCalendarCommand: AsyncParsableCommand {
     @Option(help: "The school's name; not needed where there is one.") var school: String?
 
     func run() async throws {
-        let table = try CSVTable(contentsOfFile: file, as: LedgerLists.calendar)
+        let table = try NamedRows(contentsOfFile: file, as: LedgerLists.calendar)
         let name = school
         let (count, bad) = try await withParts(of: LedgerService.self, options) { parts in
             try await parts.database.transaction { tx -> (days: Int, bad: [String]) in
@@ -113,7 +113,7 @@ extension Transaction {
     ///
     /// - Returns: how many days the list names, and its lines that name none.
     @discardableResult
-    func remember(calendar table: CSVTable, of school: UUID) throws -> (days: Int, bad: [String]) {
+    func remember(calendar table: NamedRows, of school: UUID) throws -> (days: Int, bad: [String]) {
         var count = 0
         var bad = table.damage.map { "line \($0.line): \($0.reason)" }
         for row in table.rows {

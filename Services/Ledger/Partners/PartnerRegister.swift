@@ -26,12 +26,16 @@ struct PartnerRegister: Equatable, Sendable {
     /// The faults as sentences with the number of the line.
     var damage: [String] { faults.map { $0.line > 0 ? "line \($0.line): \($0.why)" : "\($0.why)" } }
 
-    /// Reads a register as it was sent.
-    init(_ text: String) { self.init(CSVTable(text)) }
+    /// Reads a register that was pasted; what would refuse a file is a fault of the register as a whole.
+    init(_ text: String) {
+        do { self = try Self.read(Data(text.utf8), name: "") } catch {
+            self = PartnerRegister(lines: [], faults: [Fault(line: 0, why: error.sentence)])
+        }
+    }
 
     /// Reads a register whose columns were recognised; its total has to be that of its lines.
     init(_ table: Table) {
-        let register = PartnerRegister(CSVTable(table))
+        let register = PartnerRegister(NamedRows(table))
         let sum = register.lines.map(\.amount).total
         let wrong = table.totals.filter { row in Money(row["sum"]).map { $0 != sum } ?? false }
         let faults = wrong.map { Fault(line: $0.line, why: Sentence("The total says %@, and the rows make %@.", $0["sum"], "\(sum)")) }
@@ -46,8 +50,8 @@ struct PartnerRegister: Equatable, Sendable {
             return PartnerRegister(try Table(try TableFile(file, name: name), as: [LedgerLists.register]))
         } catch {
             // Nothing at all is the register of a day on which nothing was paid; and what is missing is said as it always was.
-            guard let text = RegisterText.read(file) else { throw error }
-            return PartnerRegister(text.allSatisfy(\.isWhitespace) ? "txn_id,date,account,sum" : text)
+            guard !error.isTooLarge, let text = RegisterText.read(file) else { throw error }
+            return PartnerRegister(try NamedRows(text: text.allSatisfy(\.isWhitespace) ? "txn_id,date,account,sum" : text))
         }
     }
 
@@ -56,8 +60,8 @@ struct PartnerRegister: Equatable, Sendable {
         self.faults = faults
     }
 
-    private init(_ table: CSVTable) {
-        var faults = table.damage.map { Fault(line: $0.line, why: Sentence($0.reason)) }
+    private init(_ table: NamedRows) {
+        var faults = table.damage.map { Fault(line: $0.line, why: $0.why) }
         let missing = ["txn_id", "date", "account", "sum"].filter { !table.columns.contains($0) }
         if !missing.isEmpty { faults.append(Fault(line: 0, why: Sentence("Columns are missing: %@.", missing.joined(separator: ", ")))) }
         var lines: [Line] = []

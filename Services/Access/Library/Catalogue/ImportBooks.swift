@@ -46,7 +46,7 @@ struct ImportBooks {
     }
 
     let school: UUID
-    let table: CSVTable
+    let table: NamedRows
 
     func run(in tx: borrowing Transaction, at now: Date, counted: () -> Void = {}) throws -> Report {
         var report = Report(bad: table.damage.map { .init(line: $0.line, why: Sentence($0.reason)) })
@@ -94,7 +94,7 @@ struct ImportBooks {
         return (numbered + missing, taken)
     }
 
-    private static func read(_ row: CSVTable.Row) throws(Refused) -> Line {
+    private static func read(_ row: Table.Row) throws(Refused) -> Line {
         let title = row["title"]
         guard !title.isEmpty, title.count <= BookFacts.longest, row["author"].count <= BookFacts.longest else {
             throw Refused(why: Sentence("What is the book called? Write its title, in up to 300 letters."))
@@ -137,7 +137,9 @@ extension ListDoor {
             ("Класс", "7-9"), ("Экземпляров", ""), ("Инвентарные номера", "1001-1030"),
         ]
     ) { table, bringing, tx, _ in
-        let report = try ImportBooks(school: bringing.school, table: CSVTable(table)).run(in: tx, at: bringing.now) { bringing.done.add(1) }
+        let report = try ImportBooks(school: bringing.school, table: NamedRows(table)).run(in: tx, at: bringing.now) {
+            bringing.done.add(1)
+        }
         return ListOutcome(
             [.init("new books", report.books), .init("new copies", report.copies), .init("as before", report.unchanged)],
             isNews: report.books + report.copies > 0, bad: report.bad)

@@ -30,7 +30,7 @@ struct ImportLoans {
     }
 
     let counter: LibraryCounter
-    let table: CSVTable
+    let table: NamedRows
 
     func run(in tx: borrowing Transaction, counted: () -> Void = {}) throws -> Report {
         var report = Report(bad: table.damage.map { .init(line: $0.line, why: Sentence($0.reason)) })
@@ -47,7 +47,7 @@ struct ImportLoans {
 
     /// - Returns: why a line cannot be used; nil when it is done.
     private func lend(
-        _ row: CSVTable.Row, to found: CardHolders.Found, _ report: inout Report, in tx: borrowing Transaction
+        _ row: Table.Row, to found: CardHolders.Found, _ report: inout Report, in tx: borrowing Transaction
     ) throws -> Sentence? {
         let person: UUID
         switch found {
@@ -86,7 +86,7 @@ extension ListDoor {
         let today = try Directory.zone(of: bringing.school, in: tx).day(of: bringing.now)
         let counter = LibraryCounter(
             school: bringing.school, librarian: bringing.viewer.personID, today: today, now: bringing.now, outbox: outbox)
-        let report = try ImportLoans(counter: counter, table: CSVTable(table)).run(in: tx) { bringing.done.add(1) }
+        let report = try ImportLoans(counter: counter, table: NamedRows(table)).run(in: tx) { bringing.done.add(1) }
         return ListOutcome(
             [.init("books lent", report.lent), .init("as before", report.unchanged)], isNews: report.lent > 0, bad: report.bad)
     }

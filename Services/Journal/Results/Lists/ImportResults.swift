@@ -9,7 +9,7 @@ import Tables
 
 /// What pupils came to in earlier periods and years: `pupil_number,year,grade,part,subject,value,date`.
 struct ImportResults {
-    let table: CSVTable
+    let table: NamedRows
 
     /// What lines have in common that are written at once.
     private struct Group: Hashable {

@@ -79,7 +79,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         }
         // A line for each lesson, with its header wherever it stands.
         if let table = try? Table(file, as: [LessonList.kind]) {
-            var timetable = try LessonList.read(CSVTable(table))
+            var timetable = try LessonList.read(NamedRows(table))
             timetable.leaveOutWhatFitsNoWeek()
             return timetable
         }

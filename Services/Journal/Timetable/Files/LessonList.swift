@@ -32,9 +32,13 @@ enum LessonList {
     static let kind = TableKind(
         "lessons", Column.allCases.map { .init($0.names[0], titles: $0.names, isRequired: needed.contains($0)) })
 
-    static func read(_ text: String) throws(FileTimetable.Refused) -> FileTimetable { try read(CSVTable(text)) }
+    static func read(_ text: String) throws(FileTimetable.Refused) -> FileTimetable {
+        let table: NamedRows
+        do { table = try NamedRows(text: text) } catch { throw .foreign(error.sentence) }
+        return try read(table)
+    }
 
-    static func read(_ table: CSVTable) throws(FileTimetable.Refused) -> FileTimetable {
+    static func read(_ table: NamedRows) throws(FileTimetable.Refused) -> FileTimetable {
         var columns: [Column: String] = [:]
         for column in Column.allCases { columns[column] = column.names.first(where: table.columns.contains) }
         guard needed.allSatisfy({ columns[$0] != nil }) else {
