@@ -19,6 +19,7 @@ public struct Pages: Sendable {
             self = known
             return
         }
+        try ReflectionCheck.run()
         _ = Menu.shared
         var catalogue = Catalogue()
         let sources = try Self.sources(bundle)

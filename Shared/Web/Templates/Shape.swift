@@ -6,7 +6,7 @@ import Synchronization
 /// What is known of a type once for all its values: the fields that templates name, and where in a value they lie.
 ///
 /// Reflecting a value costs more than printing it, and a page is drawn from thousands of values of a few types. So a type is reflected once, and
-/// a field is read from its place.
+/// a field is read from its place. ``ReflectionCheck`` tries this at every start.
 ///
 /// A shape is finished before anybody else sees it and never changes afterwards: hence `@unchecked`.
 final class Shape: @unchecked Sendable {
