@@ -13,20 +13,20 @@ public enum TemplateCheck {
     ///   - bundle: the service's bundle with `Views/`; nil for the shared templates alone.
     ///   - mayBeEmpty: keys of lists and optionals that this example leaves out on purpose.
     public static func problems<P: Page>(with page: P, in bundle: Bundle?, mayBeEmpty: Set<String> = []) throws -> [String] {
-        try problems(with: page, template: P.template, in: bundle, mayBeEmpty: mayBeEmpty, isPage: true)
+        problems(with: page, template: P.template, among: try Pages.sources(bundle), mayBeEmpty: mayBeEmpty, isPage: true)
     }
 
     /// The same for a template that is shown without a frame: a fragment or a letter.
     public static func problems(
         with value: some Sendable, template: String, in bundle: Bundle?, mayBeEmpty: Set<String> = []
     ) throws -> [String] {
-        try problems(with: value, template: template, in: bundle, mayBeEmpty: mayBeEmpty, isPage: false)
+        problems(with: value, template: template, among: try Pages.sources(bundle), mayBeEmpty: mayBeEmpty)
     }
 
-    private static func problems(
-        with value: Any, template: String, in bundle: Bundle?, mayBeEmpty: Set<String>, isPage: Bool
-    ) throws -> [String] {
-        var walk = Walk(templates: try Pages.sources(bundle), mayBeEmpty: mayBeEmpty)
+    static func problems(
+        with value: Any, template: String, among templates: [String: String], mayBeEmpty: Set<String> = [], isPage: Bool = false
+    ) -> [String] {
+        var walk = Walk(templates: templates, mayBeEmpty: mayBeEmpty)
         // The frame is Web's own and has tests of its own.
         let root = isPage ? Scope.page(value) : Scope(value)
         walk.enter(template, from: template, [root], blocks: [:])
@@ -106,7 +106,7 @@ public enum TemplateCheck {
                     let own = Block(place: place, tags: Self.body(of: tag, in: &rest))
                     let block = blocks[tag.name] ?? own
                     walk(block.tags, block.place, scopes, blocks, depth)
-                case .inverted:
+                case .inverted, .notEmpty:
                     _ = value(of: tag.name, scopes, place)
                     walk(Self.body(of: tag, in: &rest), place, scopes, blocks, depth)
                 case .section: section(tag, Self.body(of: tag, in: &rest), place, scopes, blocks, depth)
@@ -186,19 +186,20 @@ public enum TemplateCheck {
 
     /// A tag of a template.
     private struct Tag {
-        enum Kind { case variable, section, inverted, end, partial, dynamicPartial, parent, block }
+        enum Kind { case variable, section, inverted, notEmpty, end, partial, dynamicPartial, parent, block }
 
         let kind: Kind
         let name: String
 
-        var opens: Bool { [.section, .inverted, .parent, .block].contains(kind) }
+        var opens: Bool { [.section, .inverted, .notEmpty, .parent, .block].contains(kind) }
 
         static func all(in text: String) -> [Tag] {
-            text.matches(of: /\{\{\{?([#^\/&<$!]|>\s*\*?)?\s*([^}]*?)\s*\}\}\}?/).compactMap { match in
+            text.matches(of: /\{\{\{?([#^?\/&<$!]|>\s*\*?)?\s*([^}]*?)\s*\}\}\}?/).compactMap { match in
                 let name = String(match.output.2)
                 switch match.output.1?.filter({ !$0.isWhitespace }) ?? "" {
                 case "#": return Tag(kind: .section, name: name)
                 case "^": return Tag(kind: .inverted, name: name)
+                case "?": return Tag(kind: .notEmpty, name: name)
                 case "/": return Tag(kind: .end, name: name)
                 case "<": return Tag(kind: .parent, name: name)
                 case "$": return Tag(kind: .block, name: name)

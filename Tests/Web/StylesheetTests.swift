@@ -42,7 +42,7 @@ import Testing
         var beginnings: Set<String> = []
         for (path, text) in try templates() {
             for attribute in text.matches(of: /class="([^"]*)"/) {
-                let plain = attribute.output.1.replacing(/\{\{[#^\/][^}]*\}\}/, with: " ")
+                let plain = attribute.output.1.replacing(/\{\{[#^?\/][^}]*\}\}/, with: " ")
                 for word in plain.split(separator: " ") {
                     if let filled = word.firstRange(of: "{{") {
                         beginnings.insert(String(word[..<filled.lowerBound]))

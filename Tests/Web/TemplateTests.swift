@@ -51,6 +51,43 @@ import Testing
         #expect(try Self.drawn(text) == expected)
     }
 
+    @Test(
+        "a section for «not empty» is drawn once for a list, a text or an optional with something in it",
+        arguments: [
+            ("{{?x.list}}<ul>{{#x.list}}<li>{{.}}{{/x.list}}</ul>{{/x.list}}", "<ul><li>p<li>q</ul>"),
+            ("{{?x.empty}}list{{/x.empty}}{{?x.none}}optional{{/x.none}}{{?missing}}name{{/missing}}{{?x.off}}flag{{/x.off}}", ""),
+            ("{{?x.text}}text {{/x.text}}{{?x.flag}}flag {{/x.flag}}{{?x.count}}number{{/x.count}}", "text flag number"),
+            ("{{#x.deep}}{{?.day}}day {{/.day}}{{?.inner}}inner{{/.inner}};{{/x.deep}}", "day inner;;"),
+            ("a\n  {{?x.list}}\n  b\n  {{/x.list}}\nc", "a\n  b\nc"),
+        ]) func notEmpty(text: String, expected: String) throws
+    {
+        #expect(try Self.drawn(text) == expected)
+    }
+
+    @Test("a text without a character is empty, though it opens a plain section") func emptyText() throws {
+        #expect(try Self.drawn("{{?x.text}}full{{/x.text}}{{#x.text}}there{{/x.text}}", Whole(x: Value(text: ""))) == "there")
+    }
+
+    @Test("a section for «not empty» does not look into its value") func notEmptyKeepsTheContext() throws {
+        #expect(try Self.drawn("{{#x}}{{?pair}}[{{left}}{{.count}}]{{/pair}}{{?deep}}[{{kind}}]{{/deep}}{{/x}}") == "[7][]")
+    }
+
+    @Test("the check at a service's start passes here, and refuses another drawing or another offset") func reflection() throws {
+        try ReflectionCheck.run()
+        let drawing = #expect(throws: ReflectionCheck.Failure.self) { try ReflectionCheck.run(drawing: .init(small: 8)) }
+        #expect(drawing?.description.contains("escaped|8|") == true)
+        let swapped: KeyValuePairs<String, PartialKeyPath<Value>> = ["flag": \.off]
+        let offset = #expect(throws: ReflectionCheck.Failure.self) { try ReflectionCheck.compareOffsets(of: swapped) }
+        #expect(offset?.description.contains("«flag»") == true)
+    }
+
+    @Test("TemplateCheck knows the section for «not empty»: its name, and the names inside it as those around it") func checked() {
+        func problems(_ text: String) -> [String] { TemplateCheck.problems(with: Value(), template: "main", among: ["main": text]) }
+        #expect(problems("{{?deep}}{{count}}{{#deep}}{{kind}}{{/deep}}{{/deep}}{{?empty}}{{text}}{{/empty}}") == [])
+        #expect(problems("{{?lists}}{{count}}{{/lists}}") == ["main: «lists» is no stored property"])
+        #expect(problems("{{#pair}}{{?deep}}{{kind}}{{/deep}}{{left}}{{/pair}}") == ["main: «kind» is no stored property"])
+    }
+
     @Test("the outer names are seen inside a section, and only its own after a point") func climbing() throws {
         #expect(try Self.drawn("{{#x}}{{#deep}}{{count}}{{.count}} {{/deep}}{{/x}}") == "7 7 ")
         // What an inner value could have and has not is looked for around it.
@@ -72,7 +109,9 @@ import Testing
         #expect(try Self.drawn("{{<middle}}{{$title}}own{{/title}}{{/middle}}", Whole(), others) == "[own|m:]")
     }
 
-    @Test("a template that cannot be read is refused with its place", arguments: ["{{#a}}b", "{{#a}}b{{/c}}", "{{/a}}", "a {{b", "{{{b}}"])
+    @Test(
+        "a template that cannot be read is refused with its place",
+        arguments: ["{{#a}}b", "{{#a}}b{{/c}}", "{{/a}}", "a {{b", "{{{b}}", "{{?a}}b"])
     func unreadable(text: String) {
         #expect(throws: TemplateFault.self) { try Template(text) }
     }

@@ -30,6 +30,8 @@ struct Drawing {
             case .section(let path, let inner): section(path, inner, blocks)
             case .unless(let path, let inner):
                 if !isShown(path) { draw(inner, blocks) }
+            case .notEmpty(let path, let inner):
+                if isNotEmpty(path) { draw(inner, blocks) }
             case .partial(let name):
                 if let template = templates[name] { draw(template.steps, blocks) }
             case .partialNamed(let path):
@@ -62,7 +64,13 @@ struct Drawing {
         }
     }
 
-    private mutating func isShown(_ path: FieldPath) -> Bool {
+    /// Differs from ``isShown(_:)`` for a text without a character, which opens a plain section.
+    private func isNotEmpty(_ path: FieldPath) -> Bool {
+        if let held = find(path), case .text = held.shape.kind { return !held.shape.text(at: held.place).isEmpty }
+        return isShown(path)
+    }
+
+    private func isShown(_ path: FieldPath) -> Bool {
         guard let held = find(path) else { return false }
         switch held.shape.kind {
         case .flag: return held.isTrue

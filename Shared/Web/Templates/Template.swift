@@ -33,6 +33,9 @@ struct FieldPath: Sendable {
 /// The language is Mustache with inheritance: `{{value}}`, `{{{drawing}}}`, `{{#section}}`, `{{^unless}}`, `{{> partial}}`, `{{>*named}}` by a
 /// field, `{{<layout}}` with its `{{$blocks}}`, and `{{! remarks}}`.
 ///
+/// One section is not Mustache's: `{{?items}}` is drawn once when a list or a text is not empty or another optional holds a value. The names
+/// inside it mean what they mean around it.
+///
 /// Inside a section the names around it are still seen; `{{.note}}` looks at the section's own value only, which a partial needs for its
 /// optionals. `{{{drawing}}}` is for drawings of ours, never for what people wrote.
 struct Template: Sendable {
@@ -41,6 +44,7 @@ struct Template: Sendable {
         case value(FieldPath, isEscaped: Bool)
         case section(FieldPath, [Step])
         case unless(FieldPath, [Step])
+        case notEmpty(FieldPath, [Step])
         case partial(FieldKey)
         case partialNamed(by: FieldPath)
         case layout(FieldKey, blocks: [FieldKey: [Step]])

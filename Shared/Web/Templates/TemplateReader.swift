@@ -27,6 +27,7 @@ struct TemplateReader {
                 return steps
             case "#": steps.append(.section(path, try self.steps(until: tag.name)))
             case "^": steps.append(.unless(path, try self.steps(until: tag.name)))
+            case "?": steps.append(.notEmpty(path, try self.steps(until: tag.name)))
             case "$": steps.append(.block(FieldKey(String(tag.name)), otherwise: try self.steps(until: tag.name)))
             case "<": steps.append(.layout(FieldKey(String(tag.name)), blocks: Self.blocks(try self.steps(until: tag.name))))
             case ">" where tag.name.hasPrefix("*"): steps.append(.partialNamed(by: FieldPath(tag.name.dropFirst())))
@@ -61,7 +62,7 @@ struct TemplateReader {
         }
         let end = text.index(closing, offsetBy: isBare ? 3 : 2)
         let inner = Substring(text[start..<closing])
-        let sign: Character = inner.first.map { "#^/<>$!&{".contains($0) ? $0 : " " } ?? " "
+        let sign: Character = inner.first.map { "#^?/<>$!&{".contains($0) ? $0 : " " } ?? " "
         let tag = Tag(sign: sign, name: (sign == " " ? inner : inner.dropFirst()).trimmed)
         // A line that holds a section's tag and nothing else leaves no line behind.
         if !" {&".contains(sign), let line = lineAlone(opening, end) {
