@@ -12,66 +12,70 @@ enum JournalStates {
         .of(CourseSignUpChanged.self) { tx, after, limit in try SignUpStates.page(after: after, limit: limit, in: tx) },
         .of(SchoolHoursChanged.self) { tx, after, limit in try TellSchoolHours.page(after: after, limit: limit, in: tx) },
         .of(ClassDayChanged.self) { tx, after, limit in
-            try tx.rows(
+            try tx.records(
                 """
                 select id, class_id, school_id, day, version, lessons, term_name from class_day
                 where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
-                """, as: UUID.self, UUID.self, UUID.self, Day.self, Int64.self, JSON<[LessonSlot]>.self, String?.self
-            ).map {
-                ClassDayChanged(
-                    classDayID: $0.0, classID: $0.1, schoolID: $0.2, day: $0.3, version: $0.4, lessons: $0.5.value, termName: $0.6, ended: false)
+                """
+            ) { row in
+                try ClassDayChanged(
+                    classDayID: row["id"], classID: row["class_id"], schoolID: row["school_id"], day: row["day"],
+                    version: row["version"], lessons: row["lessons", as: JSON<[LessonSlot]>.self].value, termName: row["term_name"],
+                    ended: false)
             }
         },
         .of(MarkChanged.self) { tx, after, limit in
-            try tx.rows(
+            try tx.records(
                 """
-                select mark.id, mark.version, person_id, class_id, mark.lesson_id, day, number, subject, value, \(LessonWork.joinedTenths),
-                    \(LessonWork.joinedTitle), comment, previous, given_by_name, given_at, ended, mark.place, attempt
+                select mark.id, mark.version, person_id, class_id, mark.lesson_id, day, number, subject, value,
+                    \(LessonWork.joinedTenths) as tenths, \(LessonWork.joinedTitle) as work, comment, previous,
+                    given_by_name, given_at, ended, mark.place, attempt
                 from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
                 where \(after)::uuid is null or mark.id > \(after)::uuid order by mark.id limit \(limit)
-                """, as: UUID.self, Int64.self, UUID.self, UUID.self, UUID.self, Day.self, Int.self, String.self, String.self, Int.self,
-                String?.self, String?.self, String?.self, String.self, Date.self, Bool.self, Int.self, Int.self
-            ).map {
-                LessonFacts(
-                    key: LessonKey(classID: $0.3, day: $0.5, number: $0.6), id: $0.4, subject: $0.7, topic: nil,
-                    works: [$0.16: LessonWork(title: $0.10, tenths: $0.9)]
-                ).changed(
-                    GivenMark(
-                        id: $0.0, version: $0.1, person: $0.2, place: $0.16, attempt: $0.17, value: $0.8, comment: $0.11, previous: $0.12,
-                        by: $0.13, at: $0.14, ended: $0.15))
+                """
+            ) { row in
+                let mark = try GivenMark(
+                    id: row["id"], version: row["version"], person: row["person_id"], place: row["place"], attempt: row["attempt"],
+                    value: row["value"], comment: row["comment"], previous: row["previous"], by: row["given_by_name"],
+                    at: row["given_at"], ended: row["ended"])
+                return try LessonFacts(
+                    key: LessonKey(classID: row["class_id"], day: row["day"], number: row["number"]), id: row["lesson_id"],
+                    subject: row["subject"], topic: nil, works: [mark.place: LessonWork(title: row["work"], tenths: row["tenths"])]
+                ).changed(mark)
             }
         },
         .of(LessonRecorded.self) { tx, after, limit in
-            try tx.rows(
+            try tx.records(
                 """
                 select id, version, class_id, day, number, subject, topic, homework, group_id from lesson
                 where (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
-                """, as: UUID.self, Int64.self, UUID.self, Day.self, Int.self, String.self, String?.self, String?.self, UUID?.self
-            ).map {
-                LessonRecorded(
-                    lessonID: $0.0, version: $0.1, classID: $0.2, day: $0.3, number: $0.4, subject: $0.5, topic: $0.6,
-                    homework: $0.7, groupID: $0.8, ended: false)
+                """
+            ) { row in
+                try LessonRecorded(
+                    lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
+                    subject: row["subject"], topic: row["topic"], homework: row["homework"], groupID: row["group_id"], ended: false)
             }
         },
         .of(HomeworkChanged.self) { tx, after, limit in
             try ExtraHomework.told("(\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)", in: tx)
         },
         .of(AttendanceChanged.self) { tx, after, limit in
-            try tx.rows(
+            try tx.records(
                 """
                 select attendance.id, attendance.version, person_id, class_id, lesson_id, day, number, subject, state, late_minutes,
                     topic, noted_at, reason
                 from attendance join lesson on lesson.id = lesson_id
                 where (\(after)::uuid is null or attendance.id > \(after)::uuid) order by attendance.id limit \(limit)
-                """, as: UUID.self, Int64.self, UUID.self, UUID.self, UUID.self, Day.self, Int.self, String.self, String.self, Int?.self,
-                String?.self, Date.self, String?.self
-            ).map {
-                LessonFacts(
-                    key: LessonKey(classID: $0.3, day: $0.5, number: $0.6), id: $0.4, subject: $0.7, topic: $0.10
-                ).changed(
-                    NotedAttendance(
-                        id: $0.0, version: $0.1, person: $0.2, state: AttendanceState(rawValue: $0.8) ?? .present, lateMinutes: $0.9,
-                        reason: $0.12.flatMap(AbsenceReason.init), at: $0.11))
+                """
+            ) { row in
+                let noted = try NotedAttendance(
+                    id: row["id"], version: row["version"], person: row["person_id"],
+                    state: AttendanceState(rawValue: row["state"]) ?? .present, lateMinutes: row["late_minutes"],
+                    reason: row["reason", as: String?.self].flatMap(AbsenceReason.init), at: row["noted_at"])
+                return try LessonFacts(
+                    key: LessonKey(classID: row["class_id"], day: row["day"], number: row["number"]), id: row["lesson_id"],
+                    subject: row["subject"], topic: row["topic"]
+                ).changed(noted)
             }
         },
         .of(AbsenceNoteChanged.self) { tx, after, limit in
@@ -83,54 +87,57 @@ enum JournalStates {
             }
         },
         .of(DiscrepancyChanged.self) { tx, after, limit in
-            try tx.rows(
+            try tx.records(
                 """
                 select id, version, person_id, school_id, day, kind, lessons, passed_at, found_at from discrepancy
                 where version > 0 and (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
-                """, as: UUID.self, Int64.self, UUID.self, UUID.self, Day.self, String.self, [Int].self, TimeOfDay?.self, Date.self
-            ).map { id, version, person, school, day, kind, lessons, passedAt, foundAt in
+                """
+            ) { row in
+                let version: Int64 = try row["version"]
                 // An even version was said last when it had been set right.
                 let isSettled = version % 2 == 0
-                return DiscrepancyChanged(
-                    discrepancyID: id, version: version, personID: person, schoolID: school, day: day,
-                    kind: DiscrepancyKind(rawValue: kind) ?? .absentWithoutReason, lessons: lessons, passedAt: passedAt, at: foundAt,
-                    ended: isSettled)
+                return try DiscrepancyChanged(
+                    discrepancyID: row["id"], version: version, personID: row["person_id"], schoolID: row["school_id"],
+                    day: row["day"], kind: DiscrepancyKind(rawValue: row["kind"]) ?? .absentWithoutReason, lessons: row["lessons"],
+                    passedAt: row["passed_at"], at: row["found_at"], ended: isSettled)
             }
         },
         .of(ResultChanged.self) { tx, after, limit in
-            try tx.rows(
+            try tx.records(
                 """
                 select id, version, person_id, school_id, grade, year, part, title, subject, value, previous, set_on, set_by_name, set_at, ended
                 from result where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
-                """, as: UUID.self, Int64.self, UUID.self, UUID.self, Int.self, Int.self, String.self, String.self, String.self, String.self,
-                String?.self, Day.self, String.self, Date.self, Bool.self
-            ).map {
-                ResultChanged(
-                    resultID: $0.0, version: $0.1, personID: $0.2, schoolID: $0.3, grade: $0.4, year: $0.5, part: $0.6, title: $0.7,
-                    subject: $0.8, value: $0.9, previous: $0.10, day: $0.11, by: $0.12, at: $0.13, ended: $0.14)
+                """
+            ) { row in
+                try ResultChanged(
+                    resultID: row["id"], version: row["version"], personID: row["person_id"], schoolID: row["school_id"],
+                    grade: row["grade"], year: row["year"], part: row["part"], title: row["title"], subject: row["subject"],
+                    value: row["value"], previous: row["previous"], day: row["set_on"], by: row["set_by_name"], at: row["set_at"],
+                    ended: row["ended"])
             }
         },
         .of(RemarkChanged.self) { tx, after, limit in
-            try words("remark", after, limit, in: tx).map {
-                RemarkChanged(
-                    remarkID: $0.0, version: $0.1, personID: $0.2, day: $0.3, subject: $0.4, text: $0.5, by: $0.6, at: $0.7, ended: $0.8)
+            try tx.records(words("remark", after, limit)) { row in
+                try RemarkChanged(
+                    remarkID: row["id"], version: row["version"], personID: row["person_id"], day: row["day"],
+                    subject: row["subject"], text: row["body"], by: row["written_by_name"], at: row["written_at"],
+                    ended: row["ended"])
             }
         },
         .of(CommentChanged.self) { tx, after, limit in
-            try words("comment", after, limit, in: tx).map {
-                CommentChanged(
-                    commentID: $0.0, version: $0.1, personID: $0.2, day: $0.3, subject: $0.4, text: $0.5, by: $0.6, at: $0.7, ended: $0.8)
+            try tx.records(words("comment", after, limit)) { row in
+                try CommentChanged(
+                    commentID: row["id"], version: row["version"], personID: row["person_id"], day: row["day"],
+                    subject: row["subject"], text: row["body"], by: row["written_by_name"], at: row["written_at"],
+                    ended: row["ended"])
             }
         },
     ]
 
-    private static func words(
-        _ table: String, _ after: UUID?, _ limit: Int, in transaction: borrowing Transaction
-    ) throws -> [(UUID, Int64, UUID, Day, String?, String, String, Date, Bool)] {
-        try transaction.rows(
-            """
-            select id, version, person_id, day, subject, body, written_by_name, written_at, ended from \(unescaped: table)
-            where (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
-            """, as: UUID.self, Int64.self, UUID.self, Day.self, String?.self, String.self, String.self, Date.self, Bool.self)
+    private static func words(_ table: String, _ after: UUID?, _ limit: Int) -> SQL {
+        """
+        select id, version, person_id, day, subject, body, written_by_name, written_at, ended from \(unescaped: table)
+        where (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
+        """
     }
 }

@@ -119,11 +119,12 @@ extension ClassGroupsPage {
             // Whoever is in two groups has no choice made for him.
             let now = places.count > 1 ? "two" : (places.first.map(GroupInputs.Place.group) ?? .nowhere).text
             let chosen = form.reader?.sentText(of: input) ?? now
-            let choices = groups.map { ($0.id.text, $0.title) } + [(GroupInputs.Place.nowhere.text, visit.tr("no group"))]
+            let choices =
+                groups.map { (value: $0.id.text, title: $0.title) } + [(value: GroupInputs.Place.nowhere.text, title: visit.tr("no group"))]
             let trouble = places.isEmpty ? visit.tr("in no group") : places.count > 1 ? visit.tr("in two groups") : nil
             return Row(
                 number: number + 1, name: name, field: input.name, wasField: inputs.was.row(input.name).name, was: now,
-                places: choices.map { Place(value: $0.0, words: "\(name): \($0.1)", isChosen: $0.0 == chosen) },
+                places: choices.map { Place(value: $0.value, words: "\(name): \($0.title)", isChosen: $0.value == chosen) },
                 trouble: form.errors[input] ?? trouble)
         }
         func names(_ fits: ([UUID]) -> Bool) -> String {

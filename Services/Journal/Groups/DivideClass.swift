@@ -36,7 +36,7 @@ struct DivideClass {
             _ = try StudyGroups.found(id, .subgroup, title, subject, classes: classes, school: school, in: transaction)
         }
         let places = try dealt(in: transaction)
-        let moves = try Directory.lastMoves(of: places.map(\.0), in: transaction)
+        let moves = try Directory.lastMoves(of: places.map(\.person), in: transaction)
         for (person, index) in places {
             _ = try GroupPeople.join(person, groups[index], from: max(from, moves[person] ?? from), in: transaction)
         }
@@ -44,7 +44,7 @@ struct DivideClass {
     }
 
     /// Each pupil with the place of his group.
-    private func dealt(in transaction: borrowing Transaction) throws -> [(UUID, Int)] {
+    private func dealt(in transaction: borrowing Transaction) throws -> [(person: UUID, groupIndex: Int)] {
         guard deal != .nobody else { return [] }
         let pupils = try classes.flatMap { try Directory.pupils(of: $0, in: transaction) }
             .sorted { ($0.name?.listed ?? "", $0.accountNumber) < ($1.name?.listed ?? "", $1.accountNumber) }

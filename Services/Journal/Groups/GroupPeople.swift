@@ -29,22 +29,20 @@ enum GroupPeople {
 
     static func learners(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Learner] {
         guard !groups.isEmpty else { return [] }
-        return try transaction.rows(
+        return try transaction.records(
             """
             select group_id, person_id, from_on, until_on from study_group_member
             where group_id = any(\(groups)) order by from_on nulls first, person_id
-            """, as: UUID.self, UUID.self, Day?.self, Day?.self
-        ).map { Learner(groupID: $0.0, personID: $0.1, from: $0.2, until: $0.3) }
+            """, as: Learner.self)
     }
 
     static func teachers(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Teacher] {
         guard !groups.isEmpty else { return [] }
-        return try transaction.rows(
+        return try transaction.records(
             """
             select group_id, person_id, subject, from_on, until_on, by_timetable from study_group_teacher
             where group_id = any(\(groups)) order by subject, from_on nulls first, person_id
-            """, as: UUID.self, UUID.self, String.self, Day?.self, Day?.self, Bool.self
-        ).map { Teacher(groupID: $0.0, personID: $0.1, subject: $0.2, from: $0.3, until: $0.4, isByTimetable: $0.5) }
+            """, as: Teacher.self)
     }
 
     /// He learns there from a day on.
@@ -110,5 +108,19 @@ enum GroupPeople {
                 and (until_on is null or until_on >= \(day))
             """)
         return unbegun + left > 0
+    }
+}
+
+extension GroupPeople.Learner: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(groupID: row["group_id"], personID: row["person_id"], from: row["from_on"], until: row["until_on"])
+    }
+}
+
+extension GroupPeople.Teacher: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            groupID: row["group_id"], personID: row["person_id"], subject: row["subject"], from: row["from_on"], until: row["until_on"],
+            isByTimetable: row["by_timetable"])
     }
 }

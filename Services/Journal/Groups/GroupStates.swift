@@ -7,31 +7,54 @@ import Postgres
 
 /// Groups as they are told: each with everybody who ever learned or taught there.
 enum GroupStates {
+    /// A row of `study_group`.
+    private struct StoredGroup: Record {
+        let id: UUID
+        let schoolID: UUID
+        let version: Int64
+        let kind: String
+        let title: String
+        let subject: String?
+        let classIDs: [UUID]
+        let ended: Bool
+
+        init(row: DatabaseRow) throws {
+            id = try row["id"]
+            schoolID = try row["school_id"]
+            version = try row["version"]
+            kind = try row["kind"]
+            title = try row["title"]
+            subject = try row["subject"]
+            classIDs = try row["class_ids"]
+            ended = try row["ended"]
+        }
+    }
+
     private static func states(_ groups: SQL, in transaction: borrowing Transaction) throws -> [GroupChanged] {
-        let groups = try transaction.rows(
-            "select id, school_id, version, kind, title, subject, class_ids, ended from study_group \(groups)",
-            as: UUID.self, UUID.self, Int64.self, String.self, String.self, String?.self, [UUID].self, Bool.self)
-        let ids = groups.map(\.0)
+        let groups = try transaction.records(
+            "select id, school_id, version, kind, title, subject, class_ids, ended from study_group \(groups)", as: StoredGroup.self)
+        let ids = groups.map(\.id)
         let members = Dictionary(
-            grouping: try transaction.rows(
+            grouping: try transaction.records(
                 """
                 select group_id, person_id, from_on, until_on from study_group_member
                 where group_id = any(\(ids)) order by group_id, person_id, from_on nulls first
-                """, as: UUID.self, UUID.self, Day?.self, Day?.self), by: \.0)
+                """, as: GroupPeople.Learner.self), by: \.groupID)
         let teachers = Dictionary(
-            grouping: try transaction.rows(
+            grouping: try transaction.records(
                 """
-                select group_id, person_id, subject, from_on, until_on from study_group_teacher
+                select group_id, person_id, subject, from_on, until_on, by_timetable from study_group_teacher
                 where group_id = any(\(ids)) order by group_id, subject, person_id, from_on nulls first
-                """, as: UUID.self, UUID.self, String.self, Day?.self, Day?.self), by: \.0)
-        return groups.compactMap { row in
-            GroupKind(rawValue: row.3).map {
+                """, as: GroupPeople.Teacher.self), by: \.groupID)
+        return groups.compactMap { group in
+            GroupKind(rawValue: group.kind).map { kind in
                 GroupChanged(
-                    groupID: row.0, schoolID: row.1, version: row.2, kind: $0, title: row.4, subject: row.5, classIDs: row.6,
-                    members: (members[row.0] ?? []).map { GroupMember(personID: $0.1, from: $0.2, until: $0.3) },
-                    teachers: (teachers[row.0] ?? []).map {
-                        GroupTeacher(personID: $0.1, subject: $0.2, from: $0.3, until: $0.4)
-                    }, ended: row.7)
+                    groupID: group.id, schoolID: group.schoolID, version: group.version, kind: kind, title: group.title,
+                    subject: group.subject, classIDs: group.classIDs,
+                    members: (members[group.id] ?? []).map { GroupMember(personID: $0.personID, from: $0.from, until: $0.until) },
+                    teachers: (teachers[group.id] ?? []).map {
+                        GroupTeacher(personID: $0.personID, subject: $0.subject, from: $0.from, until: $0.until)
+                    }, ended: group.ended)
             }
         }
     }

@@ -31,22 +31,40 @@ enum WhenPlacesChange {
             """, as: UUID.self)
     }
 
+    /// A pupil's place in a group, with the school and classes that the group belongs to.
+    private struct Membership: Record {
+        let groupID: UUID
+        let personID: UUID
+        let kind: String
+        let schoolID: UUID
+        let classIDs: [UUID]
+
+        init(row: DatabaseRow) throws {
+            groupID = try row["group_id"]
+            personID = try row["person_id"]
+            kind = try row["kind"]
+            schoolID = try row["school_id"]
+            classIDs = try row["class_ids"]
+        }
+    }
+
     /// Whoever has left the class or school that a group is of learns there no more, from the day of his move.
     private static func leave(_ pupils: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
-        let memberships = try transaction.rows(
+        let memberships = try transaction.records(
             """
             select m.group_id, m.person_id, g.kind, g.school_id, g.class_ids
             from study_group_member m join study_group g on g.id = m.group_id
             where m.person_id = any(\(pupils)) and (m.until_on is null or m.until_on >= current_date - 1) and not g.ended
-            """, as: UUID.self, UUID.self, String.self, UUID.self, [UUID].self)
+            """, as: Membership.self)
         guard !memberships.isEmpty else { return [] }
         let places = Dictionary(
-            try Directory.children(Array(Set(memberships.map(\.1))), in: transaction).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+            try Directory.children(Array(Set(memberships.map(\.personID))), in: transaction).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         let moves = try Directory.lastMoves(of: Array(places.keys), in: transaction)
         var changed: Set<UUID> = []
-        for (group, person, kind, school, classes) in memberships {
+        for membership in memberships {
+            let (group, person, school, classes) = (membership.groupID, membership.personID, membership.schoolID, membership.classIDs)
             guard let place = places[person] else { continue }
-            let isAtSchool = place.schoolID == school || kind == GroupKind.supplementary.rawValue
+            let isAtSchool = place.schoolID == school || membership.kind == GroupKind.supplementary.rawValue
             let isInClass = classes.isEmpty || place.classID.map(classes.contains) ?? false
             if !place.hasLeft && isAtSchool && isInClass { continue }
             let day = try moves[person] ?? Directory.zone(of: school, in: transaction).day(of: Date())

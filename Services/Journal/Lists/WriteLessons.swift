@@ -87,12 +87,10 @@ struct WriteLessons {
         let ids = lessons.map(\.id)
         // Their locks, taken before anything is read of them: teachers write meanwhile.
         var before: [UUID: [Int: LessonWork]] = [:]
-        for row in try transaction.rows(
-            "select id, work, coalesce(tenths, weight * 10) from lesson where id = any(\(ids)) order by id for update", as: UUID.self,
-            String?.self, Int.self)
-        {
-            before[row.0] = [LessonWork.first: LessonWork(title: row.1, tenths: row.2)]
-        }
+        let firstWorks = try transaction.records(
+            "select id, work, coalesce(tenths, weight * 10) as tenths from lesson where id = any(\(ids)) order by id for update"
+        ) { row in try (row["id", as: UUID.self], LessonWork(title: row["work"], tenths: row["tenths"])) }
+        for (lesson, work) in firstWorks { before[lesson] = [LessonWork.first: work] }
         for (lesson, further) in try LessonWork.further(of: ids, in: transaction) { before[lesson]?.merge(further) { $1 } }
         let after = Dictionary(
             lessons.map { lesson in
@@ -100,7 +98,7 @@ struct WriteLessons {
                 return (lesson.id, old.merging(lesson.works.map { ($0, $1.after(old[$0])) }) { $1 })
             }, uniquingKeysWith: { first, _ in first })
         let weights = ids.map { after[$0]?[LessonWork.first]?.kept ?? LessonWork().kept }
-        let changed = try transaction.rows(
+        let changed = try transaction.records(
             """
             insert into lesson as written
                 (id, school_id, class_id, group_id, day, number, subject, topic, homework, due_on, work, weight, tenths, recorded_by, recorded_at)
@@ -118,14 +116,15 @@ struct WriteLessons {
                 coalesce(excluded.topic, written.topic), coalesce(excluded.homework, written.homework),
                 coalesce(excluded.due_on, written.due_on), coalesce(excluded.work, written.work), excluded.weight, excluded.tenths)
             returning id, version, class_id, day, number, subject, topic, homework, group_id
-            """, as: UUID.self, Int64.self, UUID.self, Day.self, Int.self, String.self, String?.self, String?.self, UUID?.self)
+            """
+        ) { row in
+            try LessonRecorded(
+                lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
+                subject: row["subject"], topic: row["topic"], homework: row["homework"], groupID: row["group_id"], ended: false)
+        }
         try time.publish(
-            changed.filter { $0.1 > 1 || $0.6 != nil || $0.7 != nil }.map { row in
-                let recorded = LessonRecorded(
-                    lessonID: row.0, version: row.1, classID: row.2, day: row.3, number: row.4, subject: row.5, topic: row.6,
-                    homework: row.7, groupID: row.8, ended: false)
-                return (row.3, recorded)
-            }, by: outbox, in: transaction)
+            changed.filter { $0.version > 1 || $0.topic != nil || $0.homework != nil }.map { (day: $0.day, event: $0) }, by: outbox,
+            in: transaction)
         try saveFurther(after, before, in: transaction)
         var saved = Saved()
         let keys = Dictionary(lessons.map { ($0.id, $0.key) }, uniquingKeysWith: { first, _ in first })

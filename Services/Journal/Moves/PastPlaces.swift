@@ -35,9 +35,9 @@ struct PastPlaces: Sendable, Equatable {
 
     /// By transfers, which name the day, and by what the school's lists have changed without one.
     static func of(_ person: UUID, present: Place, in transaction: borrowing Transaction) throws -> PastPlaces {
-        let rows = try transaction.rows(
-            "select school_id, class_id, until_on from past_place where person_id = \(person) order by until_on, transfer_id", as: UUID.self, UUID.self, Day.self)
-        let transfers = rows.map { (place: Place(schoolID: $0.0, classID: $0.1), until: $0.2) }
+        let transfers = try transaction.records(
+            "select school_id, class_id, until_on from past_place where person_id = \(person) order by until_on, transfer_id"
+        ) { row -> (place: Place, until: Day) in try (Place(schoolID: row["school_id"], classID: row["class_id"]), row["until_on"]) }
         let lists = try Directory.pastClasses(of: person, in: transaction).map {
             (place: Place(schoolID: $0.schoolID, classID: $0.classID), until: $0.until)
         }

@@ -54,7 +54,7 @@ struct CourseOffer: Sendable, Equatable {
     let opens: Date
     let closes: Date
     let hasEnded: Bool
-    let periods: [Period]
+    private(set) var periods: [Period]
 
     static let longestTitle = 80
     static let longestAbout = 1000
@@ -97,26 +97,27 @@ struct CourseOffer: Sendable, Equatable {
 
     /// By the end of the sign-up.
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [CourseOffer] {
-        let rows = try transaction.rows(
+        var offers = try transaction.records(
             """
             select id, school_id, kind, title, about, grades, teacher_id, times, smallest, largest, opens_at, closes_at, ended
             from course_offer where \(condition) order by closes_at, title, id
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, [Int].self, UUID.self, JSON<[WeeklyTime]>.self, Int.self,
-            Int.self, Date.self, Date.self, Bool.self)
-        let periods = Dictionary(
-            grouping: try transaction.rows(
-                """
-                select offer_id, id, from_on, until_on, decided_at, group_id from course_period
-                where offer_id = any(\(rows.map(\.0))) order by from_on, until_on, id
-                """, as: UUID.self, UUID.self, Day.self, Day.self, Date?.self, UUID?.self), by: \.0)
-        return rows.compactMap { row in
-            Kind(rawValue: row.2).map { kind in
-                CourseOffer(
-                    id: row.0, schoolID: row.1, kind: kind, title: row.3, about: row.4, grades: row.5, teacherID: row.6, times: row.7.value,
-                    smallest: row.8, largest: row.9, opens: row.10, closes: row.11, hasEnded: row.12,
-                    periods: (periods[row.0] ?? []).map { Period(id: $0.1, from: $0.2, until: $0.3, decided: $0.4, groupID: $0.5) })
-            }
-        }
+            """
+        ) { row -> CourseOffer? in
+            guard let kind = try Kind(rawValue: row["kind"]) else { return nil }
+            return try CourseOffer(
+                id: row["id"], schoolID: row["school_id"], kind: kind, title: row["title"], about: row["about"], grades: row["grades"],
+                teacherID: row["teacher_id"], times: row["times", as: JSON<[WeeklyTime]>.self].value, smallest: row["smallest"],
+                largest: row["largest"], opens: row["opens_at"], closes: row["closes_at"], hasEnded: row["ended"], periods: [])
+        }.compactMap(\.self)
+        let periods = try transaction.records(
+            """
+            select offer_id, id, from_on, until_on, decided_at, group_id from course_period
+            where offer_id = any(\(offers.map(\.id))) order by from_on, until_on, id
+            """
+        ) { row in try (offerID: row["offer_id", as: UUID.self], period: Period(row: row)) }
+        let byOffer = Dictionary(grouping: periods, by: \.offerID)
+        for index in offers.indices { offers[index].periods = byOffer[offers[index].id]?.map(\.period) ?? [] }
+        return offers
     }
 
     static func find(_ id: UUID, in transaction: borrowing Transaction) throws -> CourseOffer? {
@@ -143,5 +144,11 @@ struct CourseOffer: Sendable, Equatable {
     static let changeable = RouteSubject.resolved { visit, transaction in
         guard let offer = try find(try visit.uuid("offer"), in: transaction) else { return nil }
         return Subject.school(offer.schoolID)
+    }
+}
+
+extension CourseOffer.Period: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(id: row["id"], from: row["from_on"], until: row["until_on"], decided: row["decided_at"], groupID: row["group_id"])
     }
 }

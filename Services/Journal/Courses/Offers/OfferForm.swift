@@ -62,9 +62,17 @@ struct OfferForm: Sendable {
         guard errors.messages.isEmpty, let title, let kind, let about, let grades, let teacher, let times, let smallest, let largest,
             let opens, let closes
         else { throw errors }
-        (self.title, self.kind, self.about, self.grades, self.teacher) = (title, kind, about, grades, teacher)
-        (self.times, self.periods, self.smallest, self.largest) = (times, periods, smallest, largest)
-        (self.opens, self.closes) = (opens, closes)
+        self.title = title
+        self.kind = kind
+        self.about = about
+        self.grades = grades
+        self.teacher = teacher
+        self.times = times
+        self.periods = periods
+        self.smallest = smallest
+        self.largest = largest
+        self.opens = opens
+        self.closes = closes
     }
 
     private static func periods(_ reader: FormReader, noting errors: inout FieldErrors) -> [ClosedRange<Day>] {

@@ -41,25 +41,35 @@ struct OfferPage: Page {
 }
 
 extension OfferPage {
+    private struct Reading {
+        let offer: CourseOffer
+        /// One for each period of the course.
+        let lists: [SignUpList]
+        let pupils: [UUID: ChildRecord]
+        let teacher: String?
+        /// Who can be named as its teacher; nil when the reader may not change the course.
+        let staff: [PersonRecord]?
+    }
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let (offer, lists, pupils, teacher, staff) = try await database.read { tx in
+        let read = try await database.read { tx in
             let offer = try CourseOffer.named(visit, in: tx)
             let lists = try offer.periods.map { try SignUpList.of(offer, $0, in: tx) }
             let pupils = try Directory.children(lists.flatMap { $0.all.map(\.personID) }, in: tx)
             let mayChange = try Directory.schools(of: visit.viewer, .manageGroups, in: tx).contains { $0.id == offer.schoolID }
             let staff: [PersonRecord]? = try mayChange && !offer.hasEnded ? OfferCourses.staff(of: offer.schoolID, in: tx) : nil
-            return (
-                offer, lists, Dictionary(pupils.map { ($0.id, $0) }, uniquingKeysWith: { $1 }),
-                try Directory.person(offer.teacherID, in: tx)?.name.full, staff
-            )
+            return Reading(
+                offer: offer, lists: lists, pupils: Dictionary(pupils.map { ($0.id, $0) }, uniquingKeysWith: { $1 }),
+                teacher: try Directory.person(offer.teacherID, in: tx)?.name.full, staff: staff)
         }
+        let (offer, staff) = (read.offer, read.staff)
         title = offer.title
-        let words: [String?] = [offer.kind.text(visit), offer.audience(visit), teacher, offer.window(visit)]
+        let words: [String?] = [offer.kind.text(visit), offer.audience(visit), read.teacher, offer.window(visit)]
         detail = words.compactMap(\.self).joined(separator: " · ")
         times = WeeklyTime.text(offer.times, visit)
         about = offer.about.isEmpty ? nil : offer.about
-        parts = zip(offer.periods, lists).map { period, list in Self.part(offer, period, list, pupils, visit) }
+        parts = zip(offer.periods, read.lists).map { period, list in Self.part(offer, period, list, read.pupils, visit) }
         address = offer.address
         mayChange = staff != nil
         fields = staff.map { OfferForm.inputs.fields(form, offer, staff: $0) } ?? []

@@ -45,14 +45,15 @@ extension OffersPage {
                 not ended and (school_id = any(\(schools.map(\.id)))
                     or teacher_id = \(visit.viewer.personID) and school_id = any(\(workplaces)))
                 """, in: tx)
-            let counts = try tx.rows(
+            let counts = try tx.records(
                 """
-                select offer_id, count(seat), count(*) filter (where state = 'waiting') from course_sign_up
+                select offer_id, count(seat) as taken, count(*) filter (where state = 'waiting') as waiting from course_sign_up
                 where offer_id = any(\(offers.map(\.id))) group by offer_id
-                """, as: UUID.self, Int.self, Int.self)
+                """
+            ) { row -> (UUID, (taken: Int, waiting: Int)) in try (row["offer_id"], (row["taken"], row["waiting"])) }
             return (
                 schools, offers, try Directory.people(offers.map(\.teacherID), in: tx),
-                Dictionary(counts.map { ($0.0, (taken: $0.1, waiting: $0.2)) }, uniquingKeysWith: { $1 })
+                Dictionary(counts, uniquingKeysWith: { $1 })
             )
         }
         title = visit.tr("Modular courses")
@@ -70,8 +71,8 @@ extension OffersPage {
                 waiting: waiting == 0 ? nil : visit.trn(waiting, "%d waits", "%d wait"))
         }
         let isOver = offers.map { $0.closes <= visit.now }
-        open = zip(rows, isOver).filter { !$0.1 }.map(\.0)
-        past = Array(zip(rows, isOver).filter { $0.1 }.map(\.0).reversed().prefix(Self.most))
+        open = zip(rows, isOver).compactMap { row, isOver in isOver ? nil : row }
+        past = Array(zip(rows, isOver).compactMap { row, isOver in isOver ? row : nil }.reversed().prefix(Self.most))
         hasOpen = !open.isEmpty
         hasPast = !past.isEmpty
         isEmpty = rows.isEmpty

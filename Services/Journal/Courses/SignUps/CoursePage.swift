@@ -22,37 +22,49 @@ struct CoursePage: Page {
 }
 
 extension CoursePage {
+    private struct Reading {
+        let offer: CourseOffer
+        let own: SignUp?
+        let teacher: String?
+        /// One for each period of the course.
+        let lists: [SignUpList]
+        /// The courses that can be his second choice.
+        let others: [CourseOffer]
+    }
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let (offer, own, teacher, lists, others) = try await database.read { tx in
+        let read = try await database.read { tx in
             let (pupil, offer, own) = try ChooseCourse.named(visit, in: tx)
             let others = try CourseOffer.found(
                 """
                 school_id = \(offer.schoolID) and id <> \(offer.id) and not ended and opens_at <= \(visit.now) and closes_at > \(visit.now)
                 """, in: tx
             ).filter { $0.isFor(pupil) }
-            return (
-                offer, own, try Directory.person(offer.teacherID, in: tx)?.name.full,
-                try offer.periods.map { try SignUpList.of(offer, $0, in: tx) }, others
-            )
+            return Reading(
+                offer: offer, own: own, teacher: try Directory.person(offer.teacherID, in: tx)?.name.full,
+                lists: try offer.periods.map { try SignUpList.of(offer, $0, in: tx) }, others: others)
         }
+        let offer = read.offer
         title = offer.title
-        let words: [String?] = [offer.kind.text(visit), offer.audience(visit), teacher, offer.window(visit)]
+        let words: [String?] = [offer.kind.text(visit), offer.audience(visit), read.teacher, offer.window(visit)]
         detail = words.compactMap(\.self).joined(separator: " · ")
         times = WeeklyTime.text(offer.times, visit)
         about = offer.about.isEmpty ? nil : offer.about
         address = offer.choosing
-        let state = own.flatMap { $0.state.isOpen ? $0.state : nil }
+        let state = read.own.flatMap { $0.state.isOpen ? $0.state : nil }
         isOpen = state == nil && offer.isOpen(at: visit.now) && offer.periods.contains { $0.isOpen(on: visit.today) }
         reason = state.map { "\(visit.tr("You have chosen this course:")) \($0.text(visit))" } ?? offer.window(visit)
-        let periods = zip(offer.periods, lists).filter { $0.0.isOpen(on: visit.today) }.map { period, list in
+        let periods = zip(offer.periods, read.lists).filter { period, _ in period.isOpen(on: visit.today) }.map { period, list in
             let places =
                 list.free > 0 ? visit.trn(list.free, "%d free place", "%d free places") : visit.tr("no free places: one can wait")
             return (value: period.id, title: "\(period.text(visit)): \(places)")
         }
         let inputs = ChooseCourse.inputs
         periodField = isOpen ? form.field(inputs.period, among: periods) : nil
-        let seconds = others.flatMap { other in other.periods.map { (value: Optional($0.id), title: "\(other.title), \($0.text(visit))") } }
+        let seconds = read.others.flatMap { other in
+            other.periods.map { (value: Optional($0.id), title: "\(other.title), \($0.text(visit))") }
+        }
         let hasSecond = isOpen && (!seconds.isEmpty || form.errors[inputs.second] != nil)
         secondField = hasSecond ? form.field(inputs.second, among: seconds, blank: visit.tr("without a second choice")) : nil
     }

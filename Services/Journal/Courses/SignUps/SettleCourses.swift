@@ -47,19 +47,20 @@ struct SettleCourses {
 
     private func passTime(to now: Date, on today: Day, in transaction: borrowing Transaction) throws -> Int {
         let out = Dictionary(
-            grouping: try transaction.rows(
+            grouping: try transaction.records(
                 """
                 select s.period_id, s.person_id from course_sign_up s
                 join course_offer o on o.id = s.offer_id join course_period p on p.id = s.period_id
                 where o.school_id = \(school) and not o.ended and \(Self.isOut)
-                """, as: UUID.self, UUID.self), by: \.0)
+                """
+            ) { row in try (period: row["period_id", as: UUID.self], person: row["person_id", as: UUID.self]) }, by: \.period)
         var count = 0
         for offer in try CourseOffer.found("school_id = \(school) and not ended", in: transaction) {
             for period in offer.periods where today <= period.until {
                 var list = try SignUpList.of(offer, period, in: transaction)
                 let before = list.all
                 let pupils = try Directory.children(before.filter(\.state.isOpen).map(\.personID), in: transaction)
-                let gone = pupils.filter { $0.hasLeft || $0.schoolID != school }.map(\.id) + (out[period.id] ?? []).map(\.1)
+                let gone = pupils.filter { $0.hasLeft || $0.schoolID != school }.map(\.id) + (out[period.id] ?? []).map(\.person)
                 let isClosed = try period.groupID.map { try Directory.group($0, in: transaction) == nil } ?? false
                 if isClosed {
                     // Whoever waited for a place waits for nothing now.

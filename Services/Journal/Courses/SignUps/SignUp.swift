@@ -43,18 +43,17 @@ struct SignUp: Sendable, Equatable {
 
     /// In the order in which they came.
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [SignUp] {
-        try transaction.rows(
+        try transaction.records(
             """
             select offer_id, period_id, person_id, state, seat, number, signed_at, offered_until, second_id from course_sign_up
             where \(condition) order by number, person_id
-            """, as: UUID.self, UUID.self, UUID.self, String.self, Int?.self, Int.self, Date.self, Date?.self, UUID?.self
-        ).compactMap { row in
-            State(rawValue: row.3).map { state in
-                SignUp(
-                    offerID: row.0, periodID: row.1, personID: row.2, state: state, seat: row.4, number: row.5, signedAt: row.6,
-                    offeredUntil: row.7, secondID: row.8)
-            }
-        }
+            """
+        ) { row -> SignUp? in
+            guard let state = try State(rawValue: row["state"]) else { return nil }
+            return try SignUp(
+                offerID: row["offer_id"], periodID: row["period_id"], personID: row["person_id"], state: state, seat: row["seat"],
+                number: row["number"], signedAt: row["signed_at"], offeredUntil: row["offered_until"], secondID: row["second_id"])
+        }.compactMap(\.self)
     }
 }
 
@@ -71,7 +70,11 @@ struct SignUpList: Sendable, Equatable {
     private var saved: [SignUp]
 
     init(offer: UUID, period: UUID, largest: Int, all: [SignUp] = []) {
-        (offerID, periodID, self.largest, self.all, saved) = (offer, period, largest, all, all)
+        offerID = offer
+        periodID = period
+        self.largest = largest
+        self.all = all
+        saved = all
     }
 
     /// Those with a place, whether they have answered or not.

@@ -7,19 +7,43 @@ import Postgres
 
 /// What has become of pupils' sign-ups, as it is told.
 enum SignUpStates {
+    /// A sign-up with the school and title of its course.
+    private struct StoredSignUp: Record {
+        let id: UUID
+        let version: Int64
+        let personID: UUID
+        let schoolID: UUID
+        let title: String
+        let state: String
+        let offeredUntil: Date?
+        let changedAt: Date
+
+        init(row: DatabaseRow) throws {
+            id = try row["id"]
+            version = try row["version"]
+            personID = try row["person_id"]
+            schoolID = try row["school_id"]
+            title = try row["title"]
+            state = try row["state"]
+            offeredUntil = try row["offered_until"]
+            changedAt = try row["changed_at"]
+        }
+    }
+
     private static func states(_ signUps: SQL, in transaction: borrowing Transaction) throws -> [CourseSignUpChanged] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
             select s.id, s.version, s.person_id, o.school_id, o.title, s.state, s.offered_until, s.changed_at
             from course_sign_up s join course_offer o on o.id = s.offer_id \(signUps)
-            """, as: UUID.self, Int64.self, UUID.self, UUID.self, String.self, String.self, Date?.self, Date.self)
+            """, as: StoredSignUp.self)
         var zones: [UUID: SchoolZone] = [:]
-        for school in Set(rows.map(\.3)) { zones[school] = try Directory.zone(of: school, in: transaction) }
+        for school in Set(rows.map(\.schoolID)) { zones[school] = try Directory.zone(of: school, in: transaction) }
         return rows.compactMap { row in
-            guard let state = CourseState(rawValue: row.5) else { return nil }
+            guard let state = CourseState(rawValue: row.state) else { return nil }
             return CourseSignUpChanged(
-                signUpID: row.0, version: row.1, personID: row.2, schoolID: row.3, title: row.4, state: state,
-                answerBy: state == .offered ? row.6 : nil, at: row.7, day: (zones[row.3] ?? .moscow).day(of: row.7),
+                signUpID: row.id, version: row.version, personID: row.personID, schoolID: row.schoolID, title: row.title, state: state,
+                answerBy: state == .offered ? row.offeredUntil : nil, at: row.changedAt,
+                day: (zones[row.schoolID] ?? .moscow).day(of: row.changedAt),
                 ended: state == .declined)
         }
     }

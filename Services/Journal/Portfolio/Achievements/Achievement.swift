@@ -59,27 +59,22 @@ struct Achievement: Sendable, Equatable, Identifiable {
 
 extension Achievement {
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Achievement] {
-        var all = try transaction.rows(
+        var all = try transaction.records(
             """
             select id, person_id, school_id, section_id, title, subject, form, day, prepared_by, added_by_name, added_at, confirmed_by_name,
                 confirmed_at, returned_because, version from achievement
             where \(condition)
-            """, as: UUID.self, UUID.self, UUID.self, UUID.self, String.self, String?.self, String?.self, Day.self, UUID?.self, String.self,
-            Date.self, String?.self, Date?.self, String?.self, Int.self
-        ).map {
-            Achievement(
-                id: $0.0, personID: $0.1, schoolID: $0.2, sectionID: $0.3, title: $0.4, subject: $0.5, form: $0.6, day: $0.7,
-                preparedBy: $0.8, addedBy: $0.9, addedAt: $0.10, confirmedBy: $0.11, confirmedAt: $0.12, returned: $0.13, version: $0.14)
-        }
+            """, as: Achievement.self)
         guard !all.isEmpty else { return [] }
         let results = Dictionary(
-            grouping: try transaction.rows(
-                "select achievement_id, number, value, is_confirmed from achievement_result where achievement_id = any(\(all.map(\.id)))",
-                as: UUID.self, Int.self, String.self, Bool.self), by: \.0)
+            grouping: try transaction.records(
+                "select achievement_id, number, value, is_confirmed from achievement_result where achievement_id = any(\(all.map(\.id)))"
+            ) { row -> (achievementID: UUID, round: Int, result: Result?) in
+                let value = try AchievementResult(rawValue: row["value"])
+                return try (row["achievement_id"], row["number"], value.map { try Result(value: $0, isConfirmed: row["is_confirmed"]) })
+            }, by: \.achievementID)
         for index in all.indices {
-            for (_, number, value, isConfirmed) in results[all[index].id] ?? [] {
-                all[index].results[number] = AchievementResult(rawValue: value).map { Result(value: $0, isConfirmed: isConfirmed) }
-            }
+            for (_, round, result) in results[all[index].id] ?? [] { all[index].results[round] = result }
         }
         return all
     }
@@ -106,5 +101,15 @@ extension Achievement {
             throw Problem.notFound
         }
         return achievement
+    }
+}
+
+extension Achievement: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], personID: row["person_id"], schoolID: row["school_id"], sectionID: row["section_id"], title: row["title"],
+            subject: row["subject"], form: row["form"], day: row["day"], preparedBy: row["prepared_by"], addedBy: row["added_by_name"],
+            addedAt: row["added_at"], confirmedBy: row["confirmed_by_name"], confirmedAt: row["confirmed_at"],
+            returned: row["returned_because"], version: row["version"])
     }
 }

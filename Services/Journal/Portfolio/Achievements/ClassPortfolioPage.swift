@@ -63,18 +63,28 @@ struct ClassPortfolioPage: Page {
 }
 
 extension ClassPortfolioPage {
+    private struct Reading {
+        let record: ClassRecord
+        let children: [ChildRecord]
+        let rating: Rating
+        /// The files of the achievements that wait for confirmation.
+        let files: [UUID: [AttachedFile]]
+        let maySetPoints: Bool
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let schoolClass = try visit.uuid("class")
-        let (record, children, rating, files, maySettle) = try await database.read { tx in
+        let read = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let children = try Directory.pupils(of: schoolClass, in: tx)
             let rating = try Rating(of: children.map(\.id), school: record.schoolID, in: tx)
             let waiting = rating.achievements.values.joined().filter(\.isWaiting).map(\.id)
-            return (
-                record, children, rating, try AttachedFile.on(waiting, in: tx),
-                try Directory.decide(visit.viewer, .closePeriods, about: .school(record.schoolID), on: visit.today, in: tx) == .allowed
-            )
+            return Reading(
+                record: record, children: children, rating: rating, files: try AttachedFile.on(waiting, in: tx),
+                maySetPoints: try Directory.decide(visit.viewer, .closePeriods, about: .school(record.schoolID), on: visit.today, in: tx)
+                    == .allowed)
         }
+        let (record, children, rating) = (read.record, read.children, read.rating)
         title = visit.tr("Portfolio")
         className = record.name.description
         links = .ofClass(schoolClass, current: "achievements", visit)
@@ -82,7 +92,7 @@ extension ClassPortfolioPage {
         waiting = children.flatMap { child in
             (rating.achievements[child.id] ?? []).filter(\.isWaiting).compactMap { one in
                 rating.section(of: one).map {
-                    WaitingAchievement(one, $0, of: child.listedName, files: files[one.id] ?? [], from: "class", visit)
+                    WaitingAchievement(one, $0, of: child.listedName, files: read.files[one.id] ?? [], from: "class", visit)
                 }
             }
         }
@@ -92,7 +102,7 @@ extension ClassPortfolioPage {
                 name: $0.listedName, points: visit.points(rating.points(of: $0.id)), address: "/journal/children/\($0.id.text)/portfolio")
         }
         hasPupils = !pupils.isEmpty
-        settings = maySettle ? "/journal/schools/\(record.schoolID.text)/portfolio-points" : nil
+        settings = read.maySetPoints ? "/journal/schools/\(record.schoolID.text)/portfolio-points" : nil
     }
 
     /// How many achievements of a class wait for its teacher.

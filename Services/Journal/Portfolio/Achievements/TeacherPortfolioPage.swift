@@ -35,40 +35,52 @@ struct TeacherPortfolioPage: Page {
 }
 
 extension TeacherPortfolioPage {
+    private struct Reading {
+        let achievements: [Achievement]
+        let sections: [AchievementSection]
+        let pupils: [ChildRecord]
+        let powers: Powers
+        /// The files of the achievements that wait for confirmation.
+        let files: [UUID: [AttachedFile]]
+        /// The schools whose points the reader may set.
+        let schools: [SchoolRecord]
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let viewer = visit.viewer
-        let (all, sections, people, powers, files, schools) = try await database.read { tx in
+        let read = try await database.read { tx in
             let workplaces = try Directory.workplaces(of: viewer, .enterLessons, in: tx)
             let all = try Achievement.prepared(by: viewer.personID, in: tx).filter { workplaces.contains($0.schoolID) }
             let pupils = Set(all.map(\.personID))
-            return (
-                all, try AchievementSection.of(Set(all.map(\.schoolID)), in: tx), try Directory.children(Array(pupils), in: tx),
-                try Directory.powers(of: viewer, about: pupils, at: visit.now, on: visit.today, in: tx),
-                try AttachedFile.on(all.filter(\.isWaiting).map(\.id), in: tx), try Directory.schools(of: viewer, .closePeriods, in: tx)
-            )
+            return Reading(
+                achievements: all, sections: try AchievementSection.of(Set(all.map(\.schoolID)), in: tx),
+                pupils: try Directory.children(Array(pupils), in: tx),
+                powers: try Directory.powers(of: viewer, about: pupils, at: visit.now, on: visit.today, in: tx),
+                files: try AttachedFile.on(all.filter(\.isWaiting).map(\.id), in: tx),
+                schools: try Directory.schools(of: viewer, .closePeriods, in: tx))
         }
         title = visit.tr("My portfolio")
         done = PortfolioDone.said(visit)
-        let children = Dictionary(people.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
-        let known = Dictionary(sections.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
-        waiting = all.compactMap { one in
-            guard one.isWaiting, powers.may(.enterLessons, one.personID), let child = children[one.personID],
+        let children = Dictionary(read.pupils.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+        let known = Dictionary(read.sections.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+        waiting = read.achievements.compactMap { one in
+            guard one.isWaiting, read.powers.may(.enterLessons, one.personID), let child = children[one.personID],
                 let section = known[one.sectionID]
             else { return nil }
-            return WaitingAchievement(one, section, of: Self.name(child), files: files[one.id] ?? [], from: "teacher", visit)
+            return WaitingAchievement(one, section, of: Self.name(child), files: read.files[one.id] ?? [], from: "teacher", visit)
         }
         hasWaiting = !waiting.isEmpty
-        rows = all.compactMap { one in
+        rows = read.achievements.compactMap { one in
             guard one.isConfirmed, let child = children[one.personID], let section = known[one.sectionID] else { return nil }
             let parts = [section.title, PortfolioWords.results(one, in: section, visit), PortfolioWords.detail(one, visit)]
             return Row(
                 title: one.title, name: Self.name(child), detail: parts.filter { !$0.isEmpty }.joined(separator: " · "),
-                address: powers.may(.seePortfolio, one.personID)
+                address: read.powers.may(.seePortfolio, one.personID)
                     ? "/journal/children/\(one.personID.text)/achievements/\(one.id.text)" : nil)
         }
         isEmpty = rows.isEmpty
         count = visit.trn(rows.count, "%d achievement", "%d achievements")
-        settings = schools.map { Settings(title: $0.name, address: "/journal/schools/\($0.id.text)/portfolio-points") }
+        settings = read.schools.map { Settings(title: $0.name, address: "/journal/schools/\($0.id.text)/portfolio-points") }
     }
 
     /// `Белова Маша, 7 «Б»`.

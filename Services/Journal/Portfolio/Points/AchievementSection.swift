@@ -57,19 +57,23 @@ struct AchievementSection: Sendable, Equatable, Identifiable {
 
 // MARK: - Kept
 
+extension AchievementSection: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], place: row["place"], title: row["title"],
+            kind: Kind(rawValue: row["kind"]) ?? .rounds, isOutside: row["is_outside"], rounds: row["rounds", as: JSON<[Round]>.self].value,
+            forms: row["forms"], isOpen: row["is_open"])
+    }
+}
+
 extension AchievementSection {
     /// The sections of some schools, each school's in its order.
     static func of(_ schools: Set<UUID>, in transaction: borrowing Transaction) throws -> [AchievementSection] {
-        let stored = try transaction.rows(
+        let stored = try transaction.records(
             """
             select id, school_id, place, title, kind, is_outside, rounds, forms, is_open from achievement_section
             where school_id = any(\(Array(schools))) order by place, title, id
-            """, as: UUID.self, UUID.self, Int.self, String.self, String.self, Bool.self, JSON<[Round]>.self, [String].self, Bool.self
-        ).map {
-            AchievementSection(
-                id: $0.0, schoolID: $0.1, place: $0.2, title: $0.3, kind: Kind(rawValue: $0.4) ?? .rounds, isOutside: $0.5,
-                rounds: $0.6.value, forms: $0.7, isOpen: $0.8)
-        }
+            """, as: AchievementSection.self)
         let known = Dictionary(grouping: stored, by: \.schoolID)
         return schools.sorted { $0.text < $1.text }.flatMap { known[$0] ?? proposed(for: $0) }
     }
@@ -113,19 +117,23 @@ extension AchievementSection {
         }
         let levels = ["Школьный", "Муниципальный", "Региональный", "Всероссийский"]
         let forms = ["очно", "заочно", "в команде"]
-        let all: [(key: String, title: String, kind: Kind, rounds: [Round], forms: [String])] = [
-            ("olympiad", "Олимпиады", .rounds, rounds(levels, first: 5, second: 4, third: 3, part: 1), forms),
-            ("contest", "Конкурсы", .rounds, rounds(levels, first: 4, second: 3, third: 2, part: 1), forms),
-            ("research", "Исследовательские работы", .rounds, rounds(levels, first: 6, second: 5, third: 4, part: 2), forms),
-            ("sport", "Спортивные достижения", .rounds, rounds(levels, first: 4, second: 3, third: 2, part: 1), ["лично", "в команде"]),
-            ("elective", "Элективные курсы", .presence, attended(2, defence: 4), []),
-            ("supplementary", "Дополнительное образование в школе", .presence, attended(2, defence: 4), ["кружок", "секция", "студия"]),
-            ("outside", "Дополнительное образование вне школы", .presence, attended(2, defence: 4), ["кружок", "секция", "студия"]),
-        ]
-        return all.enumerated().map { index, one in
+        func section(_ key: String, _ title: String, _ kind: Kind, _ rounds: [Round], _ forms: [String]) -> AchievementSection {
             AchievementSection(
-                id: .derived(from: school, "achievement section \(one.key)"), schoolID: school, place: index + 1, title: one.title,
-                kind: one.kind, isOutside: one.key == "outside", rounds: one.rounds, forms: one.forms)
+                id: .derived(from: school, "achievement section \(key)"), schoolID: school, place: 0, title: title, kind: kind,
+                isOutside: key == "outside", rounds: rounds, forms: forms)
         }
+        var all = [
+            section("olympiad", "Олимпиады", .rounds, rounds(levels, first: 5, second: 4, third: 3, part: 1), forms),
+            section("contest", "Конкурсы", .rounds, rounds(levels, first: 4, second: 3, third: 2, part: 1), forms),
+            section("research", "Исследовательские работы", .rounds, rounds(levels, first: 6, second: 5, third: 4, part: 2), forms),
+            section(
+                "sport", "Спортивные достижения", .rounds, rounds(levels, first: 4, second: 3, third: 2, part: 1), ["лично", "в команде"]),
+            section("elective", "Элективные курсы", .presence, attended(2, defence: 4), []),
+            section(
+                "supplementary", "Дополнительное образование в школе", .presence, attended(2, defence: 4), ["кружок", "секция", "студия"]),
+            section("outside", "Дополнительное образование вне школы", .presence, attended(2, defence: 4), ["кружок", "секция", "студия"]),
+        ]
+        for index in all.indices { all[index].place = index + 1 }
+        return all
     }
 }

@@ -31,21 +31,55 @@ struct AssignedQuiz: Sendable, Equatable {
 
     func revealsAnswers(at now: Date) -> Bool { showsAnswers && isWrittenBy <= now }
 
+    /// A row of `assigned_quiz`, before its test is read.
+    private struct StoredAssignment: Record {
+        let id: UUID
+        let quizID: UUID
+        let schoolID: UUID
+        let groupID: UUID
+        let subject: String
+        let opens: Date
+        let closes: Date
+        let isForAll: Bool
+        let showsAnswers: Bool
+        let isWrittenBy: Date
+        let teacher: UUID
+        let lessonID: UUID?
+        let workPlace: Int?
+
+        init(row: DatabaseRow) throws {
+            id = try row["id"]
+            quizID = try row["quiz_id"]
+            schoolID = try row["school_id"]
+            groupID = try row["group_id"]
+            subject = try row["subject"]
+            opens = try row["opens_at"]
+            closes = try row["closes_at"]
+            isForAll = try row["is_for_all"]
+            showsAnswers = try row["shows_answers"]
+            isWrittenBy = try row["last_closes_at"]
+            teacher = try row["assigned_by"]
+            lessonID = try row["lesson_id"]
+            workPlace = try row["work_place"]
+        }
+    }
+
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AssignedQuiz] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
             select id, quiz_id, school_id, group_id, subject, opens_at, closes_at, is_for_all, shows_answers,
-                (select max(same.closes_at) from assigned_quiz same where same.quiz_id = assigned_quiz.quiz_id), assigned_by,
-                lesson_id, work_place
+                (select max(same.closes_at) from assigned_quiz same where same.quiz_id = assigned_quiz.quiz_id) as last_closes_at,
+                assigned_by, lesson_id, work_place
             from assigned_quiz where \(condition) order by closes_at, id
-            """, as: UUID.self, UUID.self, UUID.self, UUID.self, String.self, Date.self, Date.self, Bool.self, Bool.self, Date.self,
-            UUID.self, UUID?.self, Int?.self)
-        let quizzes = try Quiz.all(rows.map(\.1), in: transaction)
+            """, as: StoredAssignment.self)
+        let quizzes = try Quiz.all(rows.map(\.quizID), in: transaction)
         return rows.compactMap { row in
-            quizzes[row.1].map {
+            quizzes[row.quizID].map {
                 AssignedQuiz(
-                    id: row.0, quiz: $0, schoolID: row.2, groupID: row.3, subject: row.4, opens: row.5, closes: row.6, isForAll: row.7,
-                    showsAnswers: row.8, isWrittenBy: row.9, teacher: row.10, lessonID: row.11, workPlace: row.12)
+                    id: row.id, quiz: $0, schoolID: row.schoolID, groupID: row.groupID, subject: row.subject, opens: row.opens,
+                    closes: row.closes, isForAll: row.isForAll,
+                    showsAnswers: row.showsAnswers, isWrittenBy: row.isWrittenBy, teacher: row.teacher, lessonID: row.lessonID,
+                    workPlace: row.workPlace)
             }
         }
     }

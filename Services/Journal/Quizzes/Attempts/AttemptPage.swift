@@ -57,16 +57,25 @@ extension AttemptPage {
     /// He wanted to hand in with questions left out.
     static let missing = Input.tick("missing", value: "1")
 
+    private struct Reading {
+        let attempt: QuizAttempt
+        let assigned: AssignedQuiz
+        let questions: [QuizQuestion]
+        /// The pupil's answers by question.
+        let answers: [UUID: QuizAnswer]
+        let mark: String?
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
-        let (attempt, assigned, questions, answers, mark) = try await database.read { tx in
+        let read = try await database.read { tx in
             let attempt = try TakeQuiz.own(visit, in: tx)
             guard let assigned = try AssignedQuiz.find(attempt.assignedID, in: tx) else { throw Problem.notFound }
-            return (
-                attempt, assigned, try QuizQuestion.all(attempt.questions, in: tx),
-                try QuizAttempt.answers([attempt.id], in: tx)[attempt.id] ?? [:],
-                try QuizMark.of(attempt.personID, in: tx)[assigned.id]
-            )
+            return Reading(
+                attempt: attempt, assigned: assigned, questions: try QuizQuestion.all(attempt.questions, in: tx),
+                answers: try QuizAttempt.answers([attempt.id], in: tx)[attempt.id] ?? [:],
+                mark: try QuizMark.of(attempt.personID, in: tx)[assigned.id])
         }
+        let (attempt, assigned, answers) = (read.attempt, read.assigned, read.answers)
         let isOpen = !attempt.isOver(at: visit.now)
         // Others may still be writing, in this group or in another.
         let isShown = !isOpen && assigned.revealsAnswers(at: visit.now)
@@ -77,7 +86,7 @@ extension AttemptPage {
         until = AssignedQuiz.until(attempt.ends, visit)
         left = isOpen && assigned.quiz.minutes != nil ? Int(attempt.ends.timeIntervalSince(visit.now).rounded(.up)) + 1 : nil
         hasReview = isShown
-        let byID = Dictionary(questions.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        let byID = Dictionary(read.questions.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         self.questions =
             !isOpen && !isShown
             ? []
@@ -90,7 +99,7 @@ extension AttemptPage {
             ? visit.tr("The time is over. What you had answered by then is with the teacher.")
             : visit.tr("Handed in: the result is with the teacher.")
         said = isOpen ? nil : [over, assigned.answersToCome(visit)].compactMap(\.self).joined(separator: " ")
-        self.mark = isOpen ? nil : mark.map { MarkCell($0) }
+        self.mark = isOpen ? nil : read.mark.map { MarkCell($0) }
         let missing = isOpen && visit.isAsked(Self.missing) ? attempt.missing(answers) : []
         unsure =
             missing.isEmpty ? nil : visit.tr("Not answered: %@. Hand in all the same?", missing.map(String.init).joined(separator: ", "))

@@ -26,15 +26,11 @@ struct QuizAttempt: Sendable, Equatable {
     static func id(_ assigned: UUID, _ pupil: UUID, _ number: Int) -> UUID { .derived(from: assigned, "attempt \(pupil) \(number)") }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [QuizAttempt] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, assigned_id, person_id, number, question_ids, started_at, ends_at, handed_in_at from quiz_attempt
             where \(condition) order by number, id
-            """, as: UUID.self, UUID.self, UUID.self, Int.self, [UUID].self, Date.self, Date.self, Date?.self
-        ).map {
-            QuizAttempt(
-                id: $0.0, assignedID: $0.1, personID: $0.2, number: $0.3, questions: $0.4, started: $0.5, ends: $0.6, handedIn: $0.7)
-        }
+            """, as: QuizAttempt.self)
     }
 
     static func find(_ id: UUID, in transaction: borrowing Transaction) throws -> QuizAttempt? {
@@ -59,14 +55,23 @@ struct QuizAttempt: Sendable, Equatable {
 
     /// What was answered, by attempt and question.
     static func answers(_ attempts: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [UUID: QuizAnswer]] {
-        try transaction.rows(
-            "select attempt_id, question_id, chosen, words, points from quiz_answer where attempt_id = any(\(attempts))", as: UUID.self,
-            UUID.self, [Int].self, String.self, Int?.self
-        ).reduce(into: [:]) { $0[$1.0, default: [:]][$1.1] = QuizAnswer(chosen: $1.2, words: $1.3, given: $1.4) }
+        try transaction.records(
+            "select attempt_id, question_id, chosen, words, points from quiz_answer where attempt_id = any(\(attempts))"
+        ) { row -> (attempt: UUID, question: UUID, answer: QuizAnswer) in
+            try (row["attempt_id"], row["question_id"], QuizAnswer(chosen: row["chosen"], words: row["words"], given: row["points"]))
+        }.reduce(into: [:]) { $0[$1.attempt, default: [:]][$1.question] = $1.answer }
     }
 
     /// The same things in an order that is his own, and the same whenever he looks.
     static func shuffled<Thing>(_ things: [Thing], for attempt: UUID, by name: (Thing) -> String) -> [Thing] {
-        things.map { ($0, UUID.derived(from: attempt, name($0)).text) }.sorted { $0.1 < $1.1 }.map(\.0)
+        things.map { (thing: $0, key: UUID.derived(from: attempt, name($0)).text) }.sorted { $0.key < $1.key }.map(\.thing)
+    }
+}
+
+extension QuizAttempt: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], assignedID: row["assigned_id"], personID: row["person_id"], number: row["number"],
+            questions: row["question_ids"], started: row["started_at"], ends: row["ends_at"], handedIn: row["handed_in_at"])
     }
 }

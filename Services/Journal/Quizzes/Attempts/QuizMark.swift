@@ -18,9 +18,10 @@ struct QuizMark: Sendable, Equatable {
 
     /// The marks for a test, by pupil.
     static func all(_ assigned: UUID, in transaction: borrowing Transaction) throws -> [UUID: QuizMark] {
-        try transaction.rows(
-            "select person_id, value, written from quiz_mark where assigned_id = \(assigned)", as: UUID.self, String.self, String?.self
-        ).reduce(into: [:]) { $0[$1.0] = QuizMark(value: $1.1, written: $1.2) }
+        let marks = try transaction.records("select person_id, value, written from quiz_mark where assigned_id = \(assigned)") { row in
+            try (row["person_id", as: UUID.self], QuizMark(value: row["value"], written: row["written"]))
+        }
+        return Dictionary(marks, uniquingKeysWith: { $1 })
     }
 }
 

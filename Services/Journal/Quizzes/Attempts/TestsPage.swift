@@ -36,9 +36,18 @@ extension TestsPage {
     /// How long a test that is over can be looked at, in seconds.
     private static let remembered: TimeInterval = 200 * 86_400
 
+    private struct Reading {
+        let given: [AssignedQuiz]
+        /// By assigned test, as are the dictionaries below.
+        let attempts: [UUID: [QuizAttempt]]
+        let questionCounts: [UUID: Int]
+        let allowedAttempts: [UUID: Int]
+        let marks: [UUID: String]
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let pupil = visit.viewer.personID
-        let (given, attempts, counts, allowed, marks) = try await database.read { tx in
+        let read = try await database.read { tx in
             let given = try AssignedQuiz.of(pupil, on: visit.today, at: visit.now, in: tx).filter {
                 $0.closes > visit.now - Self.remembered
             }
@@ -47,17 +56,20 @@ extension TestsPage {
                 counts[assigned.id] = try QuizQuestion.of(assigned.quiz.id, in: tx).count
                 allowed[assigned.id] = try QuizAttempt.allowed(assigned, pupil, in: tx)
             }
-            return (given, try QuizAttempt.of(pupil, in: tx), counts, allowed, try QuizMark.of(pupil, in: tx))
+            return Reading(
+                given: given, attempts: try QuizAttempt.of(pupil, in: tx), questionCounts: counts, allowedAttempts: allowed,
+                marks: try QuizMark.of(pupil, in: tx))
         }
+        let (given, attempts, marks) = (read.given, read.attempts, read.marks)
         title = visit.tr("Tests")
         open = given.filter { $0.isOpen(at: visit.now) }.map { assigned in
             let own = attempts[assigned.id] ?? []
-            let left = (allowed[assigned.id] ?? 1) - own.count
+            let left = (read.allowedAttempts[assigned.id] ?? 1) - own.count
             let isWriting = own.contains { !$0.isOver(at: visit.now) }
             let mayBegin = isWriting || left > 0
             return Row(
                 title: assigned.quiz.title, detail: "\(assigned.subject) · \(assigned.until(visit))",
-                rules: assigned.quiz.rules(questions: counts[assigned.id] ?? 0, visit),
+                rules: assigned.quiz.rules(questions: read.questionCounts[assigned.id] ?? 0, visit),
                 button: !mayBegin
                     ? nil
                     : isWriting ? visit.tr("Continue the test") : own.isEmpty ? visit.tr("Begin the test") : visit.tr("Try once more"),

@@ -87,10 +87,10 @@ struct QuestionList: Sendable, Equatable {
     /// Adds a question: with wrong answers one chooses, with right ones alone one types, and without any the teacher reads it.
     mutating func add(_ text: String, right: [String], wrong: [String], points: Int = 1) {
         let text = text.trimmingCharacters(in: .whitespacesAndNewlines)
-        let answers = right.map { ($0, true) } + wrong.map { ($0, false) }
+        let answers = right.map { (text: $0, isRight: true) } + wrong.map { (text: $0, isRight: false) }
         let fits =
             !text.isEmpty && text.count <= QuizQuestion.longestText && answers.count <= QuizQuestion.mostOptions
-            && answers.allSatisfy { !$0.0.isEmpty && $0.0.count <= QuizQuestion.longestOption }
+            && answers.allSatisfy { !$0.text.isEmpty && $0.text.count <= QuizQuestion.longestOption }
             && (1...QuizQuestion.mostPoints).contains(points)
             && (wrong.isEmpty || !right.isEmpty)
         guard fits, questions.count < Self.most else {

@@ -18,10 +18,8 @@ struct Quiz: Sendable, Equatable {
     static let longestTitle = 120
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Quiz] {
-        try transaction.rows(
-            "select id, title, asked, attempts, minutes, made_by from quiz where \(condition) order by made_at desc, id", as: UUID.self,
-            String.self, Int?.self, Int.self, Int?.self, UUID.self
-        ).map { Quiz(id: $0.0, title: $0.1, asked: $0.2, attempts: $0.3, minutes: $0.4, teacher: $0.5) }
+        try transaction.records(
+            "select id, title, asked, attempts, minutes, made_by from quiz where \(condition) order by made_at desc, id", as: Quiz.self)
     }
 
     /// What somebody has made, the newest first.
@@ -55,5 +53,13 @@ struct Quiz: Sendable, Equatable {
             visit.trn(min(asked ?? questions, questions), "%d question", "%d questions"), visit.trn(attempts, "%d attempt", "%d attempts"),
             minutes.map { visit.trn($0, "%d minute", "%d minutes") },
         ].compactMap(\.self).joined(separator: " · ")
+    }
+}
+
+extension Quiz: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], title: row["title"], asked: row["asked"], attempts: row["attempts"], minutes: row["minutes"],
+            teacher: row["made_by"])
     }
 }

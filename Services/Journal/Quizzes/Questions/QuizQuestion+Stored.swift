@@ -3,12 +3,8 @@ import Postgres
 
 extension QuizQuestion {
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [QuizQuestion] {
-        try transaction.rows(
-            "select id, kind, body, options, points, ended from quiz_question where \(condition) order by place, id", as: UUID.self,
-            String.self, String.self, JSON<[Option]>.self, Int.self, Bool.self
-        ).map { id, kind, text, options, points, ended in
-            QuizQuestion(id: id, kind: Kind(rawValue: kind) ?? .essay, text: text, options: options.value, points: points, ended: ended)
-        }
+        try transaction.records(
+            "select id, kind, body, options, points, ended from quiz_question where \(condition) order by place, id", as: QuizQuestion.self)
     }
 
     /// Those of a test, in their order.
@@ -32,5 +28,13 @@ extension QuizQuestion {
                 set kind = excluded.kind, body = excluded.body, options = excluded.options, points = excluded.points
                 where quiz_question.quiz_id = excluded.quiz_id
             """)
+    }
+}
+
+extension QuizQuestion: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], kind: Kind(rawValue: row["kind"]) ?? .essay, text: row["body"],
+            options: row["options", as: JSON<[Option]>.self].value, points: row["points"], ended: row["ended"])
     }
 }

@@ -28,10 +28,21 @@ extension QuizzesPage {
     /// How many of those that are over are still listed.
     private static let most = 30
 
+    private struct Reading {
+        let quizzes: [Quiz]
+        let given: [AssignedQuiz]
+        /// By test.
+        let questionCounts: [UUID: Int]
+        /// In the order of `given`.
+        let groupTitles: [String]
+        /// How many pupils have finished, by assigned test.
+        let handedIn: [UUID: Int]
+    }
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: wrong)
         let person = visit.viewer.personID
-        let (quizzes, given, counts, groups, done) = try await database.read { tx in
+        let read = try await database.read { tx in
             let quizzes = try Quiz.of(person, in: tx)
             let workplaces = Array(try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx))
             let here = try AssignedQuiz.found("assigned_by = \(person) and school_id = any(\(workplaces))", in: tx)
@@ -44,23 +55,24 @@ extension QuizzesPage {
                 select assigned_id, count(distinct person_id) from quiz_attempt
                 where assigned_id = any(\(given.map(\.id))) and (handed_in_at is not null or ends_at <= \(visit.now)) group by assigned_id
                 """, as: UUID.self, Int.self)
-            return (
-                quizzes, given, Dictionary(counts, uniquingKeysWith: { $1 }), try given.map { try $0.title(in: tx) },
-                Dictionary(done, uniquingKeysWith: { $1 })
-            )
+            return Reading(
+                quizzes: quizzes, given: given, questionCounts: Dictionary(counts, uniquingKeysWith: { $1 }),
+                groupTitles: try given.map { try $0.title(in: tx) },
+                handedIn: Dictionary(done, uniquingKeysWith: { $1 }))
         }
+        let (quizzes, given) = (read.quizzes, read.given)
         title = visit.tr("Tests")
-        self.given = zip(given, groups).map { assigned, group in
+        self.given = zip(given, read.groupTitles).map { assigned, group in
             let state: String? =
                 assigned.isOpen(at: visit.now) ? visit.tr("open now") : assigned.opens > visit.now ? visit.tr("not open yet") : nil
-            let handedIn = visit.trn(done[assigned.id] ?? 0, "%d pupil has handed in", "%d pupils have handed in")
+            let handedIn = visit.trn(read.handedIn[assigned.id] ?? 0, "%d pupil has handed in", "%d pupils have handed in")
             return Row(
                 title: "\(assigned.quiz.title): \(group)", detail: "\(assigned.until(visit)) · \(handedIn)", address: assigned.address,
                 state: state)
         }
         hasGiven = !given.isEmpty
         self.quizzes = quizzes.map {
-            Row(title: $0.title, detail: $0.rules(questions: counts[$0.id] ?? 0, visit), address: $0.address, state: nil)
+            Row(title: $0.title, detail: $0.rules(questions: read.questionCounts[$0.id] ?? 0, visit), address: $0.address, state: nil)
         }
         isEmpty = quizzes.isEmpty
         titleField = form.field(QuizForms.quiz.title.assisted(placeholder: .tr("Photosynthesis")))

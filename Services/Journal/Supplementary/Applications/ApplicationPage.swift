@@ -28,19 +28,27 @@ struct ApplicationPage: Page {
 }
 
 extension ApplicationPage {
+    private struct Reading {
+        let child: ChildRecord
+        let application: StudyApplication
+        let group: AppliedGroup
+        let isCertificateActive: Bool
+        let mayDecide: Bool
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("application"))
-        let (record, application, group, isActive, mayDecide) = try await database.read { tx in
+        let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx),
                 let application = try StudyApplication.found("id = \(id) and person_id = \(child)", in: tx).first
             else { throw Problem.notFound }
-            return (
-                record, application, try AppliedGroup.one(application.groupID, in: tx),
-                try !ChildCertificate.of([child], in: tx).isEmpty,
-                try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed
-            )
+            return Reading(
+                child: record, application: application, group: try AppliedGroup.one(application.groupID, in: tx),
+                isCertificateActive: try !ChildCertificate.of([child], in: tx).isEmpty,
+                mayDecide: try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed)
         }
-        let isWaiting = application.state == .filed && mayDecide
+        let (record, application, group) = (read.child, read.application, read.group)
+        let isWaiting = application.state == .filed && read.mayDecide
         title = visit.tr("Application")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
@@ -59,6 +67,6 @@ extension ApplicationPage {
                 id: "withdraw", button: visit.tr("Withdraw"), heading: visit.tr("Withdraw the application?"),
                 sentence: visit.tr("You can apply again as long as the group is open."),
                 action: "/journal/children/\(child.text)/applications/\(id.text)/withdrawal", decision: visit.tr("Withdraw")) : nil
-        activation = isWaiting && !isActive ? "/journal/children/\(child.text)/certificate" : nil
+        activation = isWaiting && !read.isCertificateActive ? "/journal/children/\(child.text)/certificate" : nil
     }
 }

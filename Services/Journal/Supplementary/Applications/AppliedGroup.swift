@@ -21,10 +21,10 @@ struct AppliedGroup: Sendable, Equatable {
     let programmeID: UUID
     let programme: String
     let organisationID: UUID
-    /// Its name.
-    let organisation: String
+    /// The name of the organisation.
+    private(set) var organisation: String
     /// Whose clock decides which day it is.
-    let zone: SchoolZone
+    private(set) var zone: SchoolZone
     let ages: ClosedRange<Int>
     /// `free`, `paid` or `certificate`.
     let payment: String
@@ -37,25 +37,30 @@ struct AppliedGroup: Sendable, Equatable {
     let places: Int
 
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AppliedGroup] {
-        let rows = try transaction.rows(
+        var groups = try transaction.records(
             """
-            select g.id, g.title, p.id, p.title, p.organisation_id, p.from_age, p.until_age, p.payment,
-                p.is_published and o.is_open, g.is_open, exists (select from programme_time t where t.group_id = g.id), g.starts_on,
-                g.ends_on, g.places
+            select g.id, g.title, p.id as programme_id, p.title as programme, p.organisation_id, p.from_age, p.until_age, p.payment,
+                p.is_published and o.is_open as is_published, g.is_open,
+                exists (select from programme_time t where t.group_id = g.id) as has_times, g.starts_on, g.ends_on, g.places
             from programme_group g join programme p on p.id = g.programme_id join organisation o on o.id = p.organisation_id
             where \(condition) order by p.title, g.starts_on, g.title, g.id
-            """, as: UUID.self, String.self, UUID.self, String.self, UUID.self, Int.self, Int.self, String.self, Bool.self, Bool.self,
-            Bool.self, Day.self, Day.self, Int.self)
-        let schools = Dictionary(
-            try Directory.schools(Array(Set(rows.map(\.4))), in: transaction).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
-        return rows.map { row -> AppliedGroup in
-            let school = schools[row.4]
-            let ages = row.5...max(row.5, row.6)
-            return AppliedGroup(
-                id: row.0, title: row.1, programmeID: row.2, programme: row.3, organisationID: row.4, organisation: school?.name ?? "",
-                zone: school?.zone ?? .moscow, ages: ages, payment: row.7, isPublished: row.8, isOpen: row.9, hasTimes: row.10,
-                starts: row.11, ends: row.12, places: row.13)
+            """
+        ) { row -> AppliedGroup in
+            let youngest: Int = try row["from_age"]
+            return try AppliedGroup(
+                id: row["id"], title: row["title"], programmeID: row["programme_id"], programme: row["programme"],
+                organisationID: row["organisation_id"], organisation: "", zone: .moscow,
+                ages: youngest...max(youngest, row["until_age", as: Int.self]), payment: row["payment"], isPublished: row["is_published"],
+                isOpen: row["is_open"], hasTimes: row["has_times"], starts: row["starts_on"], ends: row["ends_on"], places: row["places"])
         }
+        let schools = Dictionary(
+            try Directory.schools(Array(Set(groups.map(\.organisationID))), in: transaction).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        for index in groups.indices {
+            guard let school = schools[groups[index].organisationID] else { continue }
+            groups[index].organisation = school.name
+            groups[index].zone = school.zone
+        }
+        return groups
     }
 
     /// By their identifiers.
@@ -79,7 +84,7 @@ struct AppliedGroup: Sendable, Equatable {
                 where m.group_id = g.id and (m.until_on is null or m.until_on >= greatest(g.starts_on, \(day))))
             from programme_group g where g.id = any(\(groups))
             """, as: UUID.self, Int.self)
-        return Dictionary(rows.map { ($0.0, $0.1) }, uniquingKeysWith: { $1 })
+        return Dictionary(rows, uniquingKeysWith: { $1 })
     }
 
     func today(at now: Date) -> Day { zone.day(of: now) }

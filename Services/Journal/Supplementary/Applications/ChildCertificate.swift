@@ -22,14 +22,9 @@ struct ChildCertificate: Sendable, Equatable {
     let codeWordHash: String?
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [ChildCertificate] {
-        try transaction.rows(
+        try transaction.records(
             "select person_id, number, full_name, born_on, presence, code_word_hash from child_certificate where \(condition)",
-            as: UUID.self, String.self, String.self, Day.self, String.self, String?.self
-        ).map {
-            ChildCertificate(
-                childID: $0.0, number: $0.1, fullName: $0.2, born: $0.3, presence: PresenceCheck(rawValue: $0.4) ?? .forbidden,
-                codeWordHash: $0.5)
-        }
+            as: ChildCertificate.self)
     }
 
     /// Those that are activated, by child.
@@ -48,5 +43,13 @@ struct ChildCertificate: Sendable, Equatable {
     /// A name or word as it sounds: without difference of case, of spaces, of е and ё.
     static func said(_ text: String) -> String {
         text.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ").replacing("ё", with: "е")
+    }
+}
+
+extension ChildCertificate: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            childID: row["person_id"], number: row["number"], fullName: row["full_name"], born: row["born_on"],
+            presence: PresenceCheck(rawValue: row["presence"]) ?? .forbidden, codeWordHash: row["code_word_hash"])
     }
 }

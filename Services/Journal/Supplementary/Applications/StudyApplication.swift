@@ -35,18 +35,12 @@ struct StudyApplication: Sendable, Equatable {
         _ condition: SQL, locked lock: Bool = false, in transaction: borrowing Transaction
     ) throws -> [StudyApplication] {
         let locking: SQL = lock ? "for update" : ""
-        return try transaction.rows(
+        return try transaction.records(
             """
             select id, group_id, organisation_id, person_id, certificate, full_name, born_on, state, by_organisation, filed_at, decided_at,
                 reason
             from study_application where \(condition) order by filed_at, id \(locking)
-            """, as: UUID.self, UUID.self, UUID.self, UUID.self, String.self, String.self, Day.self, String.self, Bool.self, Date.self,
-            Date?.self, String?.self
-        ).map {
-            StudyApplication(
-                id: $0.0, groupID: $0.1, organisationID: $0.2, childID: $0.3, certificate: $0.4, fullName: $0.5, born: $0.6,
-                state: State(rawValue: $0.7) ?? .withdrawn, isByOrganisation: $0.8, filedAt: $0.9, decidedAt: $0.10, reason: $0.11)
-        }
+            """, as: StudyApplication.self)
     }
 
     /// One that an organisation decides about; others have to wait.
@@ -65,5 +59,15 @@ struct StudyApplication: Sendable, Equatable {
             update study_application set state = \(state.rawValue), reason = \(reason), decided_by = \(person), decided_at = \(now)
             where id = \(id) and state = 'filed'
             """)
+    }
+}
+
+extension StudyApplication: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], groupID: row["group_id"], organisationID: row["organisation_id"], childID: row["person_id"],
+            certificate: row["certificate"], fullName: row["full_name"], born: row["born_on"],
+            state: State(rawValue: row["state"]) ?? .withdrawn, isByOrganisation: row["by_organisation"], filedAt: row["filed_at"],
+            decidedAt: row["decided_at"], reason: row["reason"])
     }
 }

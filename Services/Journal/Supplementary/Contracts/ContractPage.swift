@@ -35,19 +35,29 @@ struct ContractPage: Page {
 }
 
 extension ContractPage {
+    private struct Reading {
+        let child: ChildRecord
+        let contract: StudyContract
+        let group: AppliedGroup
+        /// Nil for a contract that prolongs another.
+        let application: StudyApplication?
+        let rating: ProgrammeRating?
+        let mayDecide: Bool
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
-        let (record, contract, group, application, given, mayDecide) = try await database.read { tx in
+        let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), let contract = try StudyContract.one(id, of: child, in: tx) else {
                 throw Problem.notFound
             }
-            return (
-                record, contract, try AppliedGroup.one(contract.groupID, in: tx),
-                try contract.applicationID.flatMap { try StudyApplication.found("id = \($0)", in: tx).first },
-                try ProgrammeRating.of(id, in: tx),
-                try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed
-            )
+            return Reading(
+                child: record, contract: contract, group: try AppliedGroup.one(contract.groupID, in: tx),
+                application: try contract.applicationID.flatMap { try StudyApplication.found("id = \($0)", in: tx).first },
+                rating: try ProgrammeRating.of(id, in: tx),
+                mayDecide: try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed)
         }
+        let (record, contract, group, application) = (read.child, read.contract, read.group, read.application)
         let (term, today) = (contract.term, group.today(at: visit.now))
         let state = term.state(on: today)
         let address = "/journal/children/\(child.text)/contracts/\(id.text)"
@@ -71,11 +81,11 @@ extension ContractPage {
             } else {
                 visit.tr("Prolonged by the organisation, %@", made)
             }
-        refusal = mayDecide ? Self.refusal(term.end(on: today), address, visit) : nil
-        scores = given.map { RatingScore.all($0.scores, visit) } ?? []
+        refusal = read.mayDecide ? Self.refusal(term.end(on: today), address, visit) : nil
+        scores = read.rating.map { RatingScore.all($0.scores, visit) } ?? []
         hasScores = !scores.isEmpty
         rating = "\(address)/rating"
-        mayRate = mayDecide && term.mayRate(on: today)
+        mayRate = read.mayDecide && term.mayRate(on: today)
         rateUntil = term.ratedUntil.map { visit.tr("until %@", visit.format.date($0)) } ?? ""
     }
 

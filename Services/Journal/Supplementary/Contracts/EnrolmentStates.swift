@@ -8,8 +8,8 @@ import Postgres
 /// What has become of places at organisations of supplementary education, as it is told: contracts, and applications that were refused.
 enum EnrolmentStates {
     private static let columns: SQL = """
-        select e.id, e.version, e.person_id, e.organisation_id, p.title, e.state, p.payment = 'certificate', e.starts_on, e.ends_on,
-            e.objection_until, e.changed_at
+        select e.id, e.version, e.person_id, e.organisation_id, p.title, e.state, p.payment = 'certificate' as is_certified,
+            e.starts_on, e.ends_on, e.objection_until, e.changed_at
         from (
             select id, version, person_id, organisation_id, group_id, starts_on, ends_on, objection_until,
                 coalesce(closed_at, made_at) as changed_at,
@@ -22,17 +22,46 @@ enum EnrolmentStates {
         ) e join programme_group g on g.id = e.group_id join programme p on p.id = g.programme_id
         """
 
+    /// A row of ``columns``: a contract or a rejected application.
+    private struct StoredEnrolment: Record {
+        let id: UUID
+        let version: Int64
+        let personID: UUID
+        let organisationID: UUID
+        let programme: String
+        let state: String
+        let isCertified: Bool
+        let starts: Day
+        let ends: Day
+        let objectionUntil: Day?
+        let changedAt: Date
+
+        init(row: DatabaseRow) throws {
+            id = try row["id"]
+            version = try row["version"]
+            personID = try row["person_id"]
+            organisationID = try row["organisation_id"]
+            programme = try row["title"]
+            state = try row["state"]
+            isCertified = try row["is_certified"]
+            starts = try row["starts_on"]
+            ends = try row["ends_on"]
+            objectionUntil = try row["objection_until"]
+            changedAt = try row["changed_at"]
+        }
+    }
+
     private static func states(_ condition: SQL, in transaction: borrowing Transaction) throws -> [EnrolmentChanged] {
-        let rows = try transaction.rows(
-            "\(columns) where \(condition)", as: UUID.self, Int64.self, UUID.self, UUID.self, String.self, String.self, Bool.self, Day.self,
-            Day.self, Day?.self, Date.self)
+        let rows = try transaction.records("\(columns) where \(condition)", as: StoredEnrolment.self)
         var zones: [UUID: SchoolZone] = [:]
-        for organisation in Set(rows.map(\.3)) { zones[organisation] = try Directory.zone(of: organisation, in: transaction) }
+        for organisation in Set(rows.map(\.organisationID)) { zones[organisation] = try Directory.zone(of: organisation, in: transaction) }
         return rows.compactMap { row in
-            guard let state = EnrolmentState(rawValue: row.5) else { return nil }
+            guard let state = EnrolmentState(rawValue: row.state) else { return nil }
             return EnrolmentChanged(
-                enrolmentID: row.0, version: row.1, personID: row.2, schoolID: row.3, programme: row.4, state: state, isCertified: row.6,
-                from: row.7, until: row.8, objectionUntil: row.9, at: row.10, day: (zones[row.3] ?? .moscow).day(of: row.10),
+                enrolmentID: row.id, version: row.version, personID: row.personID, schoolID: row.organisationID, programme: row.programme,
+                state: state, isCertified: row.isCertified,
+                from: row.starts, until: row.ends, objectionUntil: row.objectionUntil, at: row.changedAt,
+                day: (zones[row.organisationID] ?? .moscow).day(of: row.changedAt),
                 ended: [.rejected, .terminated, .left].contains(state))
         }
     }

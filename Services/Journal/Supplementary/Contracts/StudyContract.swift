@@ -24,21 +24,13 @@ struct StudyContract: Sendable, Equatable {
 
     /// The newest first.
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [StudyContract] {
-        try transaction.rows(
+        try transaction.records(
             """
             select c.id, c.group_id, c.organisation_id, c.person_id, c.certificate, c.full_name, c.application_id, c.starts_on, c.ends_on,
-                c.objection_until, c.closed_on, c.closed_as, c.made_at, coalesce(c.closed_by_family, false), c.reason,
-                exists (select from study_contract later where later.follows = c.id)
+                c.objection_until, c.closed_on, c.closed_as, c.made_at, coalesce(c.closed_by_family, false) as closed_by_family, c.reason,
+                exists (select from study_contract later where later.follows = c.id) as is_prolonged
             from study_contract c where \(condition) order by c.starts_on desc, c.full_name, c.id
-            """, as: UUID.self, UUID.self, UUID.self, UUID.self, String.self, String.self, UUID?.self, Day.self, Day.self, Day?.self,
-            Day?.self, String?.self, Date.self, Bool.self, String?.self, Bool.self
-        ).map {
-            StudyContract(
-                id: $0.0, groupID: $0.1, organisationID: $0.2, childID: $0.3, certificate: $0.4, fullName: $0.5, applicationID: $0.6,
-                term: StudyTerm(
-                    starts: $0.7, ends: $0.8, objectionUntil: $0.9, closedOn: $0.10, closedAs: $0.11.flatMap(StudyTerm.End.init)),
-                madeAt: $0.12, isClosedByFamily: $0.13, reason: $0.14, isProlonged: $0.15)
-        }
+            """, as: StudyContract.self)
     }
 
     /// Who learns in a group by a contract, on a day or later: he leaves it with the contract alone.
@@ -50,5 +42,17 @@ struct StudyContract: Sendable, Equatable {
 
     static func one(_ id: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> StudyContract? {
         try found("c.id = \(id) and c.person_id = \(child)", in: transaction).first
+    }
+}
+
+extension StudyContract: Record {
+    init(row: DatabaseRow) throws {
+        let term = try StudyTerm(
+            starts: row["starts_on"], ends: row["ends_on"], objectionUntil: row["objection_until"], closedOn: row["closed_on"],
+            closedAs: row["closed_as", as: String?.self].flatMap(StudyTerm.End.init))
+        try self.init(
+            id: row["id"], groupID: row["group_id"], organisationID: row["organisation_id"], childID: row["person_id"],
+            certificate: row["certificate"], fullName: row["full_name"], applicationID: row["application_id"], term: term,
+            madeAt: row["made_at"], isClosedByFamily: row["closed_by_family"], reason: row["reason"], isProlonged: row["is_prolonged"])
     }
 }

@@ -19,16 +19,11 @@ struct Organisation: Sendable, Equatable, Identifiable {
     var page: String { "/journal/organisations/\(id.text)" }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Organisation] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, about, address, latitude, longitude, phone, site, municipality, is_open from organisation
             where \(condition) order by id
-            """, as: UUID.self, String.self, String.self, Double?.self, Double?.self, String.self, String.self, String.self, Bool.self
-        ).map {
-            Organisation(
-                id: $0.0, about: $0.1, address: $0.2, place: Coordinates($0.3, $0.4), phone: $0.5, site: $0.6, municipality: $0.7,
-                isOpen: $0.8)
-        }
+            """, as: Organisation.self)
     }
 
     /// Those that families find.
@@ -110,5 +105,14 @@ extension Organisation {
                 return Found(organisation: one, name: name, kilometres: kilometres)
             }.sorted { ($0.kilometres ?? .infinity, $0.name) < ($1.kilometres ?? .infinity, $1.name) }
         }
+    }
+}
+
+extension Organisation: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], about: row["about"], address: row["address"],
+            place: Coordinates(row["latitude", as: Double?.self], row["longitude", as: Double?.self]), phone: row["phone"],
+            site: row["site"], municipality: row["municipality"], isOpen: row["is_open"])
     }
 }

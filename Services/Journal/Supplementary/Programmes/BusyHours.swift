@@ -21,7 +21,7 @@ struct BusyHours: Sendable {
     private static let days = 14
 
     static func of(_ child: UUID, on today: Day, in transaction: borrowing Transaction) throws -> BusyHours {
-        var hours = try transaction.rows(
+        var hours = try transaction.records(
             """
             select t.group_id, t.weekday, t.starts_at, t.ends_at, p.title
             from programme_time t join programme_group g on g.id = t.group_id join programme p on p.id = g.programme_id
@@ -29,8 +29,12 @@ struct BusyHours: Sendable {
                 select from study_group_member m
                 where m.group_id = g.id and m.person_id = \(child) and (m.until_on is null or m.until_on >= \(today)))
             order by t.weekday, t.starts_at
-            """, as: UUID.self, Int.self, TimeOfDay.self, TimeOfDay.self, String.self
-        ).map { Hour(group: $0.0, weekday: $0.1, starts: $0.2, ends: $0.3, what: $0.4) }
+            """
+        ) { row in
+            try Hour(
+                group: row["group_id", as: UUID.self], weekday: row["weekday"], starts: row["starts_at"], ends: row["ends_at"],
+                what: row["title"])
+        }
         if let pupil = try Directory.child(child, in: transaction), let schoolClass = pupil.classID, !pupil.hasLeft {
             let timetable = try SchoolTimetable.of(school: pupil.schoolID, only: schoolClass, in: transaction)
             let own = try OwnGroups.of([child], in: transaction)

@@ -28,10 +28,11 @@ struct ConvenientAddress: Sendable, Equatable {
     let name: String
 
     static func of(_ guardian: UUID, in transaction: borrowing Transaction) throws -> ConvenientAddress? {
-        try transaction.first(
-            "select latitude, longitude, place from convenient_address where guardian_id = \(guardian)", as: Double.self, Double.self,
-            String.self
-        ).flatMap { row in Coordinates(row.0, row.1).map { ConvenientAddress(place: $0, name: row.2) } }
+        try transaction.record("select latitude, longitude, place from convenient_address where guardian_id = \(guardian)") { row in
+            try Coordinates(row["latitude", as: Double.self], row["longitude", as: Double.self]).map {
+                try ConvenientAddress(place: $0, name: row["place"])
+            }
+        }.flatMap(\.self)
     }
 
     /// - Parameter address: nil when he has none any more.

@@ -21,17 +21,27 @@ struct NavigatorChildPage: Page {
 }
 
 extension NavigatorChildPage {
+    private struct Reading {
+        let child: ChildRecord
+        let born: Day?
+        let near: ConvenientAddress?
+        /// The open organisations that have coordinates.
+        let organisations: [Organisation]
+        let names: [UUID: String]
+    }
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let (record, born, near, open, names) = try await database.read { tx in
+        let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let open = try Organisation.open(in: tx).filter { $0.place != nil }
-            return (
-                record, try NavigatorChild.born(child, in: tx), try ConvenientAddress.of(visit.viewer.personID, in: tx), open,
-                try Organisation.names(of: open.map(\.id), in: tx)
-            )
+            return Reading(
+                child: record, born: try NavigatorChild.born(child, in: tx), near: try ConvenientAddress.of(visit.viewer.personID, in: tx),
+                organisations: open,
+                names: try Organisation.names(of: open.map(\.id), in: tx))
         }
+        let (record, near, open) = (read.child, read.near, read.organisations)
         title = visit.tr("For the search")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
@@ -39,12 +49,12 @@ extension NavigatorChildPage {
         back = "/journal/programmes?child=\(child.text)"
         let here = open.first { $0.place == near?.place }
         let places = open.map { one -> (value: UUID?, title: String) in
-            (one.id, [names[one.id] ?? "", one.address].filter { !$0.isEmpty }.joined(separator: ", "))
+            (one.id, [read.names[one.id] ?? "", one.address].filter { !$0.isEmpty }.joined(separator: ", "))
         }.sorted { $0.title < $1.title }
         let inputs = NavigatorChildForm.inputs
         let elsewhere = here == nil ? near?.place : nil
         fields = [
-            form.field(inputs.born, born), form.field(inputs.near, here?.id, among: places, blank: visit.tr("Not given")),
+            form.field(inputs.born, read.born), form.field(inputs.near, here?.id, among: places, blank: visit.tr("Not given")),
             form.field(inputs.place, elsewhere),
         ]
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil

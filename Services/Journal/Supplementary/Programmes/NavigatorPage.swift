@@ -48,19 +48,29 @@ extension NavigatorPage {
     /// How many programmes the pages before have shown.
     static let after = Input.whole("after", in: 0...10_000)
 
+    private struct Reading {
+        let chosen: ChosenChild
+        let form: SearchFields
+        let found: [ProgrammeSearch.Found]
+        let programmes: [UUID: Programme]
+        let groups: [ProgrammeGroup]
+        let organisationNames: [UUID: String]
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let after = visit.query(Self.after) ?? 0
-        let (chosen, form, found, programmes, groups, names) = try await database.read { tx in
+        let read = try await database.read { tx in
             let chosen = try ChosenChild(visit, page: "/journal/programmes", in: tx)
             let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
             let form = SearchFields(visit, born: chosen.born, near: chosen.address, municipalities: municipalities)
             let found = try form.search.run(on: visit.today, after: after, limit: Self.most + 1, in: tx)
             let programmes = try Programme.all(found.map(\.id), in: tx)
-            return (
-                chosen, form, found, programmes, try ProgrammeGroup.of(found.map(\.id), on: visit.today, in: tx),
-                try Organisation.names(of: programmes.values.map(\.organisationID), in: tx)
-            )
+            return Reading(
+                chosen: chosen, form: form, found: found, programmes: programmes,
+                groups: try ProgrammeGroup.of(found.map(\.id), on: visit.today, in: tx),
+                organisationNames: try Organisation.names(of: programmes.values.map(\.organisationID), in: tx))
         }
+        let (chosen, form, found) = (read.chosen, read.form, read.found)
         title = visit.tr("Navigator of supplementary education")
         accent = chosen.accent
         kids = chosen.kids
@@ -74,13 +84,13 @@ extension NavigatorPage {
         line = form.line
         fields = form.fields
         isNarrowed = form.isNarrowed
-        let offered = Dictionary(grouping: groups.filter { $0.isOffered(on: visit.today) }, by: \.programmeID)
+        let offered = Dictionary(grouping: read.groups.filter { $0.isOffered(on: visit.today) }, by: \.programmeID)
         self.programmes = found.prefix(Self.most).compactMap { one -> Row? in
-            guard let programme = programmes[one.id] else { return nil }
+            guard let programme = read.programmes[one.id] else { return nil }
             let groups = offered[one.id] ?? []
             let free = groups.map(\.free).reduce(0, +)
             return Row(
-                id: programme.id, title: programme.title, organisation: names[programme.organisationID] ?? "",
+                id: programme.id, title: programme.title, organisation: read.organisationNames[programme.organisationID] ?? "",
                 detail: "\(ProgrammeWords.ages(programme.ages, visit)) · \(ProgrammeWords.price(programme, visit))",
                 times: groups.prefix(3).map { ProgrammeWords.times($0.times, visit) }.joined(separator: "; "),
                 places: ProgrammeWords.places(free, visit), isFull: free == 0,

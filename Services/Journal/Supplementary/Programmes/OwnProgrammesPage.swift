@@ -34,25 +34,35 @@ struct OwnProgrammesPage: Page {
 }
 
 extension OwnProgrammesPage {
+    private struct Reading {
+        let organisation: Organisation
+        let name: String
+        let programmes: [Programme]
+        let groups: [ProgrammeGroup]
+        /// How many applications wait for a decision.
+        let waiting: Int
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
-        let (organisation, name, programmes, groups, applications) = try await database.read { tx in
+        let read = try await database.read { tx in
             let programmes = try Programme.of(school, in: tx)
-            return (
-                try Organisation.of(school, in: tx), try Organisation.names(of: [school], in: tx)[school] ?? "", programmes,
-                try ProgrammeGroup.of(programmes.map(\.id), on: visit.today, in: tx),
-                try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx).count
-            )
+            return Reading(
+                organisation: try Organisation.of(school, in: tx), name: try Organisation.names(of: [school], in: tx)[school] ?? "",
+                programmes: programmes,
+                groups: try ProgrammeGroup.of(programmes.map(\.id), on: visit.today, in: tx),
+                waiting: try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx).count)
         }
+        let (organisation, programmes) = (read.organisation, read.programmes)
         title = visit.tr("Programmes of supplementary education")
-        self.name = name
+        name = read.name
         describe = "/journal/schools/\(school.text)/organisation"
-        self.applications = "/journal/schools/\(school.text)/applications"
-        waiting = applications == 0 ? nil : visit.trn(applications, "%d application waits", "%d applications wait")
+        applications = "/journal/schools/\(school.text)/applications"
+        waiting = read.waiting == 0 ? nil : visit.trn(read.waiting, "%d application waits", "%d applications wait")
         adding = "/journal/schools/\(school.text)/new-programme"
         page = organisation.isOpen ? organisation.page : nil
         warning = organisation.isOpen ? nil : visit.tr("Families do not see the organisation yet. Write about it, and open it to them.")
-        let offered = Dictionary(grouping: groups.filter { $0.isOffered(on: visit.today) }, by: \.programmeID)
+        let offered = Dictionary(grouping: read.groups.filter { $0.isOffered(on: visit.today) }, by: \.programmeID)
         self.programmes = programmes.map { programme -> Row in
             let open = offered[programme.id] ?? []
             let state: String? =

@@ -55,18 +55,11 @@ struct Programme: Sendable, Equatable, Identifiable {
     var desk: String { "/journal/schools/\(organisationID.text)/programmes/\(id.text)" }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Programme] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, organisation_id, title, direction, about, from_age, until_age, payment, price, is_published, special_needs
             from programme where \(condition) order by title, id
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, Int.self, Int.self, String.self, Money.self, Bool.self,
-            Bool.self
-        ).map { row -> Programme in
-            let (direction, payment) = (Direction(rawValue: row.3) ?? .social, Payment(rawValue: row.7) ?? .paid)
-            return Programme(
-                id: row.0, organisationID: row.1, title: row.2, direction: direction, about: row.4, ages: row.5...row.6, payment: payment,
-                price: row.8, isPublished: row.9, takesSpecialNeeds: row.10)
-        }
+            """, as: Programme.self)
     }
 
     static func all(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Programme] {
@@ -94,5 +87,15 @@ struct Programme: Sendable, Equatable, Identifiable {
     /// How old somebody is on a day, in whole years (DO-3).
     static func age(on day: Day, born: Day) -> Int {
         day.year - born.year - ((day.month, day.day) < (born.month, born.day) ? 1 : 0)
+    }
+}
+
+extension Programme: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], organisationID: row["organisation_id"], title: row["title"],
+            direction: Direction(rawValue: row["direction"]) ?? .social, about: row["about"],
+            ages: row["from_age", as: Int.self]...row["until_age", as: Int.self], payment: Payment(rawValue: row["payment"]) ?? .paid,
+            price: row["price"], isPublished: row["is_published"], takesSpecialNeeds: row["special_needs"])
     }
 }

@@ -45,22 +45,27 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     }
 
     private static func found(_ condition: SQL, on day: Day, in transaction: borrowing Transaction) throws -> [ProgrammeGroup] {
-        let rows = try transaction.rows(
+        var groups = try transaction.records(
             """
-            select g.id, g.programme_id, g.title, g.starts_on, g.ends_on, g.places, g.is_open, \(taken(on: day))
+            select g.id, g.programme_id, g.title, g.starts_on, g.ends_on, g.places, g.is_open, \(taken(on: day)) as taken
             from programme_group g where \(condition) order by g.starts_on, g.title, g.id
-            """, as: UUID.self, UUID.self, String.self, Day.self, Day.self, Int.self, Bool.self, Int.self)
-        let times = Dictionary(
-            grouping: try transaction.rows(
-                """
-                select group_id, weekday, starts_at, ends_at from programme_time where group_id = any(\(rows.map(\.0)))
-                order by weekday, starts_at
-                """, as: UUID.self, Int.self, TimeOfDay.self, TimeOfDay.self), by: \.0)
-        return rows.map { row in
-            ProgrammeGroup(
-                id: row.0, programmeID: row.1, title: row.2, starts: row.3, ends: row.4, places: row.5, isOpen: row.6,
-                times: (times[row.0] ?? []).map { Time(weekday: $0.1, starts: $0.2, ends: $0.3) }, taken: row.7)
+            """
+        ) { row in
+            try ProgrammeGroup(
+                id: row["id"], programmeID: row["programme_id"], title: row["title"], starts: row["starts_on"], ends: row["ends_on"],
+                places: row["places"], isOpen: row["is_open"], taken: row["taken"])
         }
+        let times = try transaction.records(
+            """
+            select group_id, weekday, starts_at, ends_at from programme_time where group_id = any(\(groups.map(\.id)))
+            order by weekday, starts_at
+            """
+        ) { row -> (groupID: UUID, time: Time) in
+            try (row["group_id"], Time(weekday: row["weekday"], starts: row["starts_at"], ends: row["ends_at"]))
+        }
+        let byGroup = Dictionary(grouping: times, by: \.groupID)
+        for index in groups.indices { groups[index].times = byGroup[groups[index].id]?.map(\.time) ?? [] }
+        return groups
     }
 
     /// Those of some programmes, the earliest first, with the places that are taken on a day.

@@ -43,40 +43,52 @@ struct ProgrammePage: Page {
 }
 
 extension ProgrammePage {
+    private struct Reading {
+        let programme: Programme
+        let organisation: Organisation
+        let organisationName: String
+        let groups: [ProgrammeGroup]
+        let chosen: ChosenChild
+        /// Nil when no child is chosen.
+        let busy: BusyHours?
+        let mean: MeanRating?
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let id = try visit.uuid("programme")
-        let (programme, organisation, name, groups, chosen, busy, mean) = try await database.read { tx in
+        let read = try await database.read { tx in
             guard let programme = try Programme.all([id], in: tx)[id], programme.isPublished else { throw Problem.notFound }
             let organisation = try Organisation.of(programme.organisationID, in: tx)
             guard organisation.isOpen else { throw Problem.notFound }
             let chosen = try ChosenChild(visit, page: programme.page, in: tx)
-            return (
-                programme, organisation, try Organisation.names(of: [organisation.id], in: tx)[organisation.id] ?? "",
-                try ProgrammeGroup.of([id], on: visit.today, in: tx), chosen,
-                try chosen.id.map { try BusyHours.of($0, on: visit.today, in: tx) },
-                try MeanRating.of(id, visit, in: tx)
-            )
+            return Reading(
+                programme: programme, organisation: organisation,
+                organisationName: try Organisation.names(of: [organisation.id], in: tx)[organisation.id] ?? "",
+                groups: try ProgrammeGroup.of([id], on: visit.today, in: tx), chosen: chosen,
+                busy: try chosen.id.map { try BusyHours.of($0, on: visit.today, in: tx) },
+                mean: try MeanRating.of(id, visit, in: tx))
         }
+        let (programme, organisation, chosen) = (read.programme, read.organisation, read.chosen)
         title = programme.title
         accent = chosen.accent
         kids = chosen.kids
         back = "/journal/programmes\(chosen.query)"
-        self.organisation = name
+        self.organisation = read.organisationName
         organisationAddress = organisation.page + chosen.query
         about = programme.about.split(whereSeparator: \.isNewline).map(String.init)
         let far = chosen.address.flatMap { from in organisation.place.map { from.place.kilometres(to: $0) } }
         let place = [
             organisation.address, far.map { visit.tr("%@ from your convenient address", ProgrammeWords.distance($0, visit)) } ?? "",
         ]
-        let said: [(String, String)] = [
+        let said: [(name: String, value: String)] = [
             (visit.tr("Direction"), visit.tr(programme.direction.english)),
             (visit.tr("For whom"), ProgrammeWords.ages(programme.ages, visit)),
             (visit.tr("Payment"), ProgrammeWords.price(programme, visit)),
             (visit.tr("Where"), place.filter { !$0.isEmpty }.joined(separator: ", ")),
             (visit.tr("Special needs"), programme.takesSpecialNeeds ? visit.tr("for children with special needs too") : ""),
         ]
-        facts = said.filter { !$0.1.isEmpty }.map { Fact(name: $0.0, value: $0.1) }
-        self.groups = groups.filter { $0.ends >= visit.today }.map { group -> Group in
+        facts = said.filter { !$0.value.isEmpty }.map { Fact(name: $0.name, value: $0.value) }
+        self.groups = read.groups.filter { $0.ends >= visit.today }.map { group -> Group in
             let unsuitable = chosen.born.flatMap {
                 ProgrammeWords.unsuitable(programme.ages, age: Programme.age(on: group.firstDay(on: visit.today), born: $0), visit)
             }
@@ -86,10 +98,10 @@ extension ProgrammePage {
                 times: ProgrammeWords.times(group.times, visit),
                 places: group.isOpen ? ProgrammeWords.places(group.free, visit) : visit.tr("nobody new is taken now"),
                 isFull: !group.isOpen || group.free == 0, unsuitable: unsuitable,
-                clash: busy?.clash(with: group, visit),
+                clash: read.busy?.clash(with: group, visit),
                 apply: isOffered ? chosen.id.map { "\(programme.page)/apply?group=\(group.id.text)&child=\($0.text)" } : nil)
         }
         hasGroups = !self.groups.isEmpty
-        self.mean = mean
+        self.mean = read.mean
     }
 }

@@ -52,7 +52,7 @@ struct ProgrammeSearch: Sendable, Equatable {
                 """
         }
         let kilometres = Coordinates.kilometres(from: near)
-        return try transaction.rows(
+        return try transaction.records(
             """
             select p.id, \(kilometres) as kilometres
             from programme p join organisation o on o.id = p.organisation_id
@@ -65,8 +65,8 @@ struct ProgrammeSearch: Sendable, Equatable {
                 and (\(within)::int8 is null or \(kilometres) <= \(within))
                 and exists (select from programme_group g where g.programme_id = p.id and \(group(on: today)))
             order by kilometres nulls last, p.title, p.id offset \(after) limit \(limit)
-            """, as: UUID.self, Double?.self
-        ).map { Found(id: $0.0, kilometres: $0.1) }
+            """
+        ) { row in try Found(id: row["id"], kilometres: row["kilometres"]) }
     }
 
     /// Whether the group that a statement calls `g`, of the programme `p`, has what is wanted.

@@ -24,15 +24,9 @@ struct ProgrammeRating: Sendable, Equatable {
 
     let scores: [Parameter: Int]
 
-    private static func scores(_ row: (Int, Int, Int, Int)) -> [Parameter: Int] {
-        [.content: row.0, .teacher: row.1, .conditions: row.2, .results: row.3]
-    }
-
     static func of(_ contract: UUID, in transaction: borrowing Transaction) throws -> ProgrammeRating? {
-        try transaction.first(
-            "select content, teacher, conditions, results from programme_rating where contract_id = \(contract)",
-            as: Int.self, Int.self, Int.self, Int.self
-        ).map { ProgrammeRating(scores: scores($0)) }
+        try transaction.record(
+            "select content, teacher, conditions, results from programme_rating where contract_id = \(contract)", as: ProgrammeRating.self)
     }
 
     func save(
@@ -52,17 +46,27 @@ struct ProgrammeRating: Sendable, Equatable {
     /// What other families read of a programme: the mean of what each child's family has said last, and how many did; nil while fewer
     /// than ``fewest`` have.
     static func mean(of programme: UUID, in transaction: borrowing Transaction) throws -> (rating: ProgrammeRating, families: Int)? {
-        let counted = try transaction.first(
+        let counted = try transaction.record(
             """
-            select count(*), coalesce(round(avg(content)), 0)::bigint, coalesce(round(avg(teacher)), 0)::bigint,
-                coalesce(round(avg(conditions)), 0)::bigint, coalesce(round(avg(results)), 0)::bigint
+            select count(*) as families, coalesce(round(avg(content)), 0)::bigint as content,
+                coalesce(round(avg(teacher)), 0)::bigint as teacher, coalesce(round(avg(conditions)), 0)::bigint as conditions,
+                coalesce(round(avg(results)), 0)::bigint as results
             from (
                 select distinct on (person_id) content, teacher, conditions, results from programme_rating
                 where programme_id = \(programme) order by person_id, rated_at desc
             ) latest
-            """, as: Int.self, Int.self, Int.self, Int.self, Int.self)
-        guard let row = counted, row.0 >= fewest else { return nil }
-        return (ProgrammeRating(scores: scores((row.1, row.2, row.3, row.4))), row.0)
+            """
+        ) { row in try (rating: ProgrammeRating(row: row), families: row["families", as: Int.self]) }
+        guard let counted, counted.families >= fewest else { return nil }
+        return counted
+    }
+}
+
+extension ProgrammeRating: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(scores: [
+            .content: row["content"], .teacher: row["teacher"], .conditions: row["conditions"], .results: row["results"],
+        ])
     }
 }
 
