@@ -86,7 +86,8 @@ extension ClassGroupsPage {
         size = visit.trn(read.pupils.count, "%d pupil", "%d pupils")
         let at = read.classes.firstIndex { $0.id == schoolClass } ?? 0
         func address(_ index: Int) -> String? {
-            read.classes.indices.contains(index) && read.mayManage ? "/journal/classes/\(read.classes[index].id.text)/groups" : nil
+            read.classes.indices.contains(index) && read.mayManage
+                ? Routes.address("/journal/classes/{class}/groups", read.classes[index].id) : nil
         }
         classes = Pager(
             visit.tr("Classes"), read.record.name.text, before: address(at - 1), visit.tr("The class before"), after: address(at + 1),
@@ -102,8 +103,8 @@ extension ClassGroupsPage {
         divisions = read.divisions.enumerated().map { index, division in
             Self.division(division, index, read, form.ifSent(placed == division.subject))
         }
-        place = "/journal/classes/\(schoolClass.text)/groups"
-        divide = "/journal/classes/\(schoolClass.text)/divisions"
+        place = Routes.address("/journal/classes/{class}/groups", schoolClass)
+        divide = Routes.address("/journal/classes/{class}/divisions", schoolClass)
         dividing = read.mayManage ? Self.dividing(read, form.ifSent(isDividing)) : []
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = wrong?["form"]
@@ -137,7 +138,7 @@ extension ClassGroupsPage {
                 let teachers = read.names(of: (read.teachers[group.id] ?? []).map(\.personID))
                 return Column(
                     title: group.title, size: division.places.values.count { $0.contains(group.id) },
-                    address: read.open.contains(group.id) ? "/journal/groups/\(group.id.text)" : nil,
+                    address: read.open.contains(group.id) ? Routes.address("/journal/groups/{group}", group.id) : nil,
                     teachers: teachers.isEmpty ? nil : teachers,
                     pupils: names { $0.contains(group.id) })
             }, rows: rows,

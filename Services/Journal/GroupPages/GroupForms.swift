@@ -56,7 +56,7 @@ struct GroupForms {
         } catch DivideClass.Refused.alreadyDivided {
             throw FieldErrors(inputs.subject, visit.tr("The class is divided for this subject already."))
         }
-        return .seeOther("/journal/classes/\(schoolClass.text)/groups?saved=1")
+        return .seeOther(Routes.address("/journal/classes/{class}/groups", schoolClass, query: ["saved": 1]))
     }
 
     func place(_ visit: Visit) async throws -> Answer {
@@ -86,7 +86,7 @@ struct GroupForms {
         } catch PlacePupils.Refused.noTeacherHere {
             throw FieldErrors(["form": visit.tr("Choose a teacher of the school.")])
         }
-        return .seeOther("/journal/classes/\(schoolClass.text)/groups?saved=1")
+        return .seeOther(Routes.address("/journal/classes/{class}/groups", schoolClass, query: ["saved": 1]))
     }
 
     // MARK: - Merged classes, clubs and courses
@@ -105,14 +105,14 @@ struct GroupForms {
             }
             try FormTokens.note(reader.form, made: id, as: "group", visit, in: tx)
         }
-        return .seeOther("/journal/groups/\(id.text)")
+        return .seeOther(Routes.address("/journal/groups/{group}", id))
     }
 
     func rename(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
         let title = try await visit.formReader().read(GroupInputs.title)
         try await change(group.schoolID) { try StudyGroups.rename(group.id, title, in: $0) }
-        return .seeOther("/journal/groups/\(group.id.text)?saved=1")
+        return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1]))
     }
 
     func close(_ visit: Visit) async throws -> Answer {
@@ -140,7 +140,7 @@ struct GroupForms {
                 try GroupStates.changed([group.id], in: tx)
             }
         }
-        return .seeOther("/journal/groups/\(group.id.text)?saved=1")
+        return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1]))
     }
 
     func dismiss(_ visit: Visit) async throws -> Answer {
@@ -152,7 +152,7 @@ struct GroupForms {
                 try GroupStates.changed([group.id], in: tx)
             }
         }
-        return .seeOther("/journal/groups/\(group.id.text)?saved=1")
+        return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1]))
     }
 
     /// Pupils join a group that names its members one by one.
@@ -175,8 +175,7 @@ struct GroupForms {
             }
             if isChanged { try GroupStates.changed([group.id], in: tx) }
         }
-        let home = reader[inputs.home].map { "&class=\($0.text)" } ?? ""
-        return .seeOther("/journal/groups/\(group.id.text)?saved=1\(home)")
+        return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1, "class": reader[inputs.home]]))
     }
 
     func leave(_ visit: Visit) async throws -> Answer {
@@ -187,6 +186,6 @@ struct GroupForms {
             guard !contracted.contains(person) else { throw Self.learnsByContract }
             if try GroupPeople.leave(person, group.id, from: visit.today, in: tx) { try GroupStates.changed([group.id], in: tx) }
         }
-        return .seeOther("/journal/groups/\(group.id.text)?saved=1")
+        return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1]))
     }
 }

@@ -66,7 +66,6 @@ extension GroupPage {
         let home = joining.reader?[inputs.home] ?? visit.query(GroupInputs.offeredClass)
         let read = try await database.read { tx in try Reading(group, visit.viewer, visit.today, home: home, in: tx) }
         let record = read.record
-        let address = "/journal/groups/\(group.text)"
         title = record.kind == .wholeClass ? read.classes[group]?.name.text ?? record.title : record.title
         let homes = record.classIDs.compactMap { read.classes[$0]?.name }.sorted().map(\.text).joined(separator: ", ")
         detail = [
@@ -78,11 +77,13 @@ extension GroupPage {
             return from.map { visit.tr("since %@", visit.format.date($0, thisYear: visit.today.year)) }
         }
         func leaving(_ person: UUID, _ name: String, subject: String? = nil) -> Confirmation {
-            let ending = subject.map { "?subject=\($0.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" } ?? ""
+            let action =
+                subject.map { Routes.address("/journal/groups/{group}/teachers/{person}/end", group, person, query: ["subject": $0]) }
+                ?? Routes.address("/journal/groups/{group}/pupils/{person}/end", group, person)
             return Confirmation(
                 id: "leave-\(person.text)", button: visit.tr("Take out"), heading: name,
                 sentence: visit.tr("From today he is in the group no more; what was stays to be read."),
-                action: "\(address)/\(subject == nil ? "pupils" : "teachers")/\(person.text)/end\(ending)",
+                action: action,
                 decision: visit.tr("Take out of the group"))
         }
         teachers = read.teachers.filter { $0.isThere(on: read.day) }.map { teacher in
@@ -102,7 +103,8 @@ extension GroupPage {
                 name: name,
                 detail: [pupil.className?.text, stay.flatMap { since($0.from, $0.until) }].compactMap(\.self).joined(separator: " · "),
                 // Of another school's child nobody here writes remarks.
-                remarks: read.mayWrite && pupil.schoolID == record.schoolID ? "/journal/children/\(pupil.id.text)/remarks" : nil,
+                remarks: read.mayWrite && pupil.schoolID == record.schoolID
+                    ? Routes.address("/journal/children/{child}/remarks", pupil.id) : nil,
                 leaving: read.mayManage && isListed && !read.contracted.contains(pupil.id) ? leaving(pupil.id, name) : nil)
         }
         hasPupils = !pupils.isEmpty
@@ -110,9 +112,11 @@ extension GroupPage {
             Person(name: read.people[$0.personID]?.name.listed ?? "…", detail: since($0.from, $0.until) ?? "", remarks: nil, leaving: nil)
         }
         hasPast = !past.isEmpty
-        journal = ClubLessons.kinds.contains(record.kind) && read.mayWrite ? "\(address)/journal" : nil
-        places = record.kind == .subgroup && read.mayManage ? record.classIDs.first.map { "/journal/classes/\($0.text)/groups" } : nil
-        self.address = address
+        journal = ClubLessons.kinds.contains(record.kind) && read.mayWrite ? Routes.address("/journal/groups/{group}/journal", group) : nil
+        places =
+            record.kind == .subgroup && read.mayManage
+            ? record.classIDs.first.map { Routes.address("/journal/classes/{class}/groups", $0) } : nil
+        address = Routes.address("/journal/groups/{group}", group)
         mayManage = read.mayManage
         naming = read.staff.isEmpty ? [] : Self.naming(read, form.ifSent(visit.path.hasSuffix("/teachers")))
         hasNaming = !naming.isEmpty
@@ -120,7 +124,11 @@ extension GroupPage {
             read.mayManage && isListed
             ? LinkRow(
                 visit.tr("Classes"),
-                read.choosable.map { .init($0.name.text, "\(address)?class=\($0.id.text)#add", isCurrent: $0.id == home) }) : nil
+                read.choosable.map {
+                    .init(
+                        $0.name.text, Routes.address("/journal/groups/{group}", group, query: ["class": $0.id], fragment: "add"),
+                        isCurrent: $0.id == home)
+                }) : nil
         self.home = home?.text ?? ""
         let ticked = Set(joining.reader?[inputs.pupils] ?? [])
         boxes = read.candidates.map {
@@ -137,7 +145,8 @@ extension GroupPage {
             mayRename && !read.isOfProgramme
             ? Confirmation(
                 id: "close", button: visit.tr("Close the group"), heading: record.title,
-                sentence: visit.tr("Nobody learns or teaches there from today; what was stays to be read."), action: "\(address)/end",
+                sentence: visit.tr("Nobody learns or teaches there from today; what was stays to be read."),
+                action: Routes.address("/journal/groups/{group}/end", group),
                 decision: visit.tr("Close the group")) : nil
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }

@@ -90,7 +90,8 @@ extension GroupsPage {
                     .joined(separator: " · "),
                 trouble: isClass
                     ? read.troubles[group.id].map { visit.trn($0, "%d pupil has no place", "%d pupils have no place") } : nil,
-                address: isClass ? "/journal/classes/\(group.id.text)/groups" : "/journal/groups/\(group.id.text)")
+                address: isClass
+                    ? Routes.address("/journal/classes/{class}/groups", group.id) : Routes.address("/journal/groups/{group}", group.id))
         }
         func part(_ id: String, _ title: String, _ kinds: Set<GroupKind>) -> Part? {
             let groups = read.groups.filter { kinds.contains($0.kind) }
@@ -106,7 +107,8 @@ extension GroupsPage {
             let (inputs, form) = (GroupInputs.founding, sent.ifSent(school.id == sentTo))
             let chosen = Set(form.reader?[inputs.classes] ?? [])
             return Founding(
-                address: "/journal/schools/\(school.id.text)/groups", programmes: "/journal/schools/\(school.id.text)/programmes",
+                address: Routes.address("/journal/schools/{school}/groups", school.id),
+                programmes: Routes.address("/journal/schools/{school}/programmes", school.id),
                 formID: form.text(inputs.token, UUID.v7(at: visit.now)),
                 school: read.managed.count > 1 ? school.name : nil,
                 kind: form.field(inputs.kind, id: "kind-\(school.id.text)"), name: form.field(inputs.title, id: "title-\(school.id.text)"),

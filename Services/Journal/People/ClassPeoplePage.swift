@@ -60,7 +60,8 @@ extension ClassPeoplePage {
                 visit.tr("Children"),
                 read.siblings.map {
                     .init(
-                        $0.name?.given ?? $0.pupilCode, "/journal/children/\($0.id.text)/people", isCurrent: $0.id == child,
+                        $0.name?.given ?? $0.pupilCode, Routes.address("/journal/children/{child}/people", $0.id),
+                        isCurrent: $0.id == child,
                         note: $0.className?.description, accent: $0.accent)
                 })
         teachers = read.teachings.people.map { person, subjects, isClassTeacher in

@@ -60,9 +60,9 @@ struct CourseOffer: Sendable, Equatable {
     static let longestAbout = 1000
     static let most = 500
 
-    var address: String { "/journal/course-offers/\(id.text)" }
+    var address: String { Routes.address("/journal/course-offers/{offer}", id) }
     /// Where a pupil chooses it.
-    var choosing: String { "/journal/courses/\(id.text)" }
+    var choosing: String { Routes.address("/journal/courses/{offer}", id) }
 
     func isOpen(at now: Date) -> Bool { !hasEnded && opens <= now && now < closes }
 

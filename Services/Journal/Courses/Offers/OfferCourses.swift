@@ -41,7 +41,7 @@ struct OfferCourses {
                     values (\(UUID.derived(from: id, "period \(place)")), \(id), \(days.lowerBound), \(days.upperBound))
                     """)
             }
-            return "/journal/course-offers/\(id.text)"
+            return Routes.address("/journal/course-offers/{offer}", id)
         }
         return .seeOther(address)
     }
@@ -64,9 +64,9 @@ struct OfferCourses {
                 try CourseGroup(offer: known, period: period).handOver(to: offer.teacher, on: visit.today, in: tx)
             }
             try SettleCourses(school: known.schoolID).run(at: visit.now, in: tx, outbox: outbox)
-            return known.address
+            return Routes.address("/journal/course-offers/{offer}", known.id, query: ["saved": 1])
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(address)
     }
 
     /// Whoever has signed up goes to his second choice, as when there are too few.

@@ -78,7 +78,8 @@ extension OfferPage {
             ? nil
             : Confirmation(
                 id: "withdraw", button: visit.tr("Take the course back"), heading: offer.title,
-                sentence: visit.tr("Whoever has signed up goes to his second choice if there is room."), action: "\(address)/withdrawal",
+                sentence: visit.tr("Whoever has signed up goes to his second choice if there is room."),
+                action: Routes.address("/journal/course-offers/{offer}/withdrawal", offer.id),
                 decision: visit.tr("Take the course back"))
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
@@ -98,6 +99,6 @@ extension OfferPage {
             id: period.id.text, title: period.text(visit),
             numbers: visit.tr("%@ of %@ places are taken; at least %@ pupils are needed.", list.taken, list.largest, offer.smallest),
             waiting: list.waiting == 0 ? nil : visit.trn(list.waiting, "%d waits", "%d wait"),
-            group: period.groupID.map { "/journal/groups/\($0.text)" }, rows: rows, isEmpty: rows.isEmpty)
+            group: period.groupID.map { Routes.address("/journal/groups/{group}", $0) }, rows: rows, isEmpty: rows.isEmpty)
     }
 }

@@ -60,7 +60,7 @@ extension OffersPage {
         makings = schools.map { school in
             Making(
                 button: schools.count > 1 ? "\(visit.tr("New course")): \(school.name)" : visit.tr("New course"),
-                address: "/journal/schools/\(school.id.text)/course-offers")
+                address: Routes.address("/journal/schools/{school}/course-offers", school.id))
         }
         let rows = offers.map { offer in
             let (taken, waiting) = counts[offer.id] ?? (0, 0)
@@ -94,7 +94,7 @@ extension NewOfferPage {
         let form = try await FormRenderer(for: visit, errors: wrong)
         let staff = try await database.read { try OfferCourses.staff(of: school, in: $0) }
         title = visit.tr("New course")
-        address = "/journal/schools/\(school.text)/course-offers"
+        address = Routes.address("/journal/schools/{school}/course-offers", school)
         fields = OfferForm.inputs.fields(form, nil, staff: staff)
     }
 }

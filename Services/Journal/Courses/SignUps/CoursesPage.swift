@@ -104,7 +104,8 @@ extension CoursesPage {
             withdrawal: mayLeave
                 ? Confirmation(
                     id: "leave-\(offer.id.text)", button: visit.tr("Take my choice back"), heading: offer.title,
-                    sentence: visit.tr("Your place goes to the next who waits."), action: "\(offer.choosing)/withdrawal",
+                    sentence: visit.tr("Your place goes to the next who waits."),
+                    action: Routes.address("/journal/courses/{offer}/withdrawal", offer.id),
                     decision: visit.tr("Take my choice back")) : nil)
     }
 

@@ -139,7 +139,9 @@ struct AchievementForms {
             try tx.execute("delete from achievement where id = \(id) and person_id = \(child) and (\(isStaff) or confirmed_at is null)")
             return try Achievement.one(id, of: child, in: tx) != nil
         }
-        return isLocked ? Self.page(of: child, id, .locked) : .seeOther("/journal/children/\(child.text)/portfolio?done=removed")
+        return isLocked
+            ? Self.page(of: child, id, .locked)
+            : .seeOther(Routes.address("/journal/children/{child}/portfolio", child, query: ["done": "removed"]))
     }
 
     /// A teacher agrees with everything that stands there, as he has read it.
@@ -162,8 +164,9 @@ struct AchievementForms {
         }
         // Back to the list from which it was pressed.
         switch (reader[AchievementInputs.confirming.from], schoolClass) {
-        case (.schoolClass, let schoolClass?): return .seeOther("/journal/classes/\(schoolClass.text)/achievements?done=\(done.rawValue)")
-        case (.teacher, _): return .seeOther("/journal/achievements?done=\(done.rawValue)")
+        case (.schoolClass, let schoolClass?):
+            return .seeOther(Routes.address("/journal/classes/{class}/achievements", schoolClass, query: ["done": done.rawValue]))
+        case (.teacher, _): return .seeOther(Routes.address("/journal/achievements", query: ["done": done.rawValue]))
         default: return Self.page(of: child, id, done)
         }
     }
@@ -189,10 +192,13 @@ struct AchievementForms {
     }
 
     private static func page(of child: UUID, _ id: UUID, _ done: PortfolioDone) -> Answer {
-        .seeOther("/journal/children/\(child.text)/achievements/\(id.text)?done=\(done.rawValue)")
+        .seeOther(Routes.address("/journal/children/{child}/achievements/{achievement}", child, id, query: ["done": done.rawValue]))
     }
 
     private static func portfolio(of child: UUID, _ section: UUID, _ done: PortfolioDone) -> Answer {
-        .seeOther("/journal/children/\(child.text)/portfolio?done=\(done.rawValue)&open=\(section.text)#section-\(section.text)")
+        .seeOther(
+            Routes.address(
+                "/journal/children/{child}/portfolio", child, query: ["done": done.rawValue, "open": section],
+                fragment: "section-\(section.text)"))
     }
 }

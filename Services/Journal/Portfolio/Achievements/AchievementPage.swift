@@ -76,11 +76,12 @@ extension AchievementPage {
                 powers: try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx))
         }
         let (achievement, section) = (read.achievement, read.section)
-        let address = "/journal/children/\(child.text)/achievements/\(id.text)"
+        let address = Routes.address("/journal/children/{child}/achievements/{achievement}", child, id)
         title = achievement.title
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
-        portfolio = "/journal/children/\(child.text)/portfolio?open=\(section.id.text)#section-\(section.id.text)"
+        portfolio = Routes.address(
+            "/journal/children/{child}/portfolio", child, query: ["open": section.id], fragment: "section-\(section.id.text)")
         kind = section.title
         detail = PortfolioWords.detail(achievement, visit)
         tag = PortfolioWords.tag(achievement, visit)
@@ -106,7 +107,9 @@ extension AchievementPage {
         decision =
             isStaff && achievement.isUnconfirmed
             ? Decision(
-                confirmation: "\(address)/confirmation", version: achievement.version, returning: "\(address)/return",
+                confirmation: Routes.address("/journal/children/{child}/achievements/{achievement}/confirmation", child, id),
+                version: achievement.version,
+                returning: Routes.address("/journal/children/{child}/achievements/{achievement}/return", child, id),
                 reason: form.ifSent(isReturned).field(AchievementInputs.reason))
             : nil
         let mayCorrect = mayChange && (isStaff || !achievement.isConfirmed)
@@ -120,7 +123,9 @@ extension AchievementPage {
             mayCorrect
             ? Confirmation(
                 id: "remove", button: visit.tr("Delete"), heading: visit.tr("Delete this achievement?"),
-                sentence: visit.tr("Its files are deleted, too."), action: "\(address)/withdrawal", decision: visit.tr("Delete"))
+                sentence: visit.tr("Its files are deleted, too."),
+                action: Routes.address("/journal/children/{child}/achievements/{achievement}/withdrawal", child, id),
+                decision: visit.tr("Delete"))
             : nil
     }
 

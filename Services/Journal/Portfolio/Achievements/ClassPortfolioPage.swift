@@ -26,7 +26,7 @@ struct WaitingAchievement: Encodable, Sendable, Equatable {
     ) {
         self.name = name
         title = achievement.title
-        let address = "/journal/children/\(achievement.personID.text)/achievements/\(achievement.id.text)"
+        let address = Routes.address("/journal/children/{child}/achievements/{achievement}", achievement.personID, achievement.id)
         self.address = address
         kind = section.title
         detail = PortfolioWords.detail(achievement, visit)
@@ -99,10 +99,11 @@ extension ClassPortfolioPage {
         hasWaiting = !waiting.isEmpty
         pupils = children.map {
             Row(
-                name: $0.listedName, points: visit.points(rating.points(of: $0.id)), address: "/journal/children/\($0.id.text)/portfolio")
+                name: $0.listedName, points: visit.points(rating.points(of: $0.id)),
+                address: Routes.address("/journal/children/{child}/portfolio", $0.id))
         }
         hasPupils = !pupils.isEmpty
-        settings = read.maySetPoints ? "/journal/schools/\(record.schoolID.text)/portfolio-points" : nil
+        settings = read.maySetPoints ? Routes.address("/journal/schools/{school}/portfolio-points", record.schoolID) : nil
     }
 
     /// How many achievements of a class wait for its teacher.

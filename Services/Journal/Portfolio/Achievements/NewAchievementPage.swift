@@ -38,10 +38,15 @@ extension NewAchievementPage {
         title = visit.tr("Add an achievement")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
-        portfolio = "/journal/children/\(child.text)/portfolio"
-        let address = "/journal/children/\(child.text)/new-achievement"
+        portfolio = Routes.address("/journal/children/{child}/portfolio", child)
+        let address = Routes.address("/journal/children/{child}/new-achievement", child)
         types = LinkRow(
-            visit.tr("Type"), sections.map { .init($0.title, "\(address)?section=\($0.id.text)", isCurrent: $0.id == chosen.id) })
+            visit.tr("Type"),
+            sections.map {
+                .init(
+                    $0.title, Routes.address("/journal/children/{child}/new-achievement", child, query: ["section": $0.id]),
+                    isCurrent: $0.id == chosen.id)
+            })
         type = chosen.title
         fields = AchievementFields(address: address, chosen, teachers: teachers, form)
         waits = !isStaff

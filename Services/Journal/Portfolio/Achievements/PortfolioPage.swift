@@ -80,19 +80,20 @@ extension PortfolioPage {
         classAverage = read.rating.average(of: read.pupils).map { Average.weight($0, visit.language) }
         studies = read.studies
         hasStudies = !studies.isEmpty
-        marks = "/journal/children/\(child.text)/results"
+        marks = Routes.address("/journal/children/{child}/results", child)
         let own = read.rating.achievements[child] ?? []
         let shown = read.rating.sections.filter { section in
             section.schoolID == read.child.schoolID && section.isOpen || own.contains { $0.sectionID == section.id }
         }
         let mayAdd = read.powers.may(.addAchievements, child) && !read.child.hasLeft
-        let addition = mayAdd ? "/journal/children/\(child.text)/new-achievement" : nil
-        self.addition = addition
+        addition = mayAdd ? Routes.address("/journal/children/{child}/new-achievement", child) : nil
         let counted = own.count(where: \.isConfirmed)
         let isStaff = read.powers.may(.enterLessons, child)
         sections = shown.map { section in
             PortfolioSection(
-                section, own.filter { $0.sectionID == section.id }, among: counted, addition: section.isOpen ? addition : nil,
+                section, own.filter { $0.sectionID == section.id }, among: counted,
+                addition: section.isOpen && mayAdd
+                    ? Routes.address("/journal/children/{child}/new-achievement", child, query: ["section": section.id]) : nil,
                 mayChange: mayAdd, isStaff: isStaff, visit)
         }
         areas = sections.compactMap(\.area)
@@ -152,7 +153,7 @@ extension PortfolioSection {
         columns = section.rounds.map(\.title)
         rows = achievements.map { one in
             Row(
-                title: one.title, address: "/journal/children/\(one.personID.text)/achievements/\(one.id.text)",
+                title: one.title, address: Routes.address("/journal/children/{child}/achievements/{achievement}", one.personID, one.id),
                 tag: PortfolioWords.tag(one, visit),
                 cells: section.rounds.indices.map { index in
                     RoundCell(
@@ -163,7 +164,7 @@ extension PortfolioSection {
         sums = section.rounds.indices.map { index in achievements.reduce(0) { $0 + $1.points(in: section, round: index + 1) } }
         let total = sums.reduce(0, +)
         self.total = total
-        self.addition = addition.map { "\($0)?section=\(section.id.text)" }
+        self.addition = addition
         let works = achievements.count(where: \.isConfirmed)
         let count = visit.trn(works, "%d achievement", "%d achievements")
         guard works > 0, all > 0 else {

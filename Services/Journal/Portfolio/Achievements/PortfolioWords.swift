@@ -101,7 +101,8 @@ extension RoundCell {
         change = Change(
             id: "round-\(achievement.id.text)-\(number)", shown: result == nil ? "+" : sign, isEmpty: result == nil,
             words: "\(round.title): \(words)", heading: "\(achievement.title): \(round.title)",
-            address: "/journal/children/\(achievement.personID.text)/achievements/\(achievement.id.text)/rounds/\(number)",
+            address: Routes.address(
+                "/journal/children/{child}/achievements/{achievement}/rounds/{number}", achievement.personID, achievement.id, number),
             choices: choices + (result == nil ? [] : [Choice(value: "", title: visit.tr("Delete"))]))
     }
 }

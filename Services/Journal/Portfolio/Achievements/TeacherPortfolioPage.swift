@@ -76,11 +76,13 @@ extension TeacherPortfolioPage {
             return Row(
                 title: one.title, name: Self.name(child), detail: parts.filter { !$0.isEmpty }.joined(separator: " · "),
                 address: read.powers.may(.seePortfolio, one.personID)
-                    ? "/journal/children/\(one.personID.text)/achievements/\(one.id.text)" : nil)
+                    ? Routes.address("/journal/children/{child}/achievements/{achievement}", one.personID, one.id) : nil)
         }
         isEmpty = rows.isEmpty
         count = visit.trn(rows.count, "%d achievement", "%d achievements")
-        settings = read.schools.map { Settings(title: $0.name, address: "/journal/schools/\($0.id.text)/portfolio-points") }
+        settings = read.schools.map {
+            Settings(title: $0.name, address: Routes.address("/journal/schools/{school}/portfolio-points", $0.id))
+        }
     }
 
     /// `Белова Маша, 7 «Б»`.

@@ -45,7 +45,8 @@ struct PointsForm {
             for one in sections { try one.save(in: tx) }
             return section.id
         }
-        return .seeOther("/journal/schools/\(school.text)/portfolio-points?saved=1#section-\(id.text)")
+        return .seeOther(
+            Routes.address("/journal/schools/{school}/portfolio-points", school, query: ["saved": 1], fragment: "section-\(id.text)"))
     }
 
     /// - Parameter used: the last round in which somebody has a result: it must stay.

@@ -47,7 +47,7 @@ extension PointsPage {
         }
         title = visit.tr("Points of the portfolio")
         schoolName = record.name
-        address = "/journal/schools/\(school.text)/portfolio-points"
+        address = Routes.address("/journal/schools/{school}/portfolio-points", school)
         saved = visit.isAsked(.saved) ? visit.tr("Saved. All sums are counted by it now.") : nil
         let asked = form.reader?[PointsForm.inputs.section]
         forms = sections.map { SectionForm($0, form.ifSent($0.id == asked)) } + [SectionForm(nil, form.ifSent(asked == nil))]

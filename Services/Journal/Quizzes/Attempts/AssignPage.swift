@@ -56,11 +56,11 @@ extension AssignPage {
         }
         title = quiz.title
         self.quiz = quiz.address
-        let address = "\(quiz.address)/groups"
-        self.address = address
+        address = Routes.address("/journal/quizzes/{quiz}/groups", quiz.id)
         groups = all.map {
             Group(
-                title: $0.title, subject: $0.subject, address: "\(address)?group=\($0.id.text)&subject=\(LessonsPage.encoded($0.subject))")
+                title: $0.title, subject: $0.subject,
+                address: Routes.address("/journal/quizzes/{quiz}/groups", quiz.id, query: ["group": $0.id, "subject": $0.subject]))
         }
         hasGroups = !all.isEmpty
         isChosen = chosen != nil

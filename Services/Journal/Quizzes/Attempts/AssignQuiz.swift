@@ -49,9 +49,9 @@ struct AssignQuiz {
             if given == 1, !isForAll {
                 try tx.execute("insert into assigned_quiz_pupil (assigned_id, person_id) select \(id), unnest(\(pupils))")
             }
-            return quiz.address
+            return Routes.address("/journal/quizzes/{quiz}", quiz.id, query: ["given": 1])
         }
-        return .seeOther(address + "?given=1")
+        return .seeOther(address)
     }
 
     func change(_ visit: Visit) async throws -> Answer {
@@ -59,9 +59,9 @@ struct AssignQuiz {
         let address = try await database.transaction { tx -> String in
             let assigned = try AssignedQuiz.named(visit, in: tx)
             try Self.move(assigned.id, of: assigned.quiz, to: period, at: visit.now, in: tx)
-            return assigned.address
+            return Routes.address("/journal/quiz-results/{assigned}", assigned.id, query: ["saved": 1])
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(address)
     }
 
     /// Attempts that are open end no later than the test does.

@@ -25,7 +25,7 @@ struct AssignedQuiz: Sendable, Equatable {
     let lessonID: UUID?
     let workPlace: Int?
 
-    var address: String { "/journal/quiz-results/\(id.text)" }
+    var address: String { Routes.address("/journal/quiz-results/{assigned}", id) }
 
     func isOpen(at now: Date) -> Bool { opens <= now && now < closes }
 

@@ -81,7 +81,7 @@ extension AttemptPage {
         let isShown = !isOpen && assigned.revealsAnswers(at: visit.now)
         title = assigned.quiz.title
         subject = assigned.subject
-        address = "/journal/attempts/\(attempt.id.text)"
+        address = Routes.address("/journal/attempts/{attempt}", attempt.id)
         self.isOpen = isOpen
         until = AssignedQuiz.until(attempt.ends, visit)
         left = isOpen && assigned.quiz.minutes != nil ? Int(attempt.ends.timeIntervalSince(visit.now).rounded(.up)) + 1 : nil

@@ -21,7 +21,7 @@ struct CheckAnswers {
 
     func save(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let address = try await database.transaction { tx -> String in
+        let assignedID = try await database.transaction { tx -> UUID in
             let results = try QuizResults(try AssignedQuiz.named(visit, in: tx), on: visit.today, at: visit.now, in: tx)
             var wrong = FieldErrors()
             var given: [(score: QuizScore, pupil: UUID, question: UUID, points: Int)] = []
@@ -44,16 +44,16 @@ struct CheckAnswers {
                     on conflict (attempt_id, question_id) do update set points = excluded.points, checked_by = excluded.checked_by
                     """)
             }
-            return results.assigned.address
+            return results.assigned.id
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(Routes.address("/journal/quiz-results/{assigned}", assignedID, query: ["saved": 1]))
     }
 
     /// BY-18: whoever lost his connection or was ill tries again, and why is remembered.
     func allowMore(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let (reason, person) = (try reader.read(Self.reason), reader[Self.person])
-        let address = try await database.transaction { tx -> String in
+        let assignedID = try await database.transaction { tx -> UUID in
             let assigned = try AssignedQuiz.named(visit, in: tx)
             guard let pupil = try assigned.pupils(on: visit.today, in: tx).first(where: { $0.id == person }) else {
                 throw Problem.notFound
@@ -66,8 +66,8 @@ struct CheckAnswers {
                 insert into quiz_extra_attempt (id, assigned_id, person_id, reason, given_by, given_at)
                 values (\(id), \(assigned.id), \(pupil.id), \(reason), \(visit.viewer.personID), \(visit.now)) on conflict (id) do nothing
                 """)
-            return assigned.address
+            return assigned.id
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(Routes.address("/journal/quiz-results/{assigned}", assignedID, query: ["saved": 1]))
     }
 }

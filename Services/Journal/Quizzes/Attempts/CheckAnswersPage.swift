@@ -44,7 +44,7 @@ extension CheckAnswersPage {
         let assigned = results.assigned
         title = assigned.quiz.title
         self.results = assigned.address
-        address = "\(assigned.address)/answers"
+        address = Routes.address("/journal/quiz-results/{assigned}/answers", assigned.id)
         pupil = chosen == nil ? nil : lines.first?.pupil.listedName
         rows = results.questions.flatMap { question in
             lines.compactMap { line -> Row? in
@@ -60,7 +60,7 @@ extension CheckAnswersPage {
             }
         }
         isEmpty = rows.isEmpty
-        extra = chosen == nil ? nil : "\(assigned.address)/attempts"
+        extra = chosen == nil ? nil : Routes.address("/journal/quiz-results/{assigned}/attempts", assigned.id)
         person = chosen?.text ?? ""
         reason = form.field(CheckAnswers.reason)
     }

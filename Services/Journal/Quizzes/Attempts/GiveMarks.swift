@@ -28,16 +28,16 @@ struct GiveMarks {
     }
 
     private func give(_ reader: FormReader, _ visit: Visit) async throws -> Answer {
-        let address = try await database.transaction { tx -> String in
+        let assignedID = try await database.transaction { tx -> UUID in
             let assigned = try Self.lock(visit, in: tx)
             try Self.save(reader, assigned, try assigned.pupils(on: visit.today, in: tx), visit, in: tx)
-            return assigned.address
+            return assigned.id
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(Routes.address("/journal/quiz-results/{assigned}", assignedID, query: ["saved": 1]))
     }
 
     private func write(_ reader: FormReader, _ visit: Visit) async throws -> Answer {
-        let address = try await database.transaction { [outbox] tx -> String in
+        let assignedID = try await database.transaction { [outbox] tx -> UUID in
             let assigned = try Self.lock(visit, in: tx)
             let results = try QuizResults(assigned, on: visit.today, at: visit.now, in: tx)
             try Self.save(reader, assigned, results.lines.map(\.pupil), visit, in: tx)
@@ -63,7 +63,7 @@ struct GiveMarks {
                     mark.value.isEmpty
                     ? CellEntry.empty : CellEntry(mark: mark.value, comment: line.best?.text, attendance: .present, lateMinutes: nil)
             }
-            guard !cells.isEmpty else { return assigned.address }
+            guard !cells.isEmpty else { return assigned.id }
             // A control work weighs what one does; whoever has changed that since in the gradebook is right.
             let work =
                 assigned.workPlace.flatMap { written?.works[$0] }
@@ -77,9 +77,9 @@ struct GiveMarks {
             try tx.execute(
                 "update quiz_mark set written = value where assigned_id = \(assigned.id) and person_id = any(\(Array(cells.keys)))")
             try tx.execute("update assigned_quiz set lesson_id = \(key.lessonID), work_place = \(place) where id = \(assigned.id)")
-            return assigned.address
+            return assigned.id
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(Routes.address("/journal/quiz-results/{assigned}", assignedID, query: ["saved": 1]))
     }
 
     static func name(_ visit: Visit, in transaction: borrowing Transaction) throws -> String {

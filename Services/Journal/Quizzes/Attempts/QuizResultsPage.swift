@@ -97,7 +97,8 @@ extension QuizResultsPage {
             // The first grade has no marks.
             let proposal = line.pupil.className?.grade == 1 ? nil : line.best?.proposal
             return Row(
-                number: index + 1, name: line.pupil.listedName, address: "\(assigned.address)/answers?pupil=\(line.pupil.id.text)",
+                number: index + 1, name: line.pupil.listedName,
+                address: Routes.address("/journal/quiz-results/{assigned}/answers", assigned.id, query: ["pupil": line.pupil.id]),
                 hasAttempt: line.best != nil, cells: results.questions.map { Self.cell($0, line.best) }, sum: line.best?.text ?? "",
                 state: Self.state(line, visit), field: input.name, value: form.text(input, line.mark?.value ?? proposal),
                 error: form.errors[input], isWrong: form.errors[input] != nil)
@@ -105,7 +106,7 @@ extension QuizResultsPage {
         unread =
             results.unread == 0
             ? nil : visit.trn(results.unread, "%d answer waits for you to read it", "%d answers wait for you to read them")
-        reading = "\(assigned.address)/answers"
+        reading = Routes.address("/journal/quiz-results/{assigned}/answers", assigned.id)
         scale = WorkPoints.steps.map { visit.tr("%@ from %@", $0.mark, "\($0.from)\u{A0}%") }.joined(separator: ", ")
         let choices = (places?.lessons ?? []).map { key in
             (key.dayAndNumber, "\(visit.format.date(key.day)), \(visit.format.weekday(key.day)), \(visit.tr("lesson")) \(key.number)")
@@ -121,7 +122,7 @@ extension QuizResultsPage {
             : Confirmation(
                 id: "withdraw", button: visit.tr("Take back"), heading: visit.tr("Take this test back?"),
                 sentence: visit.tr("Nobody has begun it. It leaves the pupils' pages; the questions stay."),
-                action: "\(assigned.address)/withdrawal", decision: visit.tr("Take back"))
+                action: Routes.address("/journal/quiz-results/{assigned}/withdrawal", assigned.id), decision: visit.tr("Take back"))
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm =
             rows.contains(where: \.isWrong)

@@ -57,7 +57,7 @@ struct TakeQuiz {
                 """)
             return attempt
         }
-        return .seeOther("/journal/attempts/\(attempt.text)")
+        return .seeOther(Routes.address("/journal/attempts/{attempt}", attempt))
     }
 
     /// The attempt that a path names; somebody else's is none.
@@ -94,7 +94,7 @@ struct TakeQuiz {
             try tx.execute("update quiz_attempt set handed_in_at = \(visit.now) where id = \(attempt.id)")
             return true
         }
-        return .seeOther(visit.path + (isDone ? "" : "?missing=1"))
+        return .seeOther(Routes.address("/journal/attempts/{attempt}", try visit.uuid("attempt"), query: ["missing": isDone ? nil : "1"]))
     }
 
     /// Two pages of one attempt write one after the other.

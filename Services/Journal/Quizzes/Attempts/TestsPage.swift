@@ -73,7 +73,7 @@ extension TestsPage {
                 button: !mayBegin
                     ? nil
                     : isWriting ? visit.tr("Continue the test") : own.isEmpty ? visit.tr("Begin the test") : visit.tr("Try once more"),
-                address: "/journal/tests/\(assigned.id.text)/attempts", number: (own.last?.number ?? 0) + 1,
+                address: Routes.address("/journal/tests/{assigned}/attempts", assigned.id), number: (own.last?.number ?? 0) + 1,
                 state: own.isEmpty || isWriting ? nil : visit.tr("Handed in: the result is with the teacher."),
                 mark: marks[assigned.id].map { MarkCell($0) })
         }
@@ -84,7 +84,8 @@ extension TestsPage {
             return Row(
                 title: assigned.quiz.title, detail: "\(assigned.subject) · \(visit.format.date(visit.zone.day(of: assigned.closes)))",
                 rules: "",
-                button: isShown ? visit.tr("Read the answers") : nil, address: "/journal/attempts/\(last.id.text)", number: last.number,
+                button: isShown ? visit.tr("Read the answers") : nil, address: Routes.address("/journal/attempts/{attempt}", last.id),
+                number: last.number,
                 state: assigned.answersToCome(visit), mark: marks[assigned.id].map { MarkCell($0) })
         }
         hasPast = !past.isEmpty

@@ -20,7 +20,7 @@ extension QuestionListPage {
         let quiz = try await database.read { try Quiz.named(visit, in: $0) }
         title = quiz.title
         self.quiz = quiz.address
-        address = "\(quiz.address)/list"
+        address = Routes.address("/journal/quizzes/{quiz}/list", quiz.id)
         text = form.field(QuizForms.list.text)
         file = form.field(QuizForms.list.file)
     }

@@ -39,7 +39,9 @@ extension QuestionPage {
         title = question == nil ? visit.tr("New question") : visit.tr("Question")
         name = quiz.title
         self.quiz = quiz.address
-        address = question.map { "\(quiz.address)/questions/\($0.id.text)" } ?? "\(quiz.address)/questions"
+        address =
+            question.map { Routes.address("/journal/quizzes/{quiz}/questions/{question}", quiz.id, $0.id) }
+            ?? Routes.address("/journal/quizzes/{quiz}/questions", quiz.id)
         let inputs = QuizForms.question
         kind = form.field(inputs.kind, question?.kind)
         text = form.field(inputs.text, question?.text)
@@ -57,7 +59,8 @@ extension QuestionPage {
             Confirmation(
                 id: "remove", button: visit.tr("Take out"), heading: visit.tr("Take this question out?"),
                 sentence: visit.tr("Whoever has answered it keeps the answer and its points."),
-                action: "\(quiz.address)/questions/\($0.id.text)/withdrawal", decision: visit.tr("Take out"))
+                action: Routes.address("/journal/quizzes/{quiz}/questions/{question}/withdrawal", quiz.id, $0.id),
+                decision: visit.tr("Take out"))
         }
     }
 

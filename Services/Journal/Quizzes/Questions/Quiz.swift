@@ -45,7 +45,7 @@ struct Quiz: Sendable, Equatable {
         return .anySchool
     }
 
-    var address: String { "/journal/quizzes/\(id.text)" }
+    var address: String { Routes.address("/journal/quizzes/{quiz}", id) }
 
     /// `10 вопросов · 2 попытки · 20 минут`.
     func rules(questions: Int, _ visit: Visit) -> String {

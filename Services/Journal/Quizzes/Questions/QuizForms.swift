@@ -24,26 +24,26 @@ struct QuizForms {
         let id = reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: person, "quiz \(title) \($0)") } ?? .v7(at: visit.now)
         try await database.execute(
             "insert into quiz (id, title, made_by, made_at) values (\(id), \(title), \(person), \(visit.now)) on conflict (id) do nothing")
-        return .seeOther("/journal/quizzes/\(id.text)")
+        return .seeOther(Routes.address("/journal/quizzes/{quiz}", id))
     }
 
     func change(_ visit: Visit) async throws -> Answer {
         let (title, asked, attempts, minutes) = try await visit.formReader()
             .read(Self.quiz.title, Self.quiz.asked, Self.quiz.attempts, Self.quiz.minutes)
-        let address = try await database.transaction { tx -> String in
+        let quizID = try await database.transaction { tx -> UUID in
             let quiz = try Quiz.named(visit, in: tx)
             try tx.execute(
                 """
                 update quiz set title = \(title), asked = \(asked), attempts = \(attempts), minutes = \(minutes) where id = \(quiz.id)
                 """)
-            return quiz.address
+            return quiz.id
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(Routes.address("/journal/quizzes/{quiz}", quizID, query: ["saved": 1]))
     }
 
     func saveQuestion(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let address = try await database.transaction { tx -> String in
+        let quizID = try await database.transaction { tx -> UUID in
             let quiz = try Quiz.named(visit, in: tx)
             let known = try QuestionPage.question(of: quiz, visit, in: tx)
             // Another question written into the form after Back takes no place of the one before.
@@ -51,9 +51,9 @@ struct QuizForms {
             let new = reader.form["once"].flatMap { $0.isEmpty ? nil : UUID.derived(from: quiz.id, "question \(text) \($0)") }
             let id = known?.id ?? new ?? .v7(at: visit.now)
             try Self.readQuestion(id, known, reader).save(in: quiz.id, tx)
-            return quiz.address
+            return quiz.id
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(Routes.address("/journal/quizzes/{quiz}", quizID, query: ["saved": 1]))
     }
 
     private static func readQuestion(_ id: UUID, _ known: QuizQuestion?, _ reader: FormReader) throws -> QuizQuestion {
@@ -83,12 +83,12 @@ struct QuizForms {
 
     func removeQuestion(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("question")
-        let address = try await database.transaction { tx -> String in
+        let quizID = try await database.transaction { tx -> UUID in
             let quiz = try Quiz.named(visit, in: tx)
             try tx.execute("update quiz_question set ended = true where id = \(id) and quiz_id = \(quiz.id)")
-            return quiz.address
+            return quiz.id
         }
-        return .seeOther(address)
+        return .seeOther(Routes.address("/journal/quizzes/{quiz}", quizID))
     }
 
     /// Questions from a list: what was pasted, and the file if there is one. A list with something in it that cannot be read adds nothing.
@@ -112,7 +112,7 @@ struct QuizForms {
         guard !list.questions.isEmpty else { throw FieldErrors(Self.list.text, visit.tr("There is no question in it.")) }
         let once = reader.form["once"].flatMap { $0.isEmpty ? nil : $0 }
         let questions = list.questions
-        let address = try await database.transaction { tx -> String in
+        let quizID = try await database.transaction { tx -> UUID in
             let quiz = try Quiz.named(visit, in: tx)
             let ids = questions.enumerated().map { place, question in
                 once.map { UUID.derived(from: quiz.id, "question \(question.text) \($0) \(place)") } ?? question.id
@@ -123,8 +123,8 @@ struct QuizForms {
                 try QuizQuestion(id: id, kind: question.kind, text: question.text, options: question.options, points: question.points)
                     .save(in: quiz.id, tx)
             }
-            return quiz.address
+            return quiz.id
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(Routes.address("/journal/quizzes/{quiz}", quizID, query: ["saved": 1]))
     }
 }

@@ -45,7 +45,7 @@ extension QuizPage {
             let right = question.kind == .essay ? visit.tr("the teacher reads it") : visit.tr("right: %@", question.rightWords)
             return Question(
                 number: index + 1, text: question.text, detail: "\(right) · \(worth)",
-                address: "\(quiz.address)/questions/\(question.id.text)")
+                address: Routes.address("/journal/quizzes/{quiz}/questions/{question}", quiz.id, question.id))
         }
         isEmpty = questions.isEmpty
         self.given = zip(given, groups).map { assigned, group in

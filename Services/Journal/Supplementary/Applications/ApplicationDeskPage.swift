@@ -52,7 +52,6 @@ extension ApplicationDeskPage {
                 Set(try ChildCertificate.of(applications.map(\.childID), in: tx).keys)
             )
         }
-        let here = "/journal/schools/\(school.text)/applications"
         title = visit.tr("Applications")
         name = record.name
         tabs = OrganisationTabs.row(school, current: .applications, visit)
@@ -68,12 +67,13 @@ extension ApplicationDeskPage {
                 id: one.id.text, name: one.fullName, certificate: one.certificate, age: visit.trn(age, "%d year", "%d years"),
                 group: "\(group.programme), \(group.title)", filed: visit.format.date(group.today(at: one.filedAt)),
                 inactive: active.contains(one.childID) ? nil : .wait(visit.tr("certificate not activated")),
-                confirmation: "\(here)/\(one.id.text)/confirmation", rejection: "\(here)/\(one.id.text)/rejection",
+                confirmation: Routes.address("/journal/schools/{school}/applications/{application}/confirmation", school, one.id),
+                rejection: Routes.address("/journal/schools/{school}/applications/{application}/rejection", school, one.id),
                 reason: form.ifSent(isWrong).field(DecideApplications.reason, label: visit.tr("Why not"), id: "reason-\(one.id.text)"),
                 isOpen: isWrong)
         }
         hasRows = !rows.isEmpty
-        address = "\(here)/enrolment"
+        address = Routes.address("/journal/schools/{school}/applications/enrolment", school)
         let open = groups.filter { $0.isPublished && $0.isOpen && $0.hasTimes && $0.ends >= $0.today(at: visit.now) }
         let (inputs, enrolling) = (DecideApplications.enrolment, form.ifSent(rejected == nil))
         group = open.isEmpty ? nil : enrolling.field(inputs.group, among: open.map { ($0.id, "\($0.programme), \($0.title)") })
@@ -87,17 +87,19 @@ extension ApplicationDeskPage {
 }
 
 /// From an organisation's applications to its contracts and back.
-enum OrganisationTabs: String, CaseIterable {
-    case applications
-    case contracts = "study-contracts"
+enum OrganisationTabs {
+    case applications, contracts
 
     static func row(_ school: UUID, current: OrganisationTabs, _ visit: Visit) -> LinkRow {
         LinkRow(
             visit.tr("Enrolment"),
-            allCases.map {
+            [
                 .init(
-                    $0 == .applications ? visit.tr("Applications") : visit.tr("Contracts"),
-                    "/journal/schools/\(school.text)/\($0.rawValue)", isCurrent: $0 == current)
-            })
+                    visit.tr("Applications"), Routes.address("/journal/schools/{school}/applications", school),
+                    isCurrent: current == .applications),
+                .init(
+                    visit.tr("Contracts"), Routes.address("/journal/schools/{school}/study-contracts", school),
+                    isCurrent: current == .contracts),
+            ])
     }
 }

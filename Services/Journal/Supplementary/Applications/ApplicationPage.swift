@@ -66,7 +66,8 @@ extension ApplicationPage {
             ? Confirmation(
                 id: "withdraw", button: visit.tr("Withdraw"), heading: visit.tr("Withdraw the application?"),
                 sentence: visit.tr("You can apply again as long as the group is open."),
-                action: "/journal/children/\(child.text)/applications/\(id.text)/withdrawal", decision: visit.tr("Withdraw")) : nil
-        activation = isWaiting && !read.isCertificateActive ? "/journal/children/\(child.text)/certificate" : nil
+                action: Routes.address("/journal/children/{child}/applications/{application}/withdrawal", child, id),
+                decision: visit.tr("Withdraw")) : nil
+        activation = isWaiting && !read.isCertificateActive ? Routes.address("/journal/children/{child}/certificate", child) : nil
     }
 }

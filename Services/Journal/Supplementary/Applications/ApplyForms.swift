@@ -61,8 +61,8 @@ struct ApplyForms {
             try application.decide(.withdrawn, by: visit.viewer.personID, at: visit.now, in: tx)
             return .withdrawn
         }
-        return .seeOther(
-            "/journal/children/\(child.text)/applications/\(id.text)?done=\(state == .withdrawn ? "withdrawn" : "decided")")
+        let done = state == .withdrawn ? "withdrawn" : "decided"
+        return .seeOther(Routes.address("/journal/children/{child}/applications/{application}", child, id, query: ["done": done]))
     }
 
     static func errors(_ refusal: AppliedGroup.Refusal, _ group: AppliedGroup, _ visit: Visit) -> FieldErrors {

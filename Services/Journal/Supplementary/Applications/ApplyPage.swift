@@ -58,22 +58,22 @@ extension ApplyPage {
         }
         let first = read.groups[0]
         let chosen = form.sentOrLinked(inputs.group)
-        let here = "/journal/programmes/\(programme.text)/apply"
         title = visit.tr("Application for a programme")
         self.programme = first.programme
-        description = "/journal/programmes/\(programme.text)"
+        description = Routes.address("/journal/programmes/{programme}", programme)
         organisation = first.organisation
-        let sameGroup = chosen.map { "&group=\($0.text)" } ?? ""
         func link(_ child: ChildRecord) -> LinkRow.Link {
             LinkRow.Link(
-                child.name?.given ?? child.pupilCode, "\(here)?child=\(child.id.text)\(sameGroup)", isCurrent: child.id == read.child.id,
+                child.name?.given ?? child.pupilCode,
+                Routes.address("/journal/programmes/{programme}/apply", programme, query: ["child": child.id, "group": chosen]),
+                isCurrent: child.id == read.child.id,
                 note: child.className?.description, accent: child.accent)
         }
         siblings = read.children.count > 1 ? LinkRow(visit.tr("Children"), read.children.map(link)) : nil
         child = read.child.id.text
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
-        address = here
+        address = Routes.address("/journal/programmes/{programme}/apply", programme)
         let open = read.groups.filter { $0.isOpen && $0.hasTimes && $0.ends >= $0.today(at: visit.now) }
         func choice(_ group: AppliedGroup) -> (UUID, String) {
             let free = max(0, group.places - (read.taken[group.id] ?? 0))
@@ -87,7 +87,7 @@ extension ApplyPage {
             .init(
                 certificate: read.certificate?.number, fullName: read.certificate?.fullName ?? read.child.name?.full,
                 born: read.certificate?.born ?? read.born), form)
-        activation = read.certificate == nil ? "/journal/children/\(read.child.id.text)/certificate" : nil
+        activation = read.certificate == nil ? Routes.address("/journal/children/{child}/certificate", read.child.id) : nil
         mean = read.mean
     }
 }

@@ -48,7 +48,7 @@ extension ChildCertificatePage {
         accent = record.accent.rawValue
         self.siblings = ChildSwitch.row(siblings, current: child, page: "certificate", visit)
         done = ContractWords.done(visit)
-        address = "/journal/children/\(child.text)/certificate"
+        address = Routes.address("/journal/children/{child}/certificate", child)
         isActive = known != nil
         fields = GivenChild.fields(
             .init(certificate: known?.number, fullName: known?.fullName ?? record.name?.full, born: known?.born ?? born), form)

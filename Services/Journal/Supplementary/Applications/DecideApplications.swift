@@ -27,7 +27,7 @@ struct DecideApplications {
     let outbox: Outbox
 
     private static func desk(_ school: UUID, _ done: String) -> Answer {
-        .seeOther("/journal/schools/\(school.text)/applications?done=\(done)")
+        .seeOther(Routes.address("/journal/schools/{school}/applications", school, query: ["done": done]))
     }
 
     /// The child gets his place, if there is one; pressed twice he gets it once.

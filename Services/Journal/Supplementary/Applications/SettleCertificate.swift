@@ -39,6 +39,6 @@ struct SettleCertificate {
                 presence = excluded.presence, code_word_hash = excluded.code_word_hash, set_by = excluded.set_by,
                 set_at = excluded.set_at
             """)
-        return .seeOther("/journal/children/\(child.text)/certificate?done=activated")
+        return .seeOther(Routes.address("/journal/children/{child}/certificate", child, query: ["done": "activated"]))
     }
 }

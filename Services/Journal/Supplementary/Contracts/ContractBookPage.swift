@@ -67,7 +67,6 @@ extension ContractBookPage {
             let ids = Array(Set(contracts.map(\.groupID)))
             return (record, contracts, try AppliedGroup.all(ids, in: tx), try AppliedGroup.taken(in: ids, on: visit.today, in: tx))
         }
-        let here = "/journal/schools/\(school.text)/study-contracts"
         title = visit.tr("Contracts")
         name = record.name
         tabs = OrganisationTabs.row(school, current: .contracts, visit)
@@ -83,7 +82,8 @@ extension ContractBookPage {
                 id: contract.id.text, name: contract.fullName, certificate: contract.certificate,
                 days: ContractWords.days(term.starts, term.ends, visit), state: ContractWords.tag(term.state(on: today), visit),
                 reason: contract.reason, mayProlong: mayProlong,
-                ending: term.end(on: today) == nil ? nil : "\(here)/\(contract.id.text)/end",
+                ending: term.end(on: today) == nil
+                    ? nil : Routes.address("/journal/schools/{school}/study-contracts/{contract}/end", school, contract.id),
                 why: form.ifSent(isWrong).field(
                     DecideApplications.reason, label: visit.tr("Why it ends"), id: "reason-\(contract.id.text)"),
                 isOpen: isWrong)
@@ -98,7 +98,7 @@ extension ContractBookPage {
                 places: visit.tr("%@ of %@ places taken", count, group.places), rows: own.map { row($0, group) })
         }
         isEmpty = self.groups.isEmpty
-        prolongation = "\(here)/prolongation"
+        prolongation = Routes.address("/journal/schools/{school}/study-contracts/prolongation", school)
         many = prolongable > 1 ? visit.trn(prolongable, "Prolong %d contract", "Prolong %d contracts") : nil
     }
 

@@ -60,7 +60,7 @@ extension ContractPage {
         let (record, contract, group, application) = (read.child, read.contract, read.group, read.application)
         let (term, today) = (contract.term, group.today(at: visit.now))
         let state = term.state(on: today)
-        let address = "/journal/children/\(child.text)/contracts/\(id.text)"
+        let refusing = Routes.address("/journal/children/{child}/contracts/{contract}/refusal", child, id)
         title = visit.tr("Contract")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
@@ -81,10 +81,10 @@ extension ContractPage {
             } else {
                 visit.tr("Prolonged by the organisation, %@", made)
             }
-        refusal = read.mayDecide ? Self.refusal(term.end(on: today), address, visit) : nil
+        refusal = read.mayDecide ? Self.refusal(term.end(on: today), action: refusing, visit) : nil
         scores = read.rating.map { RatingScore.all($0.scores, visit) } ?? []
         hasScores = !scores.isEmpty
-        rating = "\(address)/rating"
+        rating = Routes.address("/journal/children/{child}/contracts/{contract}/rating", child, id)
         mayRate = read.mayDecide && term.mayRate(on: today)
         rateUntil = term.ratedUntil.map { visit.tr("until %@", visit.format.date($0)) } ?? ""
     }
@@ -107,18 +107,18 @@ extension ContractPage {
         }
     }
 
-    private static func refusal(_ end: StudyTerm.End?, _ address: String, _ visit: Visit) -> Confirmation? {
+    private static func refusal(_ end: StudyTerm.End?, action: String, _ visit: Visit) -> Confirmation? {
         switch end {
         case nil: nil
         case .refused:
             Confirmation(
                 id: "refuse", button: visit.tr("Refuse"), heading: visit.tr("Refuse this contract?"),
-                sentence: visit.tr("The place will be free for others. To come back you apply again."), action: "\(address)/refusal",
+                sentence: visit.tr("The place will be free for others. To come back you apply again."), action: action,
                 decision: visit.tr("Refuse"))
         case .terminated:
             Confirmation(
                 id: "refuse", button: visit.tr("Stop studying"), heading: visit.tr("Stop studying as of today?"),
-                sentence: visit.tr("The place will be free for others. To come back you apply again."), action: "\(address)/refusal",
+                sentence: visit.tr("The place will be free for others. To come back you apply again."), action: action,
                 decision: visit.tr("Stop studying"))
         }
     }

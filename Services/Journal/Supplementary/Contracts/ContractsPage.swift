@@ -94,7 +94,8 @@ extension ContractsPage {
             guard let group = read.groups[application.groupID], let child = names[application.childID] else { continue }
             add(
                 Row(
-                    title: group.programme, address: "/journal/children/\(application.childID.text)/applications/\(application.id.text)",
+                    title: group.programme,
+                    address: Routes.address("/journal/children/{child}/applications/{application}", application.childID, application.id),
                     child: child,
                     detail: [
                         group.organisation, group.title, visit.tr("filed %@", visit.format.date(group.today(at: application.filedAt))),
@@ -107,7 +108,8 @@ extension ContractsPage {
             let state = contract.term.state(on: group.today(at: visit.now))
             add(
                 Row(
-                    title: group.programme, address: "/journal/children/\(contract.childID.text)/contracts/\(contract.id.text)",
+                    title: group.programme,
+                    address: Routes.address("/journal/children/{child}/contracts/{contract}", contract.childID, contract.id),
                     child: child,
                     detail: [group.organisation, group.title, ContractWords.days(contract.term.starts, contract.term.ends, visit)]
                         .joined(separator: " · "), state: ContractWords.tag(state, visit)), Tab(state))
@@ -122,14 +124,14 @@ extension ContractsPage {
             visit.tr("Contracts"),
             Tab.allCases.map { tab in
                 .init(
-                    tab.title(visit), "/journal/contracts?tab=\(tab.rawValue)", isCurrent: tab == current,
+                    tab.title(visit), Routes.address("/journal/contracts", query: ["tab": tab.rawValue]), isCurrent: tab == current,
                     note: rows[tab].map { "\($0.count)" })
             })
         self.rows = rows[current] ?? []
         isEmpty = self.rows.isEmpty
         certificates = read.children.filter { read.own.contains($0.id) && !$0.hasLeft }.map {
             Certificate(
-                name: $0.name?.given ?? $0.pupilCode, address: "/journal/children/\($0.id.text)/certificate",
+                name: $0.name?.given ?? $0.pupilCode, address: Routes.address("/journal/children/{child}/certificate", $0.id),
                 isActive: read.active.contains($0.id))
         }
         hasCertificates = !certificates.isEmpty

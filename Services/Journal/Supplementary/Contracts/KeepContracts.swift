@@ -61,7 +61,7 @@ struct KeepContracts {
             try EnrolmentStates.tell(in: tx, outbox: outbox)
             return done
         }
-        return .seeOther("/journal/schools/\(school.text)/study-contracts?prolonged=\(count)&full=\(full)")
+        return .seeOther(Routes.address("/journal/schools/{school}/study-contracts", school, query: ["prolonged": count, "full": full]))
     }
 
     func end(_ visit: Visit) async throws -> Answer {
@@ -77,6 +77,6 @@ struct KeepContracts {
             try EnrolmentStates.tell(in: tx, outbox: outbox)
             return "closed"
         }
-        return .seeOther("/journal/schools/\(school.text)/study-contracts?done=\(done)")
+        return .seeOther(Routes.address("/journal/schools/{school}/study-contracts", school, query: ["done": done]))
     }
 }

@@ -20,6 +20,6 @@ struct RefuseContract {
             try EnrolmentStates.tell(in: tx, outbox: outbox)
             return contract.term.end(on: today) == .terminated ? "terminated" : "refused"
         }
-        return .seeOther("/journal/children/\(child.text)/contracts/\(id.text)?done=\(done)")
+        return .seeOther(Routes.address("/journal/children/{child}/contracts/{contract}", child, id, query: ["done": done]))
     }
 }

@@ -38,7 +38,7 @@ struct DescribeOrganisation {
         organisation.isOpen = reader[inputs.isOpen] ?? false
         let whole = organisation
         try await database.transaction { try whole.save(in: $0) }
-        return .seeOther("/journal/schools/\(school.text)/programmes?saved=1")
+        return .seeOther(Routes.address("/journal/schools/{school}/programmes", school, query: ["saved": 1]))
     }
 
     /// Families follow it: nothing but a page of the web.

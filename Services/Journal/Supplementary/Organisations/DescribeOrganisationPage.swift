@@ -24,8 +24,8 @@ extension DescribeOrganisationPage {
         }
         title = visit.tr("What families read about us")
         self.name = name
-        back = "/journal/schools/\(school.text)/programmes"
-        address = "/journal/schools/\(school.text)/organisation"
+        back = Routes.address("/journal/schools/{school}/programmes", school)
+        address = Routes.address("/journal/schools/{school}/organisation", school)
         let inputs = DescribeOrganisation.inputs
         fields = [
             form.field(inputs.about, organisation.about), form.field(inputs.municipality, organisation.municipality),

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// A school that Identity knows, as families read about it (SE-09). Its name is Directory's.
 struct Organisation: Sendable, Equatable, Identifiable {
@@ -16,7 +17,8 @@ struct Organisation: Sendable, Equatable, Identifiable {
     /// Whether families find it.
     var isOpen = false
 
-    var page: String { "/journal/organisations/\(id.text)" }
+    /// The address of its page for families, with the child for whom they search.
+    func page(for child: UUID?) -> String { Routes.address("/journal/organisations/{organisation}", id, query: ["child": child]) }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Organisation] {
         try transaction.records(

@@ -35,7 +35,7 @@ extension OrganisationsPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let (chosen, form, found, municipalities) = try await database.read { tx in
-            let chosen = try ChosenChild(visit, page: "/journal/organisations", in: tx)
+            let chosen = try ChosenChild(visit, page: { Routes.address("/journal/organisations", query: ["child": $0]) }, in: tx)
             let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
             // The same words behind the question mark mean the same in both searches.
             let form = SearchFields(visit, born: nil, near: chosen.address, municipalities: municipalities).search
@@ -45,7 +45,7 @@ extension OrganisationsPage {
         }
         title = visit.tr("Organisations")
         child = chosen.id
-        back = "/journal/programmes\(chosen.query)"
+        back = Routes.address("/journal/programmes", query: ["child": chosen.id])
         settings = chosen.settings
         line = SearchFields.line(visit)
         var fields = [SearchFields.direction(form.direction, visit), SearchFields.municipality(form.municipality, municipalities, visit)]
@@ -56,7 +56,7 @@ extension OrganisationsPage {
             Row(
                 title: one.name,
                 detail: [one.organisation.municipality, one.organisation.address].filter { !$0.isEmpty }.joined(separator: ", "),
-                distance: one.kilometres.map { ProgrammeWords.distance($0, visit) }, address: one.organisation.page + chosen.query)
+                distance: one.kilometres.map { ProgrammeWords.distance($0, visit) }, address: one.organisation.page(for: chosen.id))
         }
         hasOrganisations = !organisations.isEmpty
         nothing = .empty(visit.tr("There is no such organisation"), visit.tr("Try another word or a longer way."))
@@ -94,12 +94,12 @@ extension OrganisationPage {
             guard organisation.isOpen, let name = try Organisation.names(of: [id], in: tx)[id] else { throw Problem.notFound }
             return (
                 organisation, name, try Programme.of(id, in: tx).filter(\.isPublished),
-                try ChosenChild(visit, page: organisation.page, in: tx)
+                try ChosenChild(visit, page: organisation.page(for:), in: tx)
             )
         }
         func given(_ text: String) -> String? { text.isEmpty ? nil : text }
         title = name
-        back = "/journal/organisations\(chosen.query)"
+        back = Routes.address("/journal/organisations", query: ["child": chosen.id])
         about = organisation.about.split(whereSeparator: \.isNewline).map(String.init)
         address = given([organisation.municipality, organisation.address].filter { !$0.isEmpty }.joined(separator: ", "))
         distance = chosen.address.flatMap { from in organisation.place.map { from.place.kilometres(to: $0) } }
@@ -110,7 +110,7 @@ extension OrganisationPage {
         self.programmes = programmes.map {
             Row(
                 title: $0.title, detail: "\(ProgrammeWords.ages($0.ages, visit)) · \(ProgrammeWords.price($0, visit))",
-                address: $0.page + chosen.query)
+                address: $0.page(for: chosen.id))
         }
         hasProgrammes = !programmes.isEmpty
     }

@@ -22,8 +22,8 @@ struct ChosenChild: Sendable {
     /// The others to choose from; nil for one child alone.
     let kids: LinkRow?
 
-    /// - Parameter page: where another child is chosen.
-    init(_ visit: Visit, page: String, in transaction: borrowing Transaction) throws {
+    /// - Parameter page: the address of the same page for another child.
+    init(_ visit: Visit, page: (UUID) -> String, in transaction: borrowing Transaction) throws {
         let seen = try Self.open(.seeProgrammes, to: visit, in: transaction)
         let children = visit.viewer.children.filter { seen.contains($0.id) }
         let asked = visit.query(Self.input)
@@ -36,20 +36,17 @@ struct ChosenChild: Sendable {
         let decided = try Self.open(.representChild, to: visit, in: transaction)
         mayApply = chosen.map { decided.contains($0.id) } ?? false
         let kept = try Self.open(.keepParticulars, to: visit, in: transaction)
-        settings = chosen.flatMap { kept.contains($0.id) ? "/journal/children/\($0.id.text)/navigator" : nil }
+        settings = chosen.flatMap { kept.contains($0.id) ? Routes.address("/journal/children/{child}/navigator", $0.id) : nil }
         kids =
             children.count < 2
             ? nil
             : LinkRow(
                 visit.tr("Children"),
-                children.map { LinkRow.Link($0.name, "\(page)?child=\($0.id.text)", isCurrent: $0.id == chosen?.id, accent: $0.accent) })
+                children.map { LinkRow.Link($0.name, page($0.id), isCurrent: $0.id == chosen?.id, accent: $0.accent) })
     }
 
     /// The children about whom he holds a permission.
     private static func open(_ permission: Permission, to visit: Visit, in transaction: borrowing Transaction) throws -> Set<UUID> {
         Set(try Directory.children(of: visit.viewer, permission, at: visit.now, in: transaction).map(\.id))
     }
-
-    /// Behind an address, so that the choice stays: `?child=…`.
-    var query: String { id.map { "?child=\($0.text)" } ?? "" }
 }

@@ -32,11 +32,14 @@ extension EditGroupPage {
             let programme = try Programme.named(visit, in: tx)
             return (programme, try isNew ? nil : ProgrammeGroup.named(visit, of: programme, in: tx))
         }
+        let school = programme.organisationID
         title = known?.title ?? visit.tr("New group")
         self.programme = programme.title
         back = programme.desk
-        address = known.map { "\(programme.desk)/groups/\($0.id.text)" } ?? "\(programme.desk)/groups"
-        people = known.map { "/journal/groups/\($0.id.text)" }
+        address =
+            known.map { Routes.address("/journal/schools/{school}/programmes/{programme}/groups/{group}", school, programme.id, $0.id) }
+            ?? Routes.address("/journal/schools/{school}/programmes/{programme}/groups", school, programme.id)
+        people = known.map { Routes.address("/journal/groups/{group}", $0.id) }
         let inputs = ProgrammeForms.group
         fields = [
             form.field(inputs.title, known?.title), form.field(inputs.period.first, known?.starts),

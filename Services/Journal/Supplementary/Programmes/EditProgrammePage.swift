@@ -42,8 +42,8 @@ extension EditProgrammePage {
             return (programme, try ProgrammeGroup.of([programme.id], on: visit.today, in: tx))
         }
         title = isNew ? visit.tr("New programme") : programme.title
-        back = "/journal/schools/\(school.text)/programmes"
-        address = isNew ? "/journal/schools/\(school.text)/new-programme" : programme.desk
+        back = Routes.address("/journal/schools/{school}/programmes", school)
+        address = isNew ? Routes.address("/journal/schools/{school}/new-programme", school) : programme.desk
         isKnown = !isNew
         fields = Self.fields(programme, isNew: isNew, form)
         self.groups = groups.map { group in
@@ -51,13 +51,16 @@ extension EditProgrammePage {
             let times = group.times.isEmpty ? visit.tr("no timetable yet") : ProgrammeWords.times(group.times, visit)
             return Group(
                 title: group.title, detail: "\(ProgrammeWords.period(group, visit)) · \(times) · \(places)",
-                address: "\(programme.desk)/groups/\(group.id.text)")
+                address: Routes.address("/journal/schools/{school}/programmes/{programme}/groups/{group}", school, programme.id, group.id))
         }
         hasGroups = !groups.isEmpty
-        adding = "\(programme.desk)/groups"
+        adding = Routes.address("/journal/schools/{school}/programmes/{programme}/groups", school, programme.id)
         isPublished = programme.isPublished
-        publication = "\(programme.desk)/\(programme.isPublished ? "withdrawal" : "publication")"
-        page = programme.isPublished ? programme.page : nil
+        publication =
+            programme.isPublished
+            ? Routes.address("/journal/schools/{school}/programmes/{programme}/withdrawal", school, programme.id)
+            : Routes.address("/journal/schools/{school}/programmes/{programme}/publication", school, programme.id)
+        page = programme.isPublished ? programme.page(for: nil) : nil
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 

@@ -40,6 +40,6 @@ struct NavigatorChildForm {
             }
             try ConvenientAddress.save(address, of: visit.viewer.personID, in: tx)
         }
-        return .seeOther("/journal/programmes?child=\(child.text)")
+        return .seeOther(Routes.address("/journal/programmes", query: ["child": child]))
     }
 }

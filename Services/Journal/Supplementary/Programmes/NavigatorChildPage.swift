@@ -45,8 +45,8 @@ extension NavigatorChildPage {
         title = visit.tr("For the search")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
-        address = "/journal/children/\(child.text)/navigator"
-        back = "/journal/programmes?child=\(child.text)"
+        address = Routes.address("/journal/children/{child}/navigator", child)
+        back = Routes.address("/journal/programmes", query: ["child": child])
         let here = open.first { $0.place == near?.place }
         let places = open.map { one -> (value: UUID?, title: String) in
             (one.id, [read.names[one.id] ?? "", one.address].filter { !$0.isEmpty }.joined(separator: ", "))

@@ -60,7 +60,7 @@ extension NavigatorPage {
     init(for visit: Visit, _ database: Database) async throws {
         let after = visit.query(Self.after) ?? 0
         let read = try await database.read { tx in
-            let chosen = try ChosenChild(visit, page: "/journal/programmes", in: tx)
+            let chosen = try ChosenChild(visit, page: { Routes.address("/journal/programmes", query: ["child": $0]) }, in: tx)
             let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
             let form = SearchFields(visit, born: chosen.born, near: chosen.address, municipalities: municipalities)
             let found = try form.search.run(on: visit.today, after: after, limit: Self.most + 1, in: tx)
@@ -94,7 +94,7 @@ extension NavigatorPage {
                 detail: "\(ProgrammeWords.ages(programme.ages, visit)) · \(ProgrammeWords.price(programme, visit))",
                 times: groups.prefix(3).map { ProgrammeWords.times($0.times, visit) }.joined(separator: "; "),
                 places: ProgrammeWords.places(free, visit), isFull: free == 0,
-                distance: one.kilometres.map { ProgrammeWords.distance($0, visit) }, address: programme.page + chosen.query)
+                distance: one.kilometres.map { ProgrammeWords.distance($0, visit) }, address: programme.page(for: chosen.id))
         }
         hasProgrammes = !self.programmes.isEmpty
         let isMore = found.count > Self.most
@@ -106,7 +106,7 @@ extension NavigatorPage {
             visit.tr("There is no such programme"),
             visit.tr("Try another word, another day or a longer way. Only what one can apply for is shown."))
         next = isMore ? Self.address(visit, after: after + Self.most) : nil
-        organisations = "/journal/organisations\(chosen.query)"
+        organisations = Routes.address("/journal/organisations", query: ["child": chosen.id])
     }
 
     /// The same search, further on.

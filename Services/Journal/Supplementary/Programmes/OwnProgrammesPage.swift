@@ -56,11 +56,11 @@ extension OwnProgrammesPage {
         let (organisation, programmes) = (read.organisation, read.programmes)
         title = visit.tr("Programmes of supplementary education")
         name = read.name
-        describe = "/journal/schools/\(school.text)/organisation"
-        applications = "/journal/schools/\(school.text)/applications"
+        describe = Routes.address("/journal/schools/{school}/organisation", school)
+        applications = Routes.address("/journal/schools/{school}/applications", school)
         waiting = read.waiting == 0 ? nil : visit.trn(read.waiting, "%d application waits", "%d applications wait")
-        adding = "/journal/schools/\(school.text)/new-programme"
-        page = organisation.isOpen ? organisation.page : nil
+        adding = Routes.address("/journal/schools/{school}/new-programme", school)
+        page = organisation.isOpen ? organisation.page(for: nil) : nil
         warning = organisation.isOpen ? nil : visit.tr("Families do not see the organisation yet. Write about it, and open it to them.")
         let offered = Dictionary(grouping: read.groups.filter { $0.isOffered(on: visit.today) }, by: \.programmeID)
         self.programmes = programmes.map { programme -> Row in

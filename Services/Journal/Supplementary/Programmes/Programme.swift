@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// What an organisation of supplementary education teaches (SE-08).
 struct Programme: Sendable, Equatable, Identifiable {
@@ -49,10 +50,11 @@ struct Programme: Sendable, Equatable, Identifiable {
     static let longestTitle = 120
     static let longestText = 5000
 
-    /// Where families read about it.
-    var page: String { "/journal/programmes/\(id.text)" }
+    /// The address of its page for families, with the child for whom they search.
+    func page(for child: UUID?) -> String { Routes.address("/journal/programmes/{programme}", id, query: ["child": child]) }
+
     /// Where the organisation writes it.
-    var desk: String { "/journal/schools/\(organisationID.text)/programmes/\(id.text)" }
+    var desk: String { Routes.address("/journal/schools/{school}/programmes/{programme}", organisationID, id) }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Programme] {
         try transaction.records(

@@ -14,6 +14,12 @@ struct ProgrammeForms {
     static let programme = ProgrammeInputs()
     static let group = ProgrammeGroupInputs()
 
+    /// Leads back to the page on which the programme is edited.
+    private static func saved(_ programme: Programme) -> Answer {
+        .seeOther(
+            Routes.address("/journal/schools/{school}/programmes/{programme}", programme.organisationID, programme.id, query: ["saved": 1]))
+    }
+
     // MARK: - Programmes
 
     func make(_ visit: Visit) async throws -> Answer {
@@ -29,28 +35,26 @@ struct ProgrammeForms {
             programme.isPublished = try Programme.all([id], in: tx)[id]?.isPublished ?? false
             try programme.save(in: tx)
         }
-        return .seeOther("\(written.desk)?saved=1")
+        return Self.saved(written)
     }
 
     func change(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let address = try await database.transaction { tx -> String in
+        return try await database.transaction { tx -> Answer in
             let programme = try Self.read(reader, into: try Programme.named(visit, in: tx), visit)
             try programme.save(in: tx)
-            return programme.desk
+            return Self.saved(programme)
         }
-        return .seeOther("\(address)?saved=1")
     }
 
     /// Families find it from now on, or find it no more.
     func publish(_ visit: Visit, _ isPublished: Bool) async throws -> Answer {
-        let address = try await database.transaction { tx -> String in
+        return try await database.transaction { tx -> Answer in
             var programme = try Programme.named(visit, in: tx)
             programme.isPublished = isPublished
             try programme.save(in: tx)
-            return programme.desk
+            return Self.saved(programme)
         }
-        return .seeOther("\(address)?saved=1")
     }
 
     private static func read(_ reader: FormReader, into old: Programme, _ visit: Visit) throws -> Programme {
@@ -81,7 +85,7 @@ struct ProgrammeForms {
     func saveGroup(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let isNew = (try? visit.parameter("group")) == nil
-        let address = try await database.transaction { [outbox] tx -> String in
+        return try await database.transaction { [outbox] tx -> Answer in
             let programme = try Programme.named(visit, in: tx)
             let once = reader.form["once"].flatMap { $0.isEmpty ? nil : $0 }
             let id =
@@ -98,9 +102,8 @@ struct ProgrammeForms {
                 try StudyGroups.rename(id, title, in: tx)
             }
             try GroupStates.tell(in: tx, outbox: outbox)
-            return programme.desk
+            return Self.saved(programme)
         }
-        return .seeOther("\(address)?saved=1")
     }
 
     private static func read(_ reader: FormReader, _ id: UUID, of programme: Programme, _ visit: Visit) throws -> ProgrammeGroup {

@@ -60,7 +60,7 @@ extension ProgrammePage {
             guard let programme = try Programme.all([id], in: tx)[id], programme.isPublished else { throw Problem.notFound }
             let organisation = try Organisation.of(programme.organisationID, in: tx)
             guard organisation.isOpen else { throw Problem.notFound }
-            let chosen = try ChosenChild(visit, page: programme.page, in: tx)
+            let chosen = try ChosenChild(visit, page: programme.page(for:), in: tx)
             return Reading(
                 programme: programme, organisation: organisation,
                 organisationName: try Organisation.names(of: [organisation.id], in: tx)[organisation.id] ?? "",
@@ -72,9 +72,9 @@ extension ProgrammePage {
         title = programme.title
         accent = chosen.accent
         kids = chosen.kids
-        back = "/journal/programmes\(chosen.query)"
+        back = Routes.address("/journal/programmes", query: ["child": chosen.id])
         self.organisation = read.organisationName
-        organisationAddress = organisation.page + chosen.query
+        organisationAddress = organisation.page(for: chosen.id)
         about = programme.about.split(whereSeparator: \.isNewline).map(String.init)
         let far = chosen.address.flatMap { from in organisation.place.map { from.place.kilometres(to: $0) } }
         let place = [
@@ -99,7 +99,10 @@ extension ProgrammePage {
                 places: group.isOpen ? ProgrammeWords.places(group.free, visit) : visit.tr("nobody new is taken now"),
                 isFull: !group.isOpen || group.free == 0, unsuitable: unsuitable,
                 clash: read.busy?.clash(with: group, visit),
-                apply: isOffered ? chosen.id.map { "\(programme.page)/apply?group=\(group.id.text)&child=\($0.text)" } : nil)
+                apply: isOffered
+                    ? chosen.id.map {
+                        Routes.address("/journal/programmes/{programme}/apply", id, query: ["group": group.id, "child": $0])
+                    } : nil)
         }
         hasGroups = !self.groups.isEmpty
         self.mean = read.mean

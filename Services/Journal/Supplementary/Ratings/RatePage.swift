@@ -39,8 +39,8 @@ extension RatePage {
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
         programme = group.programme
-        self.contract = "/journal/children/\(child.text)/contracts/\(id.text)"
-        address = "\(self.contract)/rating"
+        self.contract = Routes.address("/journal/children/{child}/contracts/{contract}", child, id)
+        address = Routes.address("/journal/children/{child}/contracts/{contract}/rating", child, id)
         sliders = ProgrammeRating.Parameter.allCases.map {
             Slider(name: RateProgramme.score($0).name, label: visit.tr($0.text), value: given?.scores[$0] ?? 50)
         }

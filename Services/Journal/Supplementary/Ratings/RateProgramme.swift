@@ -34,6 +34,6 @@ struct RateProgramme {
             }
             try rating.save(contract, programme: group.programmeID, by: visit.viewer.personID, at: visit.now, in: tx)
         }
-        return .seeOther("/journal/children/\(child.text)/contracts/\(id.text)?done=rated")
+        return .seeOther(Routes.address("/journal/children/{child}/contracts/{contract}", child, id, query: ["done": "rated"]))
     }
 }
