@@ -190,6 +190,11 @@ import Web
         }
     }
 
+    @Test("SE-11: a code word is hashed without its case, extra spaces and «ё», but with its accents as they were typed")
+    func hashedCodeWord() {
+        #expect(Array(CodeWord.normalized(" Жёлтыи\u{306}  КОТ ").utf8) == Array("желтыи\u{306} кот".utf8))
+    }
+
     @Test("SE-11: tries are limited, also for the right word") func guessing() async throws {
         try await palace.open()
         try await school.serve { [self] client in

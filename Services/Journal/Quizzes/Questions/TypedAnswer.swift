@@ -1,14 +1,14 @@
 import Foundation
+import Kernel
 
 /// What a pupil has typed, as it is compared: ё and е, case, blanks, a full stop at the end and the sign of decimals make no difference.
 struct TypedAnswer: Sendable, Hashable {
     private let key: String
 
-    private static let alike: [Character: Character] = ["ё": "е", "−": "-", "–": "-", "—": "-", "‑": "-"]
+    private static let alike: [Character: Character] = ["−": "-", "–": "-", "—": "-", "‑": "-"]
 
     init(_ text: String) {
-        // й and ё come from some telephones in two pieces.
-        var plain = String(text.precomposedStringWithCanonicalMapping.lowercased().filter { !$0.isWhitespace }.map { Self.alike[$0] ?? $0 })
+        var plain = String(text.folded.filter { !$0.isWhitespace }.map { Self.alike[$0] ?? $0 })
         if plain.hasSuffix("."), plain.count > 1 { plain.removeLast() }
         key = Self.number(plain) ?? plain
     }

@@ -36,13 +36,8 @@ struct ChildCertificate: Sendable, Equatable {
 
     /// Whose certificate has this number and this name.
     static func named(_ name: String, number: String, in transaction: borrowing Transaction) throws -> ChildCertificate? {
-        let asked = said(name)
-        return try found("number = \(number)", in: transaction).first { said($0.fullName) == asked }
-    }
-
-    /// A name or word as it sounds: without difference of case, of spaces, of е and ё.
-    static func said(_ text: String) -> String {
-        text.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ").replacing("ё", with: "е")
+        let asked = name.foldedLine
+        return try found("number = \(number)", in: transaction).first { $0.fullName.foldedLine == asked }
     }
 }
 

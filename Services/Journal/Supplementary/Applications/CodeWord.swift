@@ -15,16 +15,23 @@ enum CodeWord {
     /// Nobody's: without a word it takes as long to say no.
     private static let ofNobody = (try? make(UUID().uuidString)) ?? ""
 
+    /// The text that is hashed: case, extra spaces and the dots of «ё» make no difference.
+    ///
+    /// It is not `foldedLine`, which joins a letter with its accent: a stored hash of a «й» typed in two code points would stop matching.
+    static func normalized(_ word: String) -> String {
+        word.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ").replacing("ё", with: "е")
+    }
+
     static func hash(_ word: String) async throws -> String {
-        let said = ChildCertificate.said(word)
+        let text = normalized(word)
         return try await withCheckedThrowingContinuation { continuation in
-            queue.async { continuation.resume(with: Result { try make(said) }) }
+            queue.async { continuation.resume(with: Result { try make(text) }) }
         }
     }
 
     /// Whether it is the word behind a hash; never where there is none.
     static func isRight(_ word: String, _ hash: String?) async -> Bool {
-        let bytes = Array(ChildCertificate.said(word).utf8)
+        let bytes = Array(normalized(word).utf8)
         return await withCheckedContinuation { continuation in
             queue.async {
                 givesMemoryBack
@@ -35,11 +42,11 @@ enum CodeWord {
         }
     }
 
-    private static func make(_ said: String) throws -> String {
+    private static func make(_ text: String) throws -> String {
         givesMemoryBack
         let salt = (0..<16).map { _ in UInt8.random(in: .min ... .max) }
         var encoded = [CChar](repeating: 0, count: argon2_encodedlen(passes, memoryKiB, lanes, 16, 32, Argon2_id))
-        let bytes = Array(said.utf8)
+        let bytes = Array(text.utf8)
         let code = argon2id_hash_encoded(
             passes, memoryKiB, lanes, bytes, bytes.count, salt, salt.count, 32, &encoded, encoded.count)
         guard code == 0 else { throw NotHashed(code: code) }
