@@ -12,7 +12,7 @@ enum CourseRoutes {
         book.page("/journal/course-offers", .seeGroups, about: .anySchool) { try await OffersPage(for: $0, database) }
         book.page(new, .manageGroups, about: school) { try await NewOfferPage(for: $0, database) }
         book.form(
-            new, .manageGroups, about: school, inputs: OfferForm.inputs, again: { try await NewOfferPage(for: $0, database, wrong: $1) }
+            new, .manageGroups, about: school, inputs: OfferForm.inputs, again: { try await NewOfferPage(for: $0, database, errors: $1) }
         ) {
             try await offering.make($0)
         }
@@ -20,7 +20,7 @@ enum CourseRoutes {
         book.page(one, .seeGroups, about: CourseOffer.readable, inputs: Input.saved) { try await OfferPage(for: $0, database) }
         book.form(
             one, .manageGroups, about: CourseOffer.changeable, inputs: OfferForm.inputs.changeable,
-            again: { try await OfferPage(for: $0, database, wrong: $1) }
+            again: { try await OfferPage(for: $0, database, errors: $1) }
         ) {
             try await offering.change($0)
         }
@@ -32,7 +32,7 @@ enum CourseRoutes {
         book.page(course, .chooseCourses, about: .oneself) { try await CoursePage(for: $0, database) }
         book.form(
             course, .chooseCourses, about: .oneself, inputs: ChooseCourse.inputs,
-            again: { try await CoursePage(for: $0, database, wrong: $1) }
+            again: { try await CoursePage(for: $0, database, errors: $1) }
         ) {
             try await choosing.choose($0)
         }

@@ -19,14 +19,14 @@ struct ClassGroupsPage: Page {
         /// None where the reader may not open it.
         let address: String?
         let teachers: String?
-        /// Their names, for who only reads; the others have the table.
+        /// The pupils' names, for a reader who may not edit the table.
         let pupils: String
     }
 
-    /// A button of a row; of all in a row one is chosen, or none for who is in two groups.
+    /// One radio button of a pupil's row. None is chosen for a pupil who is in two groups.
     struct Place: Encodable, Sendable, Equatable {
         let value: String
-        /// For those who hear the page: «Белова Маша: 1 группа».
+        /// The label for screen readers: «Белова Маша: 1 группа».
         let words: String
         let isChosen: Bool
     }
@@ -52,7 +52,7 @@ struct ClassGroupsPage: Page {
         let subject: String
         let columns: [Column]
         let rows: [Row]
-        /// Who is in none, and who in two.
+        /// Warnings that name the pupils in no group and in two groups.
         let troubles: [String]
         let teachers: [Naming]
         let from: Field
@@ -77,10 +77,10 @@ struct ClassGroupsPage: Page {
 }
 
 extension ClassGroupsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
         let (viewer, today) = (visit.viewer, visit.today)
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in try Reading(schoolClass, viewer, today, in: tx) }
         title = visit.tr("%@: groups", read.record.name.text)
         size = visit.trn(read.pupils.count, "%d pupil", "%d pupils")
@@ -107,7 +107,7 @@ extension ClassGroupsPage {
         divide = Routes.address("/journal/classes/{class}/divisions", schoolClass)
         dividing = read.mayManage ? Self.dividing(read, form.ifSent(isDividing)) : []
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        alarm = wrong?["form"]
+        alarm = errors?["form"]
     }
 
     private static func division(_ division: SchoolDivisions.Division, _ index: Int, _ read: Reading, _ form: FormRenderer) -> Division {
@@ -189,7 +189,7 @@ extension ClassGroupsPage {
         private let people: [UUID: PersonRecord]
         /// Who may be named as a teacher.
         let staff: [PersonRecord]
-        /// Everything that the timetable has the school learn.
+        /// All subjects in the school's timetable.
         let subjects: [String]
         let mayManage: Bool
         /// The groups that the reader may open.

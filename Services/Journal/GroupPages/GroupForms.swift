@@ -15,7 +15,7 @@ struct GroupForms {
     static let learnsByContract = Problem(.conflict, "This child learns here by a contract: terminate the contract instead")
     static let isOfProgramme = Problem(.conflict, "This group belongs to a programme: it is over on the last day that stands there")
 
-    /// Changes groups of a school and tells of it.
+    /// Changes a school's groups under their lock and publishes the changes.
     private func change(_ school: UUID, _ body: @escaping @Sendable (borrowing Transaction) throws -> Void) async throws {
         try await database.transaction { [outbox] tx in
             try StudyGroups.lock(school, in: tx)
@@ -64,17 +64,17 @@ struct GroupForms {
         let (inputs, reader) = (GroupInputs.placing, try await visit.formReader())
         let school = try await school(ofClass: schoolClass)
         var errors = FieldErrors()
-        /// What stayed as the page showed it is nobody's wish: meanwhile another may have changed it.
+        /// The rows that the user has edited. The others are skipped, because somebody else may have changed them meanwhile.
         func changed<Value>(_ column: Input<Value?>) -> [UUID: Value?] {
-            var wishes: [UUID: Value?] = [:]
+            var edits: [UUID: Value?] = [:]
             for row in reader.rows(of: column) {
                 let input = column.row(row)
                 guard let id = UUID(uuidString: row), let sent = reader.sentText(of: input),
                     sent != reader.sentText(of: inputs.was.row(input.name))
                 else { continue }
-                wishes.updateValue(reader.read(input, noting: &errors), forKey: id)
+                edits.updateValue(reader.read(input, noting: &errors), forKey: id)
             }
-            return wishes
+            return edits
         }
         let places = changed(inputs.place).compactMapValues(\.self).mapValues(\.groupID)
         let teachers = changed(inputs.teacher)

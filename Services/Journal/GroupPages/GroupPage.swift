@@ -13,7 +13,7 @@ struct GroupPage: Page {
         let detail: String
         /// The page where a teacher writes about a pupil; none where the reader may not.
         let remarks: String?
-        /// What takes him out of the group; none for who is there by the school's lists or the timetable.
+        /// The dialog that takes him out of the group; nil when the school's lists or the timetable put him there.
         let leaving: Confirmation?
     }
 
@@ -40,7 +40,7 @@ struct GroupPage: Page {
     let places: String?
     let address: String
     let mayManage: Bool
-    /// Whether teachers are named here: always, but for a school without any.
+    /// The fields that appoint a teacher; empty when the reader may not, or the school has no teachers.
     let naming: [Field]
     let hasNaming: Bool
     /// From which class pupils are added; none where nobody is added by hand.
@@ -49,7 +49,7 @@ struct GroupPage: Page {
     let home: String
     let boxes: [Box]
     let hasBoxes: Bool
-    /// Nobody was chosen.
+    /// The error shown when no pupil was ticked.
     let wrongPupils: String?
     let from: Field
     let name: Field
@@ -59,9 +59,9 @@ struct GroupPage: Page {
 }
 
 extension GroupPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let group = try visit.uuid("group")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (inputs, joining) = (GroupInputs.joining, form.ifSent(visit.path.hasSuffix("/pupils")))
         let home = joining.reader?[inputs.home] ?? visit.query(GroupInputs.offeredClass)
         let read = try await database.read { tx in try Reading(group, visit.viewer, visit.today, home: home, in: tx) }
@@ -175,9 +175,9 @@ extension GroupPage {
         let choosable: [ClassRecord]
         /// The pupils of the chosen class who are not here yet.
         let candidates: [ChildRecord]
-        /// Who learns here by a contract, and goes with it.
+        /// The pupils with a contract. They leave the group only when it ends.
         let contracted: Set<UUID>
-        /// Whether it is over by itself, on the last day of a programme's period.
+        /// Whether the group belongs to a running programme, and so cannot be closed here.
         let isOfProgramme: Bool
 
         init(_ group: UUID, _ viewer: Viewer, _ today: Day, home: UUID?, in tx: borrowing Transaction) throws {

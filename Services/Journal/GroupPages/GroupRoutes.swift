@@ -11,13 +11,14 @@ enum GroupRoutes {
         book.page("/journal/groups", .seeGroups, about: .anySchool) { try await GroupsPage(for: $0, database) }
         book.form(
             "/journal/schools/{school}/groups", .manageGroups, about: .school(parameter: "school"), inputs: GroupInputs.founding,
-            again: { try await GroupsPage(for: $0, database, wrong: $1) }
+            again: { try await GroupsPage(for: $0, database, errors: $1) }
         ) { try await forms.found($0) }
 
         book.page("/journal/classes/{class}/groups", .seeGroups, about: schoolClass, inputs: Input.saved) {
             try await ClassGroupsPage(for: $0, database)
         }
-        let classAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await ClassGroupsPage(for: visit, database, wrong: wrong) }
+        let classAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await ClassGroupsPage(for: visit, database, errors: errors)
+        }
         book.form("/journal/classes/{class}/groups", .manageGroups, about: schoolClass, inputs: GroupInputs.placing, again: classAgain) {
             try await forms.place($0)
         }
@@ -27,7 +28,7 @@ enum GroupRoutes {
         book.page("/journal/groups/{group}", .seeGroups, about: group, inputs: GroupInputs.offeredClass.and(Input.saved)) {
             try await GroupPage(for: $0, database)
         }
-        let groupAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await GroupPage(for: visit, database, wrong: wrong) }
+        let groupAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await GroupPage(for: visit, database, errors: errors) }
         book.form("/journal/groups/{group}", .manageGroups, about: group, inputs: GroupInputs.title, again: groupAgain) {
             try await forms.rename($0)
         }

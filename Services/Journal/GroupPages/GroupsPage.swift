@@ -33,7 +33,7 @@ struct GroupsPage: Page {
         let address: String
         /// Where the school writes what it teaches beyond the curriculum.
         let programmes: String
-        /// Sent again, it is the same group.
+        /// The form's token: sending the form twice creates one group.
         let formID: String
         /// The school's name, where the reader has several.
         let school: String?
@@ -54,8 +54,8 @@ struct GroupsPage: Page {
 }
 
 extension GroupsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let sent = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let sent = try await FormRenderer(for: visit, errors: errors)
         let sentTo = try? visit.uuid("school")
         let (viewer, today) = (visit.viewer, visit.today)
         let read = try await database.read { tx -> Reading in

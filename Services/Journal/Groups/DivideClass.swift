@@ -43,7 +43,7 @@ struct DivideClass {
         try GroupStates.changed(Set(groups), in: transaction)
     }
 
-    /// Each pupil with the place of his group.
+    /// Each pupil with the index of the group that he is dealt to.
     private func dealt(in transaction: borrowing Transaction) throws -> [(person: UUID, groupIndex: Int)] {
         guard deal != .nobody else { return [] }
         let pupils = try classes.flatMap { try Directory.pupils(of: $0, in: transaction) }

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who learns and teaches in groups, and since when. Each change says whether there was anything to change.
+/// Reads and changes who learns and teaches in groups. Each change returns whether it changed anything.
 enum GroupPeople {
     struct Learner: Sendable, Equatable {
         let groupID: UUID
@@ -21,7 +21,7 @@ enum GroupPeople {
         let subject: String
         let from: Day?
         let until: Day?
-        /// Named by the timetable: only the timetable takes him away.
+        /// Whether the timetable appointed him. Then only the timetable can dismiss him.
         let isByTimetable: Bool
 
         func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
@@ -45,7 +45,7 @@ enum GroupPeople {
             """, as: Teacher.self)
     }
 
-    /// He learns there from a day on.
+    /// Adds a pupil to a group from a day on.
     static func join(_ person: UUID, _ group: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Bool {
         let isThere = try transaction.first(
             """
@@ -68,7 +68,7 @@ enum GroupPeople {
         return true
     }
 
-    /// He is there no more from a day on; what had not begun by then never was.
+    /// Takes a pupil out of a group from a day on, and deletes memberships that would have begun on that day or later.
     static func leave(_ person: UUID, _ group: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Bool {
         let unbegun = try transaction.execute(
             "delete from study_group_member where group_id = \(group) and person_id = \(person) and from_on >= \(day)")
@@ -80,7 +80,7 @@ enum GroupPeople {
         return unbegun + left > 0
     }
 
-    /// He teaches a subject there from a day on.
+    /// Appoints a teacher for a subject in a group from a day on.
     static func appoint(
         _ person: UUID, _ group: UUID, teaching subject: String, from day: Day?, in transaction: borrowing Transaction
     ) throws -> Bool {
@@ -92,7 +92,7 @@ enum GroupPeople {
         return appointed > 0
     }
 
-    /// He teaches it no more from a day on. Whom the timetable names stays.
+    /// Ends a teacher's appointment from a day on, unless the timetable appointed him.
     static func dismiss(
         _ person: UUID, _ group: UUID, teaching subject: String, from day: Day, in transaction: borrowing Transaction
     ) throws -> Bool {

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Groups as they are told: each with everybody who ever learned or taught there.
+/// Builds and publishes `GroupChanged` events, each with everybody who ever learned or taught in the group.
 enum GroupStates {
     /// A row of `study_group`.
     private struct StoredGroup: Record {
@@ -59,12 +59,12 @@ enum GroupStates {
         }
     }
 
-    /// All of them, in pages by identifier.
+    /// The events of all groups, paged by identifier, for republishing.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [GroupChanged] {
         try states("where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", in: transaction)
     }
 
-    /// Gives changed groups their next version, by which this service decides from now on. `tell` says them to the others.
+    /// Raises the version of changed groups and updates this service's own Directory. `tell` publishes them.
     static func changed(_ groups: Set<UUID>, in transaction: borrowing Transaction) throws {
         guard !groups.isEmpty else { return }
         let ids = groups.sorted()
@@ -79,7 +79,7 @@ enum GroupStates {
         try Directory.apply(told.map { Told($0, epoch: epoch) }, in: transaction)
     }
 
-    /// Says every group that has changed since it was last told.
+    /// Publishes every group that has changed since it was last published.
     ///
     /// - Returns: how many there were.
     @discardableResult

@@ -9,7 +9,7 @@ enum StudyGroups {
     /// The roles that may be named as a group's teacher: the one that reaches its own groups, and those that reach all of them.
     static let teacherRoles: Set<Role> = [.subjectTeacher, .deputyHead, .director]
 
-    /// One change of a school's groups at a time.
+    /// Locks a school's groups until the transaction ends.
     static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('study_group'), hashtext(\(school.text)))")
     }
@@ -22,7 +22,7 @@ enum StudyGroups {
         }
     }
 
-    /// The same identifier again is the same group.
+    /// Creates a group. Returns false when one with this identifier exists.
     static func found(
         _ id: UUID, _ kind: GroupKind, _ title: String, _ subject: String, classes: [UUID], school: UUID,
         in transaction: borrowing Transaction
@@ -41,7 +41,7 @@ enum StudyGroups {
         if renamed > 0 { try GroupStates.changed([group], in: transaction) }
     }
 
-    /// Everybody's last day was the day before; what was stays to be read.
+    /// Ends a group. The last day of its pupils and teachers is the day before; its history stays.
     static func close(_ group: UUID, on day: Day, in transaction: borrowing Transaction) throws {
         let closed = try transaction.execute(
             "update study_group set ended = true where id = \(group) and kind <> 'wholeClass' and not ended")

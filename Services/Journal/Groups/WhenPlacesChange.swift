@@ -5,8 +5,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What becomes of groups when Identity names a class or moves a pupil: in the transaction in which Journal learns of it, so that
-/// nobody teaches, or is shown to a teacher, by what was.
+/// Updates groups when Identity changes a class or moves a pupil. It runs in the transaction that applies the event, so that
+/// no teacher keeps rights by outdated groups.
 enum WhenPlacesChange {
     static func react(to placed: DirectoryParts.Placed, in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         var changed: Set<UUID> = []
@@ -48,7 +48,7 @@ enum WhenPlacesChange {
         }
     }
 
-    /// Whoever has left the class or school that a group is of learns there no more, from the day of his move.
+    /// Takes pupils out of the groups of the class or school that they have left, from the day of the move.
     private static func leave(_ pupils: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
         let memberships = try transaction.records(
             """

@@ -6,12 +6,12 @@ import Postgres
 
 /// Many lessons written down at once, with a few statements however many they are.
 ///
-/// Only what differs from what is written is changed and told, as when a teacher saves a lesson.
+/// Only what differs from the stored lesson is changed and published, as when a teacher saves a lesson.
 struct WriteLessons {
     /// What is to stand in a lesson; what is nil or not named stays as it is.
     struct Lesson: Sendable {
         let key: LessonKey
-        /// Of the key; computed once, for a list names it many times.
+        /// The key's lesson identifier, computed once because a list needs it many times.
         let id: UUID
         let subject: String
         /// Nobody where a list tells of a lesson that the timetable does not have.
@@ -41,7 +41,7 @@ struct WriteLessons {
         var tenths: Int?
         var marks: [UUID: Mark] = [:]
 
-        /// What it is then, from what it was.
+        /// The stored work with these changes applied.
         func after(_ old: LessonWork?) -> LessonWork {
             LessonWork(title: title ?? old?.title, tenths: tenths ?? old?.tenths ?? 10)
         }
@@ -63,13 +63,13 @@ struct WriteLessons {
     let time: ListedTime
 
     /// How many lessons share their statements.
-    private static let most = 2000
+    private static let batchSize = 2000
 
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws {
         // In one order, so that two lists never wait for each other in a ring.
         let ordered = lessons.sorted { $0.id.uuidString < $1.id.uuidString }
-        for start in stride(from: 0, to: ordered.count, by: Self.most) {
-            let some = Array(ordered[start..<min(start + Self.most, ordered.count)])
+        for start in stride(from: 0, to: ordered.count, by: Self.batchSize) {
+            let some = Array(ordered[start..<min(start + Self.batchSize, ordered.count)])
             let saved = try save(some, in: transaction, outbox: outbox)
             try saveMarks(some, saved, in: transaction, outbox: outbox)
             try saveAttendances(some, saved, in: transaction, outbox: outbox)
@@ -79,7 +79,7 @@ struct WriteLessons {
     /// Lessons as they stand after they were saved.
     private struct Saved {
         var facts: [UUID: LessonFacts] = [:]
-        /// Works whose earlier marks are for something else, or weigh otherwise, than before.
+        /// The works whose title or weight has changed: their marks are published again.
         var reweighed: [(lesson: UUID, place: Int)] = []
     }
 
@@ -157,7 +157,7 @@ struct WriteLessons {
 
     /// One pupil's cell in one of the lessons.
     private struct Cell<Value: Sendable>: Sendable {
-        /// Of what is written there.
+        /// The identifier of the mark or attendance.
         let id: UUID
         let lesson: Lesson
         var place = LessonWork.first

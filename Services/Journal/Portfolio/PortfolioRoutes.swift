@@ -22,10 +22,10 @@ enum PortfolioRoutes {
         book.form(
             "/journal/children/{child}/new-achievement", .addAchievements, about: child, most: most,
             inputs: inputs.and(AchievementInputs.adding),
-            again: { try await NewAchievementPage(for: $0, database, wrong: $1) }
+            again: { try await NewAchievementPage(for: $0, database, errors: $1) }
         ) { try await forms.add($0) }
         let one = "/journal/children/{child}/achievements/{achievement}"
-        let again = { @Sendable (visit: Visit, wrong: FieldErrors) in try await AchievementPage(for: visit, database, wrong: wrong) }
+        let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await AchievementPage(for: visit, database, errors: errors) }
         book.page(one, .seePortfolio, about: child, inputs: done) { try await AchievementPage(for: $0, database) }
         book.form(one, .addAchievements, about: child, most: most, inputs: inputs, again: again) { try await forms.correct($0) }
         book.post("\(one)/rounds/{number}", .addAchievements, about: child, inputs: AchievementInputs.result) { try await forms.fill($0) }
@@ -49,7 +49,7 @@ enum PortfolioRoutes {
         }
         book.form(
             "/journal/schools/{school}/portfolio-points", .closePeriods, about: school, inputs: PointsForm.inputs,
-            again: { try await PointsPage(for: $0, database, wrong: $1) }
+            again: { try await PointsPage(for: $0, database, errors: $1) }
         ) { try await points.save($0) }
     }
 }

@@ -18,31 +18,31 @@ enum QuizRoutes {
         book.page(all, .enterLessons, about: .anySchool) { try await QuizzesPage(for: $0, database) }
         book.form(
             all, .enterLessons, about: .anySchool, inputs: QuizForms.quiz.title,
-            again: { try await QuizzesPage(for: $0, database, wrong: $1) }
+            again: { try await QuizzesPage(for: $0, database, errors: $1) }
         ) { try await forms.make($0) }
         book.page(one, .enterLessons, about: Quiz.own, inputs: QuizPage.given.and(Input.saved)) { try await QuizPage(for: $0, database) }
         book.form(
-            one, .enterLessons, about: Quiz.own, inputs: QuizForms.quiz, again: { try await QuizPage(for: $0, database, wrong: $1) }
+            one, .enterLessons, about: Quiz.own, inputs: QuizForms.quiz, again: { try await QuizPage(for: $0, database, errors: $1) }
         ) { try await forms.change($0) }
         for path in ["\(one)/questions", "\(one)/questions/{question}"] {
             book.page(path, .enterLessons, about: Quiz.own) { try await QuestionPage(for: $0, database) }
             book.form(
                 path, .enterLessons, about: Quiz.own, inputs: QuizForms.question,
-                again: { try await QuestionPage(for: $0, database, wrong: $1) }
+                again: { try await QuestionPage(for: $0, database, errors: $1) }
             ) { try await forms.saveQuestion($0) }
         }
         book.post("\(one)/questions/{question}/withdrawal", .enterLessons, about: Quiz.own) { try await forms.removeQuestion($0) }
         book.page("\(one)/list", .enterLessons, about: Quiz.own) { try await QuestionListPage(for: $0, database) }
         book.form(
-            "\(one)/list", .enterLessons, about: Quiz.own, most: QuizForms.mostOfList, inputs: QuizForms.list,
-            again: { try await QuestionListPage(for: $0, database, wrong: $1) }
+            "\(one)/list", .enterLessons, about: Quiz.own, most: QuizForms.maximumListBytes, inputs: QuizForms.list,
+            again: { try await QuestionListPage(for: $0, database, errors: $1) }
         ) { try await forms.bring($0) }
         book.page("\(one)/groups", .enterLessons, about: Quiz.own, inputs: AssignQuiz.inputs.group.and(AssignQuiz.inputs.subject)) {
             try await AssignPage(for: $0, database)
         }
         book.form(
             "\(one)/groups", .enterLessons, about: Quiz.own, inputs: AssignQuiz.inputs.and(AssignForm.inputs),
-            again: { try await AssignPage(for: $0, database, wrong: $1) }
+            again: { try await AssignPage(for: $0, database, errors: $1) }
         ) { try await assigning.assign($0) }
     }
 
@@ -52,7 +52,7 @@ enum QuizRoutes {
         )
         let one = "/journal/quiz-results/{assigned}"
         book.page(one, .enterLessons, about: AssignedQuiz.own, inputs: Input.saved) { try await QuizResultsPage(for: $0, database) }
-        let results = { @Sendable (visit: Visit, wrong: FieldErrors) in try await QuizResultsPage(for: visit, database, wrong: wrong) }
+        let results = { @Sendable (visit: Visit, errors: FieldErrors) in try await QuizResultsPage(for: visit, database, errors: errors) }
         book.form(one, .enterLessons, about: AssignedQuiz.own, inputs: AssignForm.inputs, again: results) { try await assigning.change($0) }
         book.form("\(one)/marks", .enterLessons, about: AssignedQuiz.own, inputs: GiveMarks.inputs, again: results) {
             try await marks.save($0)
@@ -61,7 +61,7 @@ enum QuizRoutes {
         book.page("\(one)/answers", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswersPage.pupil) {
             try await CheckAnswersPage(for: $0, database)
         }
-        let checking = { @Sendable (visit: Visit, wrong: FieldErrors) in try await CheckAnswersPage(for: visit, database, wrong: wrong) }
+        let checking = { @Sendable (visit: Visit, errors: FieldErrors) in try await CheckAnswersPage(for: visit, database, errors: errors) }
         book.form(
             "\(one)/answers", .enterLessons, about: AssignedQuiz.own, inputs: CheckAnswers.points().and(CheckAnswers.person.optional),
             again: checking

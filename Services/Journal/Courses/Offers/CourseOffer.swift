@@ -24,14 +24,14 @@ struct CourseOffer: Sendable, Equatable {
         let id: UUID
         let from: Day
         let until: Day
-        /// Since when it is decided whether there are enough pupils.
+        /// When it was decided whether the period has enough pupils; nil until then.
         let decided: Date?
-        /// Who learns there, once there are.
+        /// The period's group; nil until the course opens.
         let groupID: UUID?
 
         func meets(_ other: Period) -> Bool { from <= other.until && other.from <= until }
 
-        /// Whether somebody could still come to it.
+        /// Whether a pupil can still join the period.
         func isOpen(on day: Day) -> Bool { (decided == nil || groupID != nil) && day <= until }
 
         /// `11 января – 31 мая`.
@@ -56,9 +56,9 @@ struct CourseOffer: Sendable, Equatable {
     let hasEnded: Bool
     private(set) var periods: [Period]
 
-    static let longestTitle = 80
-    static let longestAbout = 1000
-    static let most = 500
+    static let maximumTitleLength = 80
+    static let maximumAboutLength = 1000
+    static let maximumPupils = 500
 
     var address: String { Routes.address("/journal/course-offers/{offer}", id) }
     /// Where a pupil chooses it.
@@ -71,7 +71,7 @@ struct CourseOffer: Sendable, Equatable {
         return grades.isEmpty || grades.contains(grade)
     }
 
-    /// Whether a pupil would have to be at both at once.
+    /// The first of its weekly times that overlaps with the other course; nil when none does.
     func meets(_ other: CourseOffer) -> WeeklyTime? { times.first { time in other.times.contains(where: time.meets) } }
 
     // MARK: - Said
@@ -90,12 +90,12 @@ struct CourseOffer: Sendable, Equatable {
 
     // MARK: - Kept
 
-    /// One change of a school's courses at a time: so it is the database that gives the last place to one pupil (CO-6).
+    /// Locks a school's courses until the transaction ends, so that only one pupil gets the last seat (CO-6).
     static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('course'), hashtext(\(school.text)))")
     }
 
-    /// By the end of the sign-up.
+    /// The courses that meet a condition, ordered by the end of their sign-up.
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [CourseOffer] {
         var offers = try transaction.records(
             """
@@ -124,7 +124,7 @@ struct CourseOffer: Sendable, Equatable {
         try found("id = \(id)", in: transaction).first
     }
 
-    /// The one that a path names.
+    /// The course in the request's path.
     static func named(_ visit: Visit, in transaction: borrowing Transaction) throws -> CourseOffer {
         guard let offer = try find(try visit.uuid("offer"), in: transaction) else { throw Problem.notFound }
         return offer
@@ -132,7 +132,7 @@ struct CourseOffer: Sendable, Equatable {
 
     // MARK: - Who may
 
-    /// Whoever teaches it reads who comes to him, as long as he works there; the others need a right over the school.
+    /// The course's teacher may read it while he works at the school; others need a right over the school.
     static let readable = RouteSubject.resolved { visit, transaction in
         guard let offer = try find(try visit.uuid("offer"), in: transaction) else { return nil }
         let isOwn =

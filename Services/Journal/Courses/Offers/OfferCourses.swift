@@ -46,7 +46,7 @@ struct OfferCourses {
         return .seeOther(address)
     }
 
-    /// More places go to those who wait.
+    /// Changes a course. Added seats are offered to those who wait.
     func change(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in
@@ -69,7 +69,7 @@ struct OfferCourses {
         return .seeOther(address)
     }
 
-    /// Whoever has signed up goes to his second choice, as when there are too few.
+    /// Withdraws a course. Its pupils move to their second choice, as when there are too few.
     func withdraw(_ visit: Visit) async throws -> Answer {
         try await database.transaction { [outbox] tx in
             try CourseOffer.lock(try CourseOffer.named(visit, in: tx).schoolID, in: tx)

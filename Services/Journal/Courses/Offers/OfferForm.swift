@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What the deputy head has written of a course, once it can be kept.
+/// The validated form of a course.
 struct OfferForm: Sendable {
     static let inputs = OfferInputs()
 
@@ -50,7 +50,7 @@ struct OfferForm: Sendable {
         // Whoever has taught it until now may have left: then another is named.
         if !staff.contains(where: { $0.id == teacher }) { errors[changeable.teacher] = visit.tr("Choose a teacher of the school.") }
         if let largest, largest < taken {
-            errors[changeable.largest] = visit.tr("A whole number from %@ to %@.", taken, CourseOffer.most)
+            errors[changeable.largest] = visit.tr("A whole number from %@ to %@.", taken, CourseOffer.maximumPupils)
         } else if let smallest, let largest, largest < smallest {
             errors[changeable.largest] = visit.tr("Not less than the smallest number.")
         }

@@ -7,13 +7,15 @@ import Web
 struct OfferInputs: Inputs {
     /// Those that can be changed as long as somebody can sign up; the others are said once.
     struct Changeable: Inputs {
-        let title = Input.line("title", .tr("What the course is called"), maximumLength: CourseOffer.longestTitle)
-        let about = Input.text("about", .tr("About the course"), maximumLength: CourseOffer.longestAbout).or("")
+        let title = Input.line("title", .tr("What the course is called"), maximumLength: CourseOffer.maximumTitleLength)
+        let about = Input.text("about", .tr("About the course"), maximumLength: CourseOffer.maximumAboutLength).or("")
         let teacher = Input.identifier("teacher", .tr("Teacher")).explained(.tr("Choose a teacher of the school."))
         let smallest = Input.whole(
-            "smallest", .tr("Smallest number of pupils"), in: 1...CourseOffer.most, hint: .tr("With fewer the course does not open."))
+            "smallest", .tr("Smallest number of pupils"), in: 1...CourseOffer.maximumPupils,
+            hint: .tr("With fewer the course does not open."))
         let largest = Input.whole(
-            "largest", .tr("Largest number of pupils"), in: 1...CourseOffer.most, hint: .tr("Whoever comes later waits for a free place."))
+            "largest", .tr("Largest number of pupils"), in: 1...CourseOffer.maximumPupils,
+            hint: .tr("Whoever comes later waits for a free place."))
         let closesDay = day("closes", .tr("Pupils sign up until"))
         let closesTime = Input.time("closes-time", .tr("until (time)"))
     }

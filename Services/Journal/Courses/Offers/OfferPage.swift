@@ -51,8 +51,8 @@ extension OfferPage {
         let staff: [PersonRecord]?
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             let offer = try CourseOffer.named(visit, in: tx)
             let lists = try offer.periods.map { try SignUpList.of(offer, $0, in: tx) }

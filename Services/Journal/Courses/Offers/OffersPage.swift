@@ -34,7 +34,7 @@ struct OffersPage: Page {
 
 extension OffersPage {
     /// How many of those that are over are still listed.
-    private static let most = 30
+    private static let maximumPastOffers = 30
 
     init(for visit: Visit, _ database: Database) async throws {
         let (schools, offers, teachers, counts) = try await database.read { tx in
@@ -72,7 +72,7 @@ extension OffersPage {
         }
         let isOver = offers.map { $0.closes <= visit.now }
         open = zip(rows, isOver).compactMap { row, isOver in isOver ? nil : row }
-        past = Array(zip(rows, isOver).compactMap { row, isOver in isOver ? row : nil }.reversed().prefix(Self.most))
+        past = Array(zip(rows, isOver).compactMap { row, isOver in isOver ? row : nil }.reversed().prefix(Self.maximumPastOffers))
         hasOpen = !open.isEmpty
         hasPast = !past.isEmpty
         isEmpty = rows.isEmpty
@@ -89,9 +89,9 @@ struct NewOfferPage: Page {
 }
 
 extension NewOfferPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let staff = try await database.read { try OfferCourses.staff(of: school, in: $0) }
         title = visit.tr("New course")
         address = Routes.address("/journal/schools/{school}/course-offers", school)

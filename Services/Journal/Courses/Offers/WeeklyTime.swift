@@ -20,15 +20,15 @@ struct WeeklyTime: Sendable, Hashable, Codable {
 
     // MARK: - Typed
 
-    /// The most that a course meets in a week.
-    private static let most = 7
+    /// How many times a week a course can meet.
+    private static let maximumCount = 7
 
     private static let names = [
         ["пн", "пон", "mon"], ["вт", "tue"], ["ср", "wed"], ["чт", "чет", "thu"], ["пт", "пят", "fri"], ["сб", "суб", "sat"],
         ["вс", "вос", "sun"],
     ]
 
-    /// As ``read(_:)`` takes them.
+    /// The times as the text that ``read(_:)`` parses.
     static func typed(_ times: [WeeklyTime]) -> String {
         times.map { "\(names[$0.weekday - 1][0]) \($0.starts.text)–\($0.ends.text)" }.joined(separator: ", ")
     }
@@ -38,7 +38,7 @@ struct WeeklyTime: Sendable, Hashable, Codable {
         let parts = text.lowercased().replacing(/([0-9])\s+([а-яёa-z])/) { "\($0.output.1),\($0.output.2)" }
             .split(whereSeparator: { $0 == "," || $0 == ";" || $0.isNewline })
             .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
-        guard !parts.isEmpty, parts.count <= most else { return nil }
+        guard !parts.isEmpty, parts.count <= maximumCount else { return nil }
         var times: [WeeklyTime] = []
         for part in parts {
             guard let match = part.wholeMatch(of: /([а-яёa-z]+)\.?\s+([0-9:.]+)\s*[-–—]\s*([0-9:.]+)/) else { return nil }

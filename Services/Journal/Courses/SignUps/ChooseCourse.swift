@@ -25,7 +25,7 @@ struct ChooseCourse {
     static let passed = Problem(.conflict, "This place has gone to the next who waited")
     static let begun = Problem(.conflict, "The course has begun: tell its teacher that you want to leave")
 
-    /// The course that a path names, and who asks; it is there for those for whom it is offered, and for whoever has chosen it.
+    /// The course in the request's path, with the signed-in pupil. It is not found unless it is offered to him or he has chosen it.
     static func named(
         _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> (pupil: ChildRecord, offer: CourseOffer, own: SignUp?) {
@@ -36,7 +36,7 @@ struct ChooseCourse {
         return (pupil, offer, own)
     }
 
-    /// Pressed twice he has chosen once.
+    /// Signs the pupil up. A repeated request changes nothing.
     func choose(_ visit: Visit) async throws -> Answer {
         let (inputs, reader) = (Self.inputs, try await visit.formReader())
         let (wanted, second) = (reader[inputs.period], reader[inputs.second])
@@ -71,7 +71,7 @@ struct ChooseCourse {
         return .seeOther("/journal/courses?saved=1")
     }
 
-    /// The second choice is another course that he could learn in as well.
+    /// Checks that the second choice is another open course that fits the pupil's timetable.
     private static func check(
         _ second: UUID, besides first: CourseOffer, _ pupil: ChildRecord, _ visit: Visit, in transaction: borrowing Transaction
     ) throws {
@@ -105,7 +105,7 @@ struct ChooseCourse {
         return .seeOther("/journal/courses")
     }
 
-    /// Changes the list in which he stands, and the group with it where there is one.
+    /// Changes the sign-up list of the pupil's period, and the course's group if it exists.
     private func change(_ visit: Visit, _ act: @escaping @Sendable (inout SignUpList, UUID) -> Bool) async throws -> Bool {
         try await database.transaction { [outbox] tx in
             try CourseOffer.lock(try Self.named(visit, in: tx).offer.schoolID, in: tx)

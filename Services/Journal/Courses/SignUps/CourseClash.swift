@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What a pupil has at the hours of a course already (CO-4).
+/// A lesson or another course that a pupil already has at the hours of a course (CO-4).
 struct CourseClash: Sendable, Equatable {
     let time: WeeklyTime
     let what: String
@@ -12,7 +12,7 @@ struct CourseClash: Sendable, Equatable {
     /// `В это время вы заняты: среда, 14:00–14:45, Алгебра.`
     func sentence(_ visit: Visit) -> String { visit.tr("You are busy at that time: %@, %@.", time.text(visit), what) }
 
-    /// A lesson of his that is held every week at one of these hours. What is otherwise on a single day stands in nobody's way.
+    /// A weekly lesson of the pupil at the course's hours. Changes of single days are ignored.
     static func withLessons(
         of pupil: ChildRecord, _ offer: CourseOffer, _ period: CourseOffer.Period, in transaction: borrowing Transaction
     ) throws -> CourseClash? {

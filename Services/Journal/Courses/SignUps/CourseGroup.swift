@@ -9,10 +9,10 @@ struct CourseGroup {
     let offer: CourseOffer
     let period: CourseOffer.Period
 
-    /// However often it is made, it is one.
+    /// Derived from the period, so that creating the group twice gives one group.
     var id: UUID { period.groupID ?? .derived(from: period.id, "course group") }
 
-    /// Where a course is given twice, its days say which is which.
+    /// The group's title, with the period's dates when the course has several periods.
     private var title: String {
         guard offer.periods.count > 1 else { return offer.title }
         func short(_ day: Day) -> String { "\(day.day < 10 ? "0" : "")\(day.day).\(day.month < 10 ? "0" : "")\(day.month)" }
@@ -26,7 +26,7 @@ struct CourseGroup {
         try GroupStates.changed([id], in: transaction)
     }
 
-    /// From today to the last day of the course.
+    /// Adds pupils to the group, from today to the last day of the course.
     func join(_ people: [UUID], on today: Day, in transaction: borrowing Transaction) throws {
         guard !people.isEmpty, today <= period.until else { return }
         try StudyGroups.lock(offer.schoolID, in: transaction)
@@ -37,7 +37,7 @@ struct CourseGroup {
         try GroupStates.changed([id], in: transaction)
     }
 
-    /// Another teaches it from today on.
+    /// Replaces the group's teacher from today on.
     func handOver(to teacher: UUID, on today: Day, in transaction: borrowing Transaction) throws {
         try StudyGroups.lock(offer.schoolID, in: transaction)
         let subject = try Directory.group(id, in: transaction)?.subject ?? offer.title

@@ -32,8 +32,8 @@ extension CoursePage {
         let others: [CourseOffer]
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             let (pupil, offer, own) = try ChooseCourse.named(visit, in: tx)
             let others = try CourseOffer.found(

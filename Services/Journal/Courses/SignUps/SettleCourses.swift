@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Service
 
-/// What time does to the courses of a school: a place for which nobody has answered goes to the next, and when the sign-up is over, a
+/// Applies the deadlines of a school's courses: an unanswered seat goes to the next who waits, and when the sign-up is over, a
 /// course opens or does not (CO-3, CO-5).
 struct SettleCourses {
     let school: UUID
@@ -78,7 +78,7 @@ struct SettleCourses {
         return count
     }
 
-    /// Its group was closed: it was over yesterday, or never began.
+    /// Ends a period whose group was closed: yesterday is its last day, or it loses the group if it has not begun.
     private func end(_ period: CourseOffer.Period, on today: Day, in transaction: borrowing Transaction) throws {
         if period.from < today {
             try transaction.execute("update course_period set until_on = \(today - 1) where id = \(period.id)")
@@ -149,7 +149,7 @@ struct SettleCourses {
     }
 }
 
-/// Every minute: who is offered a place has his two days, and the end of a sign-up is a moment that pupils know.
+/// Settles courses every minute, because pupils are shown exact deadlines for offered seats and for sign-up.
 struct CourseRound: RepeatedWork {
     static let name = "courses"
     let database: Database

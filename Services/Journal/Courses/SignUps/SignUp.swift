@@ -3,12 +3,12 @@ import Kernel
 import Postgres
 import Web
 
-/// A pupil's wish to learn in a course, and what has become of it (CO-2).
+/// A pupil's sign-up for a course, with its state (CO-2).
 struct SignUp: Sendable, Equatable {
     enum State: String, Sendable, CaseIterable {
         case signedUp, waiting, offered, declined, admitted, notOpened
 
-        /// Whether he still wants it, or has it.
+        /// Whether the pupil has a seat or waits for one.
         var isOpen: Bool { self == .waiting || hasSeat }
         var hasSeat: Bool { [.signedUp, .offered, .admitted].contains(self) }
 
@@ -28,20 +28,20 @@ struct SignUp: Sendable, Equatable {
     let periodID: UUID
     let personID: UUID
     fileprivate(set) var state: State
-    /// From 1 to the most that the course takes; nil for who has no place.
+    /// The number of his seat, from 1 to the size of the course; nil without a seat.
     fileprivate(set) var seat: Int?
-    /// The order in which they came.
+    /// His position in the order of signing up.
     let number: Int
     let signedAt: Date
-    /// Until when a free place waits for his answer; it stays when he let it pass.
+    /// The deadline for accepting an offered seat. It is kept after he has missed it.
     fileprivate(set) var offeredUntil: Date?
-    /// Where he goes if the course does not open.
+    /// The period of his second choice, where he goes if this course does not open.
     let secondID: UUID?
 
     /// The same for the same pupil and course, however often he changes his mind.
     var id: UUID { .derived(from: offerID, "sign-up \(personID.text)") }
 
-    /// In the order in which they came.
+    /// The sign-ups that meet a condition, in the order of signing up.
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [SignUp] {
         try transaction.records(
             """
@@ -77,10 +77,10 @@ struct SignUpList: Sendable, Equatable {
         saved = all
     }
 
-    /// Those with a place, whether they have answered or not.
+    /// How many seats are taken, including those offered and not yet accepted.
     var taken: Int { all.count { $0.state.hasSeat } }
     var waiting: Int { all.count { $0.state == .waiting } }
-    /// Nobody comes before those who wait.
+    /// How many seats a newcomer can take: none while anybody waits.
     var free: Int { waiting > 0 ? 0 : max(0, largest - taken) }
 
     func state(of person: UUID) -> SignUp.State? { all.first { $0.personID == person }?.state }
@@ -93,7 +93,7 @@ struct SignUpList: Sendable, Equatable {
 
     // MARK: - What happens
 
-    /// He comes: to a place if there is one, else behind those who wait. Who is there stays where he is.
+    /// Gives a pupil a free seat, or puts him at the end of the waiting list. An open sign-up stays as it is.
     mutating func signUp(_ person: UUID, second: UUID? = nil, at now: Date) {
         if let state = state(of: person), state.isOpen { return }
         let seat = free > 0 ? freeSeat : nil
@@ -105,7 +105,7 @@ struct SignUpList: Sendable, Equatable {
                 number: number, signedAt: now, offeredUntil: nil, secondID: second))
     }
 
-    /// He wants it no more; the next is asked.
+    /// Cancels a pupil's sign-up and offers his seat to the next who waits.
     mutating func leave(_ person: UUID, at now: Date) {
         guard let index = all.firstIndex(where: { $0.personID == person && $0.state.isOpen }) else { return }
         (all[index].state, all[index].seat, all[index].offeredUntil) = (.declined, nil, nil)
@@ -114,7 +114,7 @@ struct SignUpList: Sendable, Equatable {
 
     /// He takes the place that he was offered.
     ///
-    /// - Returns: false when it waits for him no more.
+    /// - Returns: false when the offer has expired.
     mutating func accept(_ person: UUID, at now: Date) -> Bool {
         passTime(to: now)
         guard let index = all.firstIndex(where: { $0.personID == person }), all[index].state.hasSeat else { return false }
@@ -122,7 +122,7 @@ struct SignUpList: Sendable, Equatable {
         return true
     }
 
-    /// Whoever was silent for too long has declined, and the next is asked.
+    /// Declines the offers that have expired and offers their seats to the next who wait.
     mutating func passTime(to now: Date) {
         for index in all.indices where all[index].state == .offered && all[index].offeredUntil.map({ $0 <= now }) ?? true {
             (all[index].state, all[index].seat) = (.declined, nil)
@@ -151,7 +151,7 @@ struct SignUpList: Sendable, Equatable {
         return admitted
     }
 
-    /// The course does not open, or is over before its time: whoever has learned there by then has been admitted all the same.
+    /// Closes the list of a course that does not open or ends early. If it has begun, admitted pupils stay admitted.
     ///
     /// - Returns: who wanted it, in the order in which they came.
     @discardableResult
@@ -172,7 +172,7 @@ struct SignUpList: Sendable, Equatable {
             all: try SignUp.found("period_id = \(period.id)", in: transaction))
     }
 
-    /// Writes what has changed; whoever gives a place up before whoever gets it.
+    /// Stores the changed sign-ups. Freed seats are written first, because a seat is unique.
     mutating func save(at now: Date, in transaction: borrowing Transaction) throws {
         let known = Dictionary(saved.map { ($0.personID, $0) }, uniquingKeysWith: { $1 })
         let changed = all.filter { known[$0.personID] != $0 }

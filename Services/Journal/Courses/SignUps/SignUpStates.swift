@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What has become of pupils' sign-ups, as it is told.
+/// Builds and publishes `CourseSignUpChanged` events.
 enum SignUpStates {
     /// A sign-up with the school and title of its course.
     private struct StoredSignUp: Record {
@@ -48,12 +48,12 @@ enum SignUpStates {
         }
     }
 
-    /// All of them, in pages by identifier.
+    /// The events of all sign-ups, paged by identifier, for republishing.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CourseSignUpChanged] {
         try states("where \(after)::uuid is null or s.id > \(after)::uuid order by s.id limit \(limit)", in: transaction)
     }
 
-    /// Says every sign-up and every group that has changed since it was last told.
+    /// Publishes every sign-up and group that has changed since it was last published.
     static func tell(in transaction: borrowing Transaction, outbox: Outbox) throws {
         let ids = try transaction.rows(
             """

@@ -7,7 +7,7 @@ import Web
 struct Achievement: Sendable, Equatable, Identifiable {
     struct Result: Sendable, Equatable {
         let value: AchievementResult
-        /// What a family adds to a confirmed achievement waits by itself.
+        /// A round that a family adds to a confirmed achievement needs its own confirmation.
         let isConfirmed: Bool
     }
 
@@ -19,7 +19,7 @@ struct Achievement: Sendable, Equatable, Identifiable {
     let subject: String?
     let form: String?
     let day: Day
-    /// In whose portfolio it stands, too (PF-07).
+    /// The teacher who prepared the pupil; it appears in his portfolio too (PF-07).
     let preparedBy: UUID?
     let addedBy: String
     let addedAt: Date
@@ -31,9 +31,9 @@ struct Achievement: Sendable, Equatable, Identifiable {
     /// By the number of the round.
     var results: [Int: Result] = [:]
 
-    static let longestTitle = 120
-    /// Of a subject, and of the reason for which it is returned.
-    static let longest = 300
+    static let maximumTitleLength = 120
+    /// The maximum length of a subject, and of the reason for returning an achievement.
+    static let maximumLineLength = 300
 
     var isConfirmed: Bool { confirmedAt != nil }
     /// Whether something in it has the sign «н/п» (PF-11).
@@ -41,7 +41,7 @@ struct Achievement: Sendable, Equatable, Identifiable {
     /// Whether a teacher is to look at it.
     var isWaiting: Bool { isUnconfirmed && returned == nil }
 
-    /// What of it counts: confirmed, and worth what the school says today (PF-10, D-12).
+    /// The points of a round by the school's current table; zero until it is confirmed (PF-10, D-12).
     func points(in section: AchievementSection, round: Int) -> Int {
         guard isConfirmed, let result = results[round], result.isConfirmed else { return 0 }
         return section.points(result.value, in: round)
@@ -90,12 +90,12 @@ extension Achievement {
         try found("prepared_by = \(teacher) order by day desc, id desc", in: transaction)
     }
 
-    /// One of a pupil; of anybody else there is none.
+    /// The achievement with this identifier; nil when it is not this pupil's.
     static func one(_ id: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> Achievement? {
         try found("id = \(id) and person_id = \(child)", in: transaction).first
     }
 
-    /// The same for whoever changes it: one after the other.
+    /// The same, locked until the transaction ends.
     static func locked(_ id: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> Achievement {
         guard let achievement = try found("id = \(id) and person_id = \(child) for update", in: transaction).first else {
             throw Problem.notFound

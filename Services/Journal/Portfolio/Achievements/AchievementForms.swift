@@ -59,7 +59,7 @@ struct AchievementForms {
         return Self.portfolio(of: child, section.id, .added)
     }
 
-    /// How far he has come when it is added.
+    /// The results of rounds that the form of a new achievement gives.
     private static func results(
         _ reader: FormReader, in section: AchievementSection, noting errors: inout FieldErrors
     ) -> [(round: Int, value: AchievementResult)] {
@@ -131,7 +131,7 @@ struct AchievementForms {
         return Self.portfolio(of: child, section, done)
     }
 
-    /// Pressed a second time there is nothing left to delete.
+    /// Deletes an achievement. A repeated request changes nothing.
     func remove(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
         let isLocked = try await database.transaction { tx -> Bool in
@@ -144,7 +144,7 @@ struct AchievementForms {
             : .seeOther(Routes.address("/journal/children/{child}/portfolio", child, query: ["done": "removed"]))
     }
 
-    /// A teacher agrees with everything that stands there, as he has read it.
+    /// A teacher confirms an achievement with all its rounds, if it is still the version that he has read.
     func confirm(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
         let reader = try await visit.formReader()
@@ -171,7 +171,7 @@ struct AchievementForms {
         }
     }
 
-    /// He cannot agree, and says why; the family puts it right.
+    /// A teacher returns an achievement to the family with a reason.
     func giveBack(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
         let reason = try await visit.formReader().read(AchievementInputs.reason)

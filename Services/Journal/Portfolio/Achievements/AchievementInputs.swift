@@ -7,7 +7,7 @@ struct AchievementInputs: Inputs {
     /// What is asked of a new one alone.
     struct Adding: Inputs {
         let section = Input.identifier("section").optional
-        let round = Input.whole("round", .tr("Round"), in: 1...AchievementSection.mostRounds).or(1)
+        let round = Input.whole("round", .tr("Round"), in: 1...AchievementSection.maximumRounds).or(1)
         let result = AchievementInputs.result
         let isDefended = Input.choice("defence", among: [("", false, .tr("not yet")), ("yes", true, .tr("yes"))]).or(false)
     }
@@ -30,16 +30,16 @@ struct AchievementInputs: Inputs {
     /// How a round ended; nothing empties it.
     static let result = Input.choice("result", .tr("How it ended"), of: AchievementResult.allCases).optional
     /// Why a teacher returns it.
-    static let reason = Input.line("reason", .tr("What has to be put right"), maximumLength: Achievement.longest)
+    static let reason = Input.line("reason", .tr("What has to be put right"), maximumLength: Achievement.maximumLineLength)
         .ifEmpty(.tr("Write at least a word."))
 
     /// How long ago something may have been, in days: a portfolio goes back to the first grade.
-    private static let longestAgo = 12 * 366
+    private static let maximumDaysAgo = 12 * 366
 
-    let title = Input.line("title", maximumLength: Achievement.longestTitle).ifEmpty(.tr("Write what it is."))
-    let subject = Input.line("subject", .tr("Subject or field"), maximumLength: Achievement.longest).optional
+    let title = Input.line("title", maximumLength: Achievement.maximumTitleLength).ifEmpty(.tr("Write what it is."))
+    let subject = Input.line("subject", .tr("Subject or field"), maximumLength: Achievement.maximumLineLength).optional
     let participation = Input.storedName("form", .tr("How he took part")).optional
-    let day = Input.day("day").within(days: -longestAgo...0).explained(.tr("A day that has been, today at the latest."))
+    let day = Input.day("day").within(days: -maximumDaysAgo...0).explained(.tr("A day that has been, today at the latest."))
     let teacher = Input.identifier("teacher", .tr("Which teacher prepared him"), hint: .tr("It stands in his own portfolio, too.")).optional
     let files = Input.file("files", hint: .tr("Any file will do, a photo as well.")).many
 }

@@ -18,7 +18,7 @@ struct AchievementPage: Page {
     /// What a teacher decides about what a family has added (PF-12).
     struct Decision: Encodable, Sendable, Equatable {
         let confirmation: String
-        /// What he has read: it is confirmed only if nobody has changed it since.
+        /// The version on the page. The confirmation fails if the achievement has changed since.
         let version: Int
         let returning: String
         let reason: Field
@@ -38,7 +38,7 @@ struct AchievementPage: Page {
     let returned: String?
     let done: String?
     let rounds: [Round]
-    /// In whose portfolio it stands, too.
+    /// The name of the teacher who prepared the pupil.
     let preparer: String?
     let files: [AttachedLink]
     let hasFiles: Bool
@@ -55,14 +55,14 @@ extension AchievementPage {
         let section: AchievementSection
         let files: [AttachedFile]
         let teachers: [PersonRecord]
-        /// Who prepared him, be he a teacher of his still or not.
+        /// The teacher who prepared the pupil, even if he no longer teaches him.
         let preparer: PersonRecord?
         let powers: Powers
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), let achievement = try Achievement.one(id, of: child, in: tx) else {
                 throw Problem.notFound
@@ -113,7 +113,7 @@ extension AchievementPage {
                 reason: form.ifSent(isReturned).field(AchievementInputs.reason))
             : nil
         let mayCorrect = mayChange && (isStaff || !achievement.isConfirmed)
-        isCorrected = wrong != nil && !isReturned
+        isCorrected = errors != nil && !isReturned
         fields =
             mayCorrect
             ? AchievementFields(

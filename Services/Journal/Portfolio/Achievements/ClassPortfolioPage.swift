@@ -40,7 +40,7 @@ struct WaitingAchievement: Encodable, Sendable, Equatable {
     }
 }
 
-/// The portfolios of a class: what waits for the class teacher, and what everybody has come to.
+/// The portfolios of a class: the achievements that wait for the class teacher, and each pupil's points.
 struct ClassPortfolioPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -58,7 +58,7 @@ struct ClassPortfolioPage: Page {
     let hasWaiting: Bool
     let pupils: [Row]
     let hasPupils: Bool
-    /// Where the school says what counts how much; nil for whoever has no say in it.
+    /// The address where the school sets its points; nil when the reader may not.
     let settings: String?
 }
 

@@ -22,9 +22,9 @@ struct NewAchievementPage: Page {
 }
 
 extension NewAchievementPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (record, sections, teachers, isStaff) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             return (

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A pupil's portfolio: what he has come to, in which areas he is active, and every achievement (PF-01 to PF-03).
+/// A pupil's portfolio: his points, the areas in which he is active, and every achievement (PF-01 to PF-03).
 struct PortfolioPage: Page {
     /// One area in the diagram.
     struct Area: Encodable, Sendable, Equatable {
@@ -12,7 +12,7 @@ struct PortfolioPage: Page {
         let link: String
         /// `40%`, for the bar.
         let width: String
-        /// The same with what is behind it, in words.
+        /// The share and the number of achievements, as text.
         let words: String
     }
 
@@ -38,7 +38,7 @@ struct PortfolioPage: Page {
     let hasAreas: Bool
     let studies: [Study]
     let hasStudies: Bool
-    /// Where each mark stands.
+    /// The address of the pupil's results.
     let marks: String
     let sections: [PortfolioSection]
     /// Where something is added; nil for whoever reads only.

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// How achievements are spoken of on every page.
+/// The texts that all pages use for achievements.
 enum PortfolioWords {
     static func result(_ result: AchievementResult, in section: AchievementSection, _ visit: Visit) -> String {
         if section.kind == .presence { return visit.tr("yes") }
@@ -67,7 +67,7 @@ struct RoundCell: Encodable, Sendable, Equatable {
         /// What the button shows: the result or a plus.
         let shown: String
         let isEmpty: Bool
-        /// For those who hear the page.
+        /// The label for screen readers.
         let words: String
         let heading: String
         let address: String

@@ -30,7 +30,7 @@ struct TeacherPortfolioPage: Page {
     let isEmpty: Bool
     /// `7 достижений`.
     let count: String
-    /// For the heads of schools: what counts how much.
+    /// Links to the points of each school whose points the reader may set.
     let settings: [Settings]
 }
 

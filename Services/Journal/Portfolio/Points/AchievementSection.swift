@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// How far somebody came in a round: a place, or that he took part (PF-08). Where there are no places, that it is there.
+/// The result of a round: a place, or participation (PF-08). A section without places uses `part` for «done».
 enum AchievementResult: String, CaseIterable, Codable, Sendable {
     case first = "1"
     case second = "2"
@@ -19,7 +19,7 @@ struct AchievementSection: Sendable, Equatable, Identifiable {
         /// Supplementary education and electives: attended, and perhaps defended.
         case presence
 
-        /// What can stand in a round.
+        /// The results that a round of this kind can have.
         var results: [AchievementResult] { self == .rounds ? AchievementResult.allCases : [.part] }
     }
 
@@ -41,14 +41,14 @@ struct AchievementSection: Sendable, Equatable, Identifiable {
     let kind: Kind
     /// Supplementary education outside the school: it stands in no teacher's portfolio (PF-07).
     var isOutside = false
-    /// What has a column and points of its own.
+    /// The rounds, each with its own column and points.
     var rounds: [Round]
     /// Forms of participation.
     var forms: [String] = []
     var isOpen = true
 
-    /// The most rounds that one has.
-    static let mostRounds = 5
+    /// How many rounds a section can have.
+    static let maximumRounds = 5
 
     func points(_ result: AchievementResult, in round: Int) -> Int {
         rounds.indices.contains(round - 1) ? rounds[round - 1].points[result.rawValue] ?? 0 : 0
@@ -82,7 +82,7 @@ extension AchievementSection {
         try of([school], in: transaction)
     }
 
-    /// The one in which an achievement stands, as its school has it today.
+    /// The section of an achievement, with its school's current points.
     static func of(_ achievement: Achievement, in transaction: borrowing Transaction) throws -> AchievementSection {
         guard let section = try of(school: achievement.schoolID, in: transaction).first(where: { $0.id == achievement.sectionID }) else {
             throw Problem.notFound
@@ -104,7 +104,7 @@ extension AchievementSection {
 // MARK: - Proposed
 
 extension AchievementSection {
-    /// What a school begins with; it keeps these identifiers when it changes them.
+    /// The default sections of a school that has stored none. They keep their identifiers once it changes them.
     static func proposed(for school: UUID) -> [AchievementSection] {
         /// A round further counts twice as much.
         func rounds(_ titles: [String], first: Int, second: Int, third: Int, part: Int) -> [Round] {

@@ -8,8 +8,8 @@ struct PointsForm {
     let database: Database
 
     static let inputs = PointsInputs()
-    /// The most that a school has.
-    private static let mostSections = 30
+    /// How many sections a school can have.
+    private static let maximumSections = 30
 
     func save(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
@@ -20,7 +20,7 @@ struct PointsForm {
             try tx.execute("select pg_advisory_xact_lock(hashtext('achievement_section'), hashtext(\(school.text)))")
             var sections = try AchievementSection.of(school: school, in: tx)
             let place = sections.firstIndex { $0.id == asked }
-            guard place != nil || inputs.isNew(reader), sections.count < Self.mostSections || place != nil else {
+            guard place != nil || inputs.isNew(reader), sections.count < Self.maximumSections || place != nil else {
                 throw Problem.badRequest
             }
             // The same new section sent twice is one; another name written into the form after Back is another.
@@ -59,7 +59,7 @@ struct PointsForm {
         }
         var section = old
         section.rounds = []
-        for number in 1...AchievementSection.mostRounds {
+        for number in 1...AchievementSection.maximumRounds {
             var points: [AchievementResult: Int] = [:]
             for place in old.kind.results { points[place] = reader.read(inputs.points(number, place), noting: &errors) ?? 0 }
             if let name = reader.read(inputs.round.row(number), noting: &errors) {

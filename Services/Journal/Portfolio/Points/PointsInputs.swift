@@ -5,11 +5,11 @@ import Web
 /// The fields of a section of the portfolio.
 struct PointsInputs: Inputs {
     /// The longest name, in characters.
-    private static let longest = 60
+    private static let maximumNameLength = 60
 
     /// Empty for a new one.
     let section = Input.identifier("section").optional
-    let title = Input.line("title", .tr("Name of the section"), maximumLength: longest).ifEmpty(.tr("Write at least a word."))
+    let title = Input.line("title", .tr("Name of the section"), maximumLength: maximumNameLength).ifEmpty(.tr("Write at least a word."))
     let kind = Input.choice("kind", .tr("What is counted"), of: AchievementSection.Kind.allCases) { kind in
         switch kind {
         case .rounds: .tr("rounds with places: olympiads, contests, sport")
@@ -17,15 +17,15 @@ struct PointsInputs: Inputs {
         }
     }.optional
     /// The name of a round, by its number.
-    let round = Input.line("round-{row}", .tr("Name"), maximumLength: longest).optional
+    let round = Input.line("round-{row}", .tr("Name"), maximumLength: maximumNameLength).optional
     private let points = Input.whole("points-{row}", in: 0...1000).optional
     let forms = Input.line(
         "forms", .tr("How one can take part"), maximumLength: 1000, hint: .tr("With commas between them; empty where it is not asked.")
     ).converted(
-        .tr("Each of them may have up to %@ characters.", longest),
+        .tr("Each of them may have up to %@ characters.", maximumNameLength),
         read: { text -> [String]? in
             let forms = text.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
-            return forms.allSatisfy { $0.count <= PointsInputs.longest } ? forms : nil
+            return forms.allSatisfy { $0.count <= PointsInputs.maximumNameLength } ? forms : nil
         },
         written: { $0.joined(separator: ", ") }
     ).or([])

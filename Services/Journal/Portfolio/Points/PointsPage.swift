@@ -18,10 +18,10 @@ struct PointsPage: Page {
         let section: String
         let heading: String
         let detail: String
-        /// Whether it was refused a moment ago.
+        /// Whether the form is shown open, because it was just sent with errors.
         let isUnfolded: Bool
         let title: Field
-        /// Only of a new one: what has been achieved in it stays what it was.
+        /// Nil for an existing section, whose kind cannot change.
         let kind: Field?
         let rounds: [Round]
         let forms: Field
@@ -38,9 +38,9 @@ struct PointsPage: Page {
 }
 
 extension PointsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (record, sections) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
             return (record, try AchievementSection.of(school: school, in: tx))
@@ -70,7 +70,7 @@ extension PointsPage.SectionForm {
         title = field(inputs.title, section?.title)
         kind = section == nil ? field(inputs.kind) : nil
         let places = section?.kind.results ?? AchievementResult.allCases
-        let count = section?.kind == .presence ? max(section?.rounds.count ?? 0, 2) : AchievementSection.mostRounds
+        let count = section?.kind == .presence ? max(section?.rounds.count ?? 0, 2) : AchievementSection.maximumRounds
         rounds = (1...count).map { number in
             let round = section?.rounds.indices.contains(number - 1) == true ? section?.rounds[number - 1] : nil
             let points = places.map { place in
@@ -93,8 +93,8 @@ extension PointsPage.SectionForm {
     private static func points(of section: AchievementSection) -> String {
         section.rounds.map { round in
             let values = section.kind.results.map { round.points[$0.rawValue] ?? 0 }
-            let (most, least) = (values.max() ?? 0, values.min() ?? 0)
-            return "\(round.title) \(most)" + (most == least ? "" : "–\(least)")
+            let (highest, lowest) = (values.max() ?? 0, values.min() ?? 0)
+            return "\(round.title) \(highest)" + (highest == lowest ? "" : "–\(lowest)")
         }.joined(separator: ", ")
     }
 }

@@ -43,8 +43,8 @@ extension AssignPage {
         return try TaughtGroup.of(visit.viewer, on: visit.today, in: tx).first { $0.id == id && $0.subject == subject }
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (id, subject) = (form.sentOrLinked(AssignQuiz.inputs.group), form.sentOrLinked(AssignQuiz.inputs.subject))
         let (quiz, all, chosen, pupils) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)

@@ -64,7 +64,7 @@ struct AssignQuiz {
         return .seeOther(address)
     }
 
-    /// Attempts that are open end no later than the test does.
+    /// Changes when a test is open. Attempts under way end no later than the test does.
     private static func move(_ id: UUID, of quiz: Quiz, to period: AssignForm, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute(
             """

@@ -10,7 +10,7 @@ struct AssignedQuiz: Sendable, Equatable {
     let id: UUID
     let quiz: Quiz
     let schoolID: UUID
-    /// Of a whole class its own identifier.
+    /// The group, or the class's identifier for a whole class.
     let groupID: UUID
     let subject: String
     let opens: Date
@@ -18,7 +18,7 @@ struct AssignedQuiz: Sendable, Equatable {
     let isForAll: Bool
     /// Whether pupils see the right answers once everybody has written it.
     let showsAnswers: Bool
-    /// When the last of those who got the same test must be done, in whichever group: until then its right answers help somebody.
+    /// When the last assignment of the same test closes, in any group. Right answers stay hidden until then.
     let isWrittenBy: Date
     let teacher: UUID
     /// Where its marks stand in the gradebook, once they do.
@@ -119,7 +119,7 @@ struct AssignedQuiz: Sendable, Equatable {
             .filter { !$0.isEmpty }.joined(separator: ", ")
     }
 
-    /// Whoever gave it reads what came of it, as long as he teaches them.
+    /// The teacher who assigned the test may read its results while he teaches the group.
     static let own = RouteSubject.resolved { visit, transaction in
         guard let assigned = try find(try visit.uuid("assigned"), in: transaction), assigned.teacher == visit.viewer.personID else {
             return nil
@@ -127,7 +127,7 @@ struct AssignedQuiz: Sendable, Equatable {
         return .group(assigned.groupID, teaching: assigned.subject)
     }
 
-    /// The one that a path of ``own`` names.
+    /// The assigned test in the path of a route that ``own`` guards.
     static func named(_ visit: Visit, in transaction: borrowing Transaction) throws -> AssignedQuiz {
         guard let assigned = try find(try visit.uuid("assigned"), in: transaction) else { throw Problem.notFound }
         return assigned

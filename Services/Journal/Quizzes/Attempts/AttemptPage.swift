@@ -122,7 +122,7 @@ extension AttemptPage {
                 },
             isChoice: question.kind == .choice, isMany: question.hasSeveralRight, isLong: question.kind == .essay,
             isShort: question.kind == .typed,
-            maximumLength: question.kind == .essay ? QuizQuestion.longestAnswer : QuizQuestion.longestOption,
+            maximumLength: question.kind == .essay ? QuizQuestion.maximumAnswerLength : QuizQuestion.maximumOptionLength,
             words: answer?.words ?? "", answer: isShown ? question.said(answer) ?? visit.tr("no answer") : nil,
             right: isShown && question.kind != .essay ? question.rightWords : nil,
             points: isShown ? reached.map { visit.tr("%@ of %@", $0, question.points) } ?? visit.tr("the teacher reads it") : nil)

@@ -13,7 +13,9 @@ struct CheckAnswers {
     let database: Database
 
     /// The points of an answer; its row is the attempt and the question.
-    static func points(upTo maximum: Int = QuizQuestion.mostPoints) -> Input<Int?> { Input.whole("points-{row}", in: 0...maximum).optional }
+    static func points(upTo maximum: Int = QuizQuestion.maximumPoints) -> Input<Int?> {
+        Input.whole("points-{row}", in: 0...maximum).optional
+    }
 
     static func points(for question: QuizQuestion, in attempt: UUID) -> Input<Int?> {
         points(upTo: question.points).row("\(attempt.text)-\(question.id.text)")
@@ -23,19 +25,19 @@ struct CheckAnswers {
         let reader = try await visit.formReader()
         let assignedID = try await database.transaction { tx -> UUID in
             let results = try QuizResults(try AssignedQuiz.named(visit, in: tx), on: visit.today, at: visit.now, in: tx)
-            var wrong = FieldErrors()
+            var errors = FieldErrors()
             var given: [(score: QuizScore, pupil: UUID, question: UUID, points: Int)] = []
             for line in results.lines {
                 guard let score = line.best else { continue }
                 for question in results.questions {
                     guard let known = score.points[question.id],
-                        let points = reader.read(Self.points(for: question, in: score.attempt), noting: &wrong)
+                        let points = reader.read(Self.points(for: question, in: score.attempt), noting: &errors)
                     else { continue }
                     // What the system counts by itself stays so.
                     if known != points { given.append((score, line.pupil.id, question.id, points)) }
                 }
             }
-            try wrong.throwIfAny()
+            try errors.throwIfAny()
             for one in given {
                 try tx.execute(
                     """

@@ -33,8 +33,8 @@ extension CheckAnswersPage {
     /// Whose answers are read; without it, all that wait.
     static let pupil = Input.identifier("pupil")
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let chosen = form.reader?[CheckAnswers.person] ?? visit.query(Self.pupil)
         let results = try await database.read { tx in
             try QuizResults(try AssignedQuiz.named(visit, in: tx), on: visit.today, at: visit.now, in: tx)

@@ -21,7 +21,7 @@ struct GiveMarks {
     let database: Database
     let outbox: Outbox
 
-    /// One form with two buttons.
+    /// Saves the marks, and also writes them to the gradebook when that button was pressed.
     func save(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         return reader[Self.inputs.toGradebook] == true ? try await write(reader, visit) : try await give(reader, visit)
@@ -50,7 +50,7 @@ struct GiveMarks {
             }
             let key = try Self.lesson(reader, assigned, places, visit, in: tx)
             let lock = try LessonLock(visit, places.home, places.calendar, key.day, in: tx)
-            if let wrong = lock.refusal(reader.form, visit) { throw wrong }
+            if let errors = lock.refusal(reader.form, visit) { throw errors }
             try key.lock(in: tx)
             let written = try WrittenLesson.find(key.lessonID, in: tx)
             let place = try assigned.workPlace ?? Self.freePlace(written, visit)
@@ -96,26 +96,26 @@ struct GiveMarks {
     private static func save(
         _ reader: FormReader, _ assigned: AssignedQuiz, _ pupils: [ChildRecord], _ visit: Visit, in transaction: borrowing Transaction
     ) throws {
-        var wrong = FieldErrors()
+        var errors = FieldErrors()
         var marks: [(UUID, String)] = []
         let rules = try AssessmentRules.of(school: assigned.schoolID, in: transaction)
         let known = try QuizMark.all(assigned.id, in: transaction)
         for pupil in pupils {
             let field = inputs.mark.row(pupil.id.text)
-            guard reader.has(field), let typed = reader.read(field, noting: &wrong) else { continue }
+            guard reader.has(field), let typed = reader.read(field, noting: &errors) else { continue }
             if typed.isEmpty {
                 marks.append((pupil.id, ""))
             } else if let mark = CellMarks.value(typed), rules.gives(mark) || known[pupil.id]?.value == mark {
                 if pupil.className?.grade == 1, MarkValue(mark)?.scale == .five {
-                    wrong[field] = visit.tr("The first grade has no marks: write a comment instead.")
+                    errors[field] = visit.tr("The first grade has no marks: write a comment instead.")
                 }
                 marks.append((pupil.id, mark))
             } else {
-                wrong[field] =
+                errors[field] =
                     rules.givesOnes ? visit.tr("A mark from 1 to 5, зач or незач.") : visit.tr("A mark from 2 to 5, зач or незач.")
             }
         }
-        try wrong.throwIfAny()
+        try errors.throwIfAny()
         for (pupil, mark) in marks {
             try transaction.execute(
                 """
@@ -143,7 +143,7 @@ struct GiveMarks {
         return key
     }
 
-    /// A column of its own: what was marked in the lesson itself stays as it is.
+    /// The first unused column of the lesson, so that its other marks stay as they are.
     private static func freePlace(_ written: WrittenLesson?, _ visit: Visit) throws -> Int {
         guard let free = LessonWork.places.first(where: { $0 != LessonWork.first && written?.works[$0] == nil }) else {
             throw FieldErrors(Self.inputs.lesson, visit.tr("This lesson has as many works as it can: choose another."))

@@ -15,7 +15,7 @@ struct LessonForMarks: Sendable {
     let lessons: [LessonKey]
 
     /// How long before the test began, in days, and how many are offered.
-    private static let (before, most) = (14, 12)
+    private static let (daysBefore, maximumLessons) = (14, 12)
 
     /// Nil for whoever has no place in a class's journal.
     init?(_ assigned: AssignedQuiz, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -24,10 +24,10 @@ struct LessonForMarks: Sendable {
         else { return nil }
         let timetable = try SchoolTimetable.of(school: assigned.schoolID, only: home.id, in: tx)
         let part = group.kind == .wholeClass ? nil : group.id
-        let begin = max(visit.zone.day(of: assigned.opens), visit.today - 120) - Self.before
+        let begin = max(visit.zone.day(of: assigned.opens), visit.today - 120) - Self.daysBefore
         var lessons: [LessonKey] = []
         var day = visit.today
-        while day >= begin, lessons.count < Self.most {
+        while day >= begin, lessons.count < Self.maximumLessons {
             lessons += timetable.slots(of: home.id, on: day).filter { $0.subject == assigned.subject && $0.part?.id == part }
                 .map { $0.key(in: home.id, on: day) }.reversed()
             day = day - 1

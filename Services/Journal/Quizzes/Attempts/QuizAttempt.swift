@@ -22,7 +22,7 @@ struct QuizAttempt: Sendable, Equatable {
         questions.enumerated().filter { answers[$0.element]?.isEmpty ?? true }.map { $0.offset + 1 }
     }
 
-    /// Sent twice, a beginning is one attempt.
+    /// Derived from the attempt's number, so that a repeated request begins one attempt.
     static func id(_ assigned: UUID, _ pupil: UUID, _ number: Int) -> UUID { .derived(from: assigned, "attempt \(pupil) \(number)") }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [QuizAttempt] {
@@ -62,7 +62,7 @@ struct QuizAttempt: Sendable, Equatable {
         }.reduce(into: [:]) { $0[$1.attempt, default: [:]][$1.question] = $1.answer }
     }
 
-    /// The same things in an order that is his own, and the same whenever he looks.
+    /// Shuffles things in an order that is fixed for an attempt.
     static func shuffled<Thing>(_ things: [Thing], for attempt: UUID, by name: (Thing) -> String) -> [Thing] {
         things.map { (thing: $0, key: UUID.derived(from: attempt, name($0)).text) }.sorted { $0.key < $1.key }.map(\.thing)
     }

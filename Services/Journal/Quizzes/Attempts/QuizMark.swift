@@ -5,7 +5,7 @@ import Postgres
 /// The mark that a teacher gave for a test, and the scale by which one is proposed (TS-04).
 struct QuizMark: Sendable, Equatable {
     let value: String
-    /// As it went into the gradebook; nil while it has not.
+    /// The value last written to the gradebook; nil until then.
     let written: String?
 
     /// The marks of a pupil, by test.
@@ -31,7 +31,7 @@ struct QuizScore: Sendable, Equatable {
     /// By question; nil where the teacher has still to read the answer.
     let points: [UUID: Int?]
     let reached: Int
-    let most: Int
+    let maximum: Int
 
     init(_ attempt: QuizAttempt, _ questions: [UUID: QuizQuestion], _ answers: [UUID: QuizAnswer]) {
         self.attempt = attempt.id
@@ -39,20 +39,20 @@ struct QuizScore: Sendable, Equatable {
         for id in attempt.questions { points.updateValue(questions[id].flatMap { $0.points(for: answers[id]) }, forKey: id) }
         self.points = points
         reached = points.values.compactMap(\.self).reduce(0, +)
-        most = attempt.questions.reduce(0) { $0 + (questions[$1]?.points ?? 0) }
+        maximum = attempt.questions.reduce(0) { $0 + (questions[$1]?.points ?? 0) }
     }
 
     /// How many answers the teacher has still to read.
     var unread: Int { points.values.count { $0 == nil } }
-    var percent: Int { most == 0 ? 0 : reached * 100 / most }
-    var proposal: String? { unread > 0 || most == 0 ? nil : WorkPoints.mark(reached, of: most) }
-    var text: String { "\(reached) из \(most)" }
+    var percent: Int { maximum == 0 ? 0 : reached * 100 / maximum }
+    var proposal: String? { unread > 0 || maximum == 0 ? nil : WorkPoints.mark(reached, of: maximum) }
+    var text: String { "\(reached) из \(maximum)" }
 
     /// The best attempt counts, of equal ones the newest.
     static func best(_ scores: [QuizScore]) -> QuizScore? {
         scores.reduce(nil) { best, one in
             guard let best else { return one }
-            return one.reached * max(best.most, 1) >= best.reached * max(one.most, 1) ? one : best
+            return one.reached * max(best.maximum, 1) >= best.reached * max(one.maximum, 1) ? one : best
         }
     }
 }

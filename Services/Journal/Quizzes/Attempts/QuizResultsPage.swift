@@ -67,8 +67,8 @@ extension QuizResultsPage {
     /// Under how many hundredths of its points a question went badly.
     private static let bad = 50
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (results, group, places, lesson) = try await database.read { tx in
             let assigned = try AssignedQuiz.named(visit, in: tx)
             return (

@@ -9,10 +9,10 @@ import Web
 struct TakeQuiz {
     /// Answers, as a page sends them.
     struct Fields: Inputs {
-        /// The questions of which the form speaks.
+        /// The questions whose answers the form carries.
         let shown = Input.identifier("shown").many
         /// By question: the options that are chosen, or the words.
-        let answer = Input.text("answer-{row}", maximumLength: QuizQuestion.longestAnswer).many
+        let answer = Input.text("answer-{row}", maximumLength: QuizQuestion.maximumAnswerLength).many
         let device = Input.line("device", maximumLength: 200).optional
         /// Grows with every request of a device.
         let step = Input.whole("step", in: 0...Int.max).optional
@@ -97,7 +97,7 @@ struct TakeQuiz {
         return .seeOther(Routes.address("/journal/attempts/{attempt}", try visit.uuid("attempt"), query: ["missing": isDone ? nil : "1"]))
     }
 
-    /// Two pages of one attempt write one after the other.
+    /// Locks the attempt, so that two browser tabs save one after the other.
     private static func lock(_ visit: Visit, in transaction: borrowing Transaction) throws -> QuizAttempt {
         let id = try visit.uuid("attempt")
         try transaction.execute("select id from quiz_attempt where id = \(id) for update")
@@ -117,7 +117,7 @@ struct TakeQuiz {
             if !question.hasSeveralRight { chosen = Array(chosen.prefix(1)) }
             // Words are kept as they stand in the field, with the spaces around them while there is room: he is still writing.
             let written = reader.sentText(of: answer) ?? ""
-            let words = question.kind == .choice ? "" : written.count <= QuizQuestion.longestAnswer ? written : typed.first ?? ""
+            let words = question.kind == .choice ? "" : written.count <= QuizQuestion.maximumAnswerLength ? written : typed.first ?? ""
             try transaction.execute(
                 """
                 insert into quiz_answer as known (attempt_id, question_id, person_id, chosen, words, device, step, saved_at)

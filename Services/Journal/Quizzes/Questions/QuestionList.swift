@@ -8,8 +8,8 @@ struct QuestionList: Sendable, Equatable {
     /// The beginnings of those that could not be understood.
     var left: [String] = []
 
-    /// The most that one list may bring.
-    static let most = 200
+    /// How many questions one list can have.
+    static let maximumQuestions = 200
 
     static let kind = TableKind(
         "questions",
@@ -89,11 +89,11 @@ struct QuestionList: Sendable, Equatable {
         let text = text.trimmingCharacters(in: .whitespacesAndNewlines)
         let answers = right.map { (text: $0, isRight: true) } + wrong.map { (text: $0, isRight: false) }
         let fits =
-            !text.isEmpty && text.count <= QuizQuestion.longestText && answers.count <= QuizQuestion.mostOptions
-            && answers.allSatisfy { !$0.text.isEmpty && $0.text.count <= QuizQuestion.longestOption }
-            && (1...QuizQuestion.mostPoints).contains(points)
+            !text.isEmpty && text.count <= QuizQuestion.maximumTextLength && answers.count <= QuizQuestion.maximumOptions
+            && answers.allSatisfy { !$0.text.isEmpty && $0.text.count <= QuizQuestion.maximumOptionLength }
+            && (1...QuizQuestion.maximumPoints).contains(points)
             && (wrong.isEmpty || !right.isEmpty)
-        guard fits, questions.count < Self.most else {
+        guard fits, questions.count < Self.maximumQuestions else {
             left.append(String(text.prefix(60)))
             return
         }

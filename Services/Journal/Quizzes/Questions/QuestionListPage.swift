@@ -15,8 +15,8 @@ struct QuestionListPage: Page {
 }
 
 extension QuestionListPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let quiz = try await database.read { try Quiz.named(visit, in: $0) }
         title = quiz.title
         self.quiz = quiz.address

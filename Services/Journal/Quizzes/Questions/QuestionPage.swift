@@ -30,8 +30,8 @@ struct QuestionPage: Page {
 }
 
 extension QuestionPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (quiz, question) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             return (quiz, try Self.question(of: quiz, visit, in: tx))
@@ -47,7 +47,7 @@ extension QuestionPage {
         text = form.field(inputs.text, question?.text)
         points = form.field(inputs.points, question?.points)
         let ticked = form.reader.map { Set($0[inputs.right] ?? []) }
-        answers = (0..<QuizQuestion.mostOptions).map { row in
+        answers = (0..<QuizQuestion.maximumOptions).map { row in
             let known = question.flatMap { $0.options.indices.contains(row) ? $0.options[row] : nil }
             let input = form.field(inputs.option.row(row), known?.text, label: "\(visit.tr("Answer")) \(row + 1)")
             return Answer(

@@ -11,11 +11,11 @@ struct Quiz: Sendable, Equatable {
     /// How many of its questions each pupil gets; nil for all.
     var asked: Int?
     var attempts = 1
-    /// How long one attempt lasts; nil where nobody looks at the clock.
+    /// How long one attempt lasts; nil for no limit.
     var minutes: Int?
     let teacher: UUID
 
-    static let longestTitle = 120
+    static let maximumTitleLength = 120
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Quiz] {
         try transaction.records(
@@ -38,7 +38,7 @@ struct Quiz: Sendable, Equatable {
         return quiz
     }
 
-    /// A test is its maker's, as long as he teaches anywhere.
+    /// Only the teacher who made a test may open it, and only while he teaches at some school.
     static let own = RouteSubject.resolved { visit, transaction in
         let id = try visit.uuid("quiz")
         guard let quiz = try all([id], in: transaction)[id], quiz.teacher == visit.viewer.personID else { return nil }

@@ -9,8 +9,8 @@ import Web
 struct QuizForms {
     let database: Database
 
-    /// The most that a list of questions may weigh.
-    static let mostOfList = 2 << 20
+    /// The maximum size of a form with a list of questions.
+    static let maximumListBytes = 2 << 20
 
     static let quiz = QuizInputs()
     static let question = QuestionInputs()
@@ -62,7 +62,7 @@ struct QuizForms {
         var errors = FieldErrors()
         let right = Set(reader[inputs.right] ?? [])
         var options: [QuizQuestion.Option] = []
-        for row in 0..<QuizQuestion.mostOptions where chosenKind != .essay {
+        for row in 0..<QuizQuestion.maximumOptions where chosenKind != .essay {
             guard let answer = reader.read(inputs.option.row(row), noting: &errors) else { continue }
             // What pupils have chosen stays chosen when its words are corrected.
             let own = reader[inputs.optionID.row(row)].flatMap { id in known?.options.first { $0.id == id }?.id }

@@ -30,8 +30,8 @@ struct QuizPage: Page {
 extension QuizPage {
     static let given = Input.tick("given", value: "1")
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (quiz, questions, given, groups) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let given = try AssignedQuiz.found("quiz_id = \(quiz.id)", in: tx)

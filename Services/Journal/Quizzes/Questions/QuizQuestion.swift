@@ -13,10 +13,10 @@ struct QuizQuestion: Sendable, Equatable {
     }
 
     struct Option: Codable, Sendable, Hashable {
-        /// Says nothing of its place: the page that a pupil sees has it.
+        /// Random, because the pupil's page shows it and it must not reveal the option's position.
         let id: Int
         var text: String
-        /// What is accepted is right, too, where the answer is typed.
+        /// For a typed question every option is an accepted answer, and so is right.
         var isRight: Bool
 
         static let ids = 1...999_999
@@ -38,9 +38,9 @@ struct QuizQuestion: Sendable, Equatable {
     var ended = false
 
     /// How long texts can be, in characters.
-    static let (longestText, longestOption, longestAnswer) = (2000, 300, 4000)
-    static let mostOptions = 8
-    static let mostPoints = 100
+    static let (maximumTextLength, maximumOptionLength, maximumAnswerLength) = (2000, 300, 4000)
+    static let maximumOptions = 8
+    static let maximumPoints = 100
 
     var right: [Option] { options.filter(\.isRight) }
     var hasSeveralRight: Bool { kind == .choice && right.count > 1 }

@@ -26,7 +26,7 @@ struct QuizzesPage: Page {
 
 extension QuizzesPage {
     /// How many of those that are over are still listed.
-    private static let most = 30
+    private static let maximumListed = 30
 
     private struct Reading {
         let quizzes: [Quiz]
@@ -39,14 +39,14 @@ extension QuizzesPage {
         let handedIn: [UUID: Int]
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let person = visit.viewer.personID
         let read = try await database.read { tx in
             let quizzes = try Quiz.of(person, in: tx)
             let workplaces = Array(try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx))
             let here = try AssignedQuiz.found("assigned_by = \(person) and school_id = any(\(workplaces))", in: tx)
-            let given = Array(here.reversed().prefix(Self.most))
+            let given = Array(here.reversed().prefix(Self.maximumListed))
             let counts = try tx.rows(
                 "select quiz_id, count(*) from quiz_question where quiz_id = any(\(quizzes.map(\.id))) and not ended group by quiz_id",
                 as: UUID.self, Int.self)

@@ -41,9 +41,9 @@ struct ApplicationDeskPage: Page {
 }
 
 extension ApplicationDeskPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (record, applications, groups, active) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
             let applications = try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx)

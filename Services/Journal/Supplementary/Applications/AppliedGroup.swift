@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A group of a programme as somebody meets it who applies for a place there.
+/// A programme's group with the facts that decide whether a family can apply for it.
 struct AppliedGroup: Sendable, Equatable {
     /// Why nobody can apply for a child, or not for this one.
     enum Refusal: Equatable {
@@ -23,7 +23,7 @@ struct AppliedGroup: Sendable, Equatable {
     let organisationID: UUID
     /// The name of the organisation.
     private(set) var organisation: String
-    /// Whose clock decides which day it is.
+    /// The organisation's time zone, which decides what day it is.
     private(set) var zone: SchoolZone
     let ages: ClosedRange<Int>
     /// `free`, `paid` or `certificate`.

@@ -50,7 +50,7 @@ struct ApplyForms {
         return .seeOther("/journal/contracts?tab=waiting&done=applied")
     }
 
-    /// Pressed a second time, or after the organisation has decided, it changes nothing.
+    /// Withdraws an application. Nothing changes if it is already withdrawn or decided.
     func withdraw(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("application"))
         let state = try await database.transaction { tx -> StudyApplication.State in

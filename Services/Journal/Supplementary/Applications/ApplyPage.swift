@@ -40,9 +40,9 @@ extension ApplyPage {
         let mean: MeanRating?
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let programme = try visit.uuid("programme")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = ApplyForms.inputs
         let asked = form.sentOrLinked(inputs.child)
         let read = try await database.read { tx -> Reading in

@@ -34,7 +34,7 @@ struct ChildCertificate: Sendable, Equatable {
             try found("person_id = any(\(children))", in: transaction).map { ($0.childID, $0) }, uniquingKeysWith: { $1 })
     }
 
-    /// Whose certificate has this number and this name.
+    /// The certificate with this number and name. Case, extra spaces and the dots of «ё» make no difference.
     static func named(_ name: String, number: String, in transaction: borrowing Transaction) throws -> ChildCertificate? {
         let asked = name.foldedLine
         return try found("number = \(number)", in: transaction).first { $0.fullName.foldedLine == asked }

@@ -33,9 +33,9 @@ struct ChildCertificatePage: Page {
 }
 
 extension ChildCertificatePage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (record, known, born, siblings) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             return (
@@ -62,7 +62,7 @@ extension ChildCertificatePage {
         }
         wrongChoice = form.errors[inputs.presence]
         // It is never shown again.
-        codeWord = FormRenderer(for: visit, typed: nil, errors: wrong).field(
+        codeWord = FormRenderer(for: visit, typed: nil, errors: errors).field(
             inputs.word,
             hint: known?.codeWordHash == nil
                 ? visit.tr("Only where it is asked for. You say it to the organisation.")

@@ -8,11 +8,11 @@ enum CodeWord {
     static let length = 4...60
 
     private static let (passes, memoryKiB, lanes): (UInt32, UInt32, UInt32) = (2, 19 * 1024, 1)
-    /// One at a time, off the threads that answer requests.
+    /// Hashes one word at a time, off the threads that answer requests.
     private static let queue = DispatchQueue(label: "journal.code-words")
-    /// Before the first hash: the memory of each goes back to the system with it.
+    /// Set up before the first hash, so that the memory of each hash is returned to the system.
     private static let givesMemoryBack: Void = zvonok_give_large_blocks_back()
-    /// Nobody's: without a word it takes as long to say no.
+    /// A dummy hash, so that a refusal takes as long when no code word is stored.
     private static let ofNobody = (try? make(UUID().uuidString)) ?? ""
 
     /// The text that is hashed: case, extra spaces and the dots of «ё» make no difference.
@@ -29,7 +29,7 @@ enum CodeWord {
         }
     }
 
-    /// Whether it is the word behind a hash; never where there is none.
+    /// Whether a word matches a hash; false without a hash.
     static func isRight(_ word: String, _ hash: String?) async -> Bool {
         let bytes = Array(normalized(word).utf8)
         return await withCheckedContinuation { continuation in

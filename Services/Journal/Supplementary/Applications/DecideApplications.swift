@@ -8,7 +8,7 @@ import Web
 /// What an organisation does about applications: it confirms them, rejects them, and enrols on its own initiative as far as the family
 /// allows (SE-01, SE-11).
 struct DecideApplications {
-    /// A child whose parent is there.
+    /// The fields for enrolling a child whose parent is present.
     struct Enrolment: Inputs {
         let group = ApplyForms.inputs.group
         let certificate = GivenChild.inputs.certificate
@@ -21,7 +21,7 @@ struct DecideApplications {
 
     static let enrolment = Enrolment()
     /// What a family reads about a refusal.
-    static let reason = Input.line("reason", maximumLength: StudyApplication.longest).ifEmpty(.tr("Write at least a word."))
+    static let reason = Input.line("reason", maximumLength: StudyApplication.maximumReasonLength).ifEmpty(.tr("Write at least a word."))
 
     let database: Database
     let outbox: Outbox
@@ -30,7 +30,7 @@ struct DecideApplications {
         .seeOther(Routes.address("/journal/schools/{school}/applications", school, query: ["done": done]))
     }
 
-    /// The child gets his place, if there is one; pressed twice he gets it once.
+    /// Confirms an application and enrols the child if a place is free. A repeated request changes nothing.
     func confirm(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("application"))
         let done = try await database.transaction { [outbox] tx -> String in
@@ -68,7 +68,7 @@ struct DecideApplications {
 
     // MARK: - On the organisation's own initiative
 
-    /// Nobody learns from the answer whether there is such a certificate, whose it is, or what the family has chosen.
+    /// Enrols a child by certificate. A refusal does not reveal whether it exists, whose it is, or what the family has chosen.
     func enrol(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let (reader, inputs) = (try await visit.formReader(), Self.enrolment)
@@ -130,7 +130,7 @@ struct DecideApplications {
         return Self.desk(school, done)
     }
 
-    /// The certificate, if its family lets this organisation enrol the child with what was said.
+    /// The certificate, if its family lets this organisation enrol the child by this name and code word.
     private func allowed(_ number: String, _ name: String, word: String, at organisation: UUID) async throws -> ChildCertificate? {
         let (certificate, hasApplied) = try await database.read { tx -> (ChildCertificate?, Bool) in
             guard let found = try ChildCertificate.named(name, number: number, in: tx) else { return (nil, false) }

@@ -14,7 +14,7 @@ enum PresenceTries {
         return try count(certificate, ofAll, at: now, in: transaction)
     }
 
-    /// A right one takes its counts back.
+    /// Takes a successful try out of the counts.
     static func forgive(_ certificate: String, by organisation: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("delete from presence_try where subject = \(own(certificate, organisation))")
         try transaction.execute("update presence_try set tries = greatest(tries - 1, 0) where subject = \(certificate)")
@@ -23,14 +23,14 @@ enum PresenceTries {
     private static func own(_ certificate: String, _ organisation: UUID) -> String { "\(certificate) \(organisation.text)" }
 
     private static func count(
-        _ subject: String, _ most: (tries: Int, window: TimeInterval), at now: Date, in transaction: borrowing Transaction
+        _ subject: String, _ limit: (tries: Int, window: TimeInterval), at now: Date, in transaction: borrowing Transaction
     ) throws -> Date? {
         let counted = try transaction.first(
             """
-            insert into presence_try as t (subject, tries, ends_at) values (\(subject), 1, \(now + most.window))
+            insert into presence_try as t (subject, tries, ends_at) values (\(subject), 1, \(now + limit.window))
             on conflict (subject) do update set tries = t.tries + 1 returning tries, ends_at
             """, as: Int.self, Date.self)
-        guard let (tries, ends) = counted, tries > most.tries else { return nil }
+        guard let (tries, ends) = counted, tries > limit.tries else { return nil }
         return ends
     }
 }

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A family's wish for a place in a group, or an organisation's on its own initiative.
+/// An application for a place in a group, filed by a family or by the organisation itself.
 struct StudyApplication: Sendable, Equatable {
     enum State: String, Sendable, CaseIterable {
         case filed
@@ -12,8 +12,8 @@ struct StudyApplication: Sendable, Equatable {
         case withdrawn
     }
 
-    /// The longest reason of a refusal.
-    static let longest = 300
+    /// The maximum length of the reason for a refusal.
+    static let maximumReasonLength = 300
 
     let id: UUID
     let groupID: UUID
@@ -43,14 +43,14 @@ struct StudyApplication: Sendable, Equatable {
             """, as: StudyApplication.self)
     }
 
-    /// One that an organisation decides about; others have to wait.
+    /// An organisation's application, locked until the transaction ends.
     static func locked(_ id: UUID, at organisation: UUID, in transaction: borrowing Transaction) throws -> StudyApplication {
         let found = try found("id = \(id) and organisation_id = \(organisation)", locked: true, in: transaction)
         guard let application = found.first else { throw Problem.notFound }
         return application
     }
 
-    /// Somebody decides about it, once.
+    /// Stores the decision, unless the application is already decided.
     func decide(
         _ state: State, reason: String? = nil, by person: UUID, at now: Date, in transaction: borrowing Transaction
     ) throws {

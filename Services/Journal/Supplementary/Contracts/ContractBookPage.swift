@@ -53,12 +53,12 @@ extension ContractBookPage {
     }
 
     static let query = Query()
-    /// How long what is over stays on the page.
+    /// For how many days an ended contract stays on the page.
     private static let remembered = 31
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let oldest = visit.today - Self.remembered
         let (record, contracts, groups, taken) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
@@ -71,7 +71,7 @@ extension ContractBookPage {
         name = record.name
         tabs = OrganisationTabs.row(school, current: .contracts, visit)
         done = Self.prolonged(visit) ?? ContractWords.done(visit)
-        let wrongOne: UUID? = if wrong == nil { nil } else { try? visit.uuid("contract") }
+        let wrongOne: UUID? = if errors == nil { nil } else { try? visit.uuid("contract") }
         var prolongable = 0
         func row(_ contract: StudyContract, _ group: AppliedGroup) -> Row {
             let (term, today) = (contract.term, group.today(at: visit.now))

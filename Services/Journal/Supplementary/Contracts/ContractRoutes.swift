@@ -19,7 +19,7 @@ enum ContractRoutes {
         book.page(apply, .representChild, about: .oneself, inputs: ApplyForms.inputs) { try await ApplyPage(for: $0, database) }
         book.form(
             apply, .representChild, about: .oneself, inputs: ApplyForms.inputs.and(GivenChild.inputs),
-            again: { try await ApplyPage(for: $0, database, wrong: $1) }
+            again: { try await ApplyPage(for: $0, database, errors: $1) }
         ) { try await applying.apply($0) }
         book.page("/journal/contracts", .seeContracts, about: .oneself, inputs: ContractsPage.tab.and(done)) {
             try await ContractsPage(for: $0, database)
@@ -36,7 +36,7 @@ enum ContractRoutes {
         book.page(certificate, .representChild, about: child, inputs: done) { try await ChildCertificatePage(for: $0, database) }
         book.form(
             certificate, .representChild, about: child, inputs: SettleCertificate.inputs,
-            again: { try await ChildCertificatePage(for: $0, database, wrong: $1) }
+            again: { try await ChildCertificatePage(for: $0, database, errors: $1) }
         ) { try await settling.save($0) }
     }
 
@@ -46,7 +46,7 @@ enum ContractRoutes {
         )
         let school = RouteSubject.school(parameter: "school")
         let applications = "/journal/schools/{school}/applications"
-        let desk = { @Sendable (visit: Visit, wrong: FieldErrors) in try await ApplicationDeskPage(for: visit, database, wrong: wrong) }
+        let desk = { @Sendable (visit: Visit, errors: FieldErrors) in try await ApplicationDeskPage(for: visit, database, errors: errors) }
         book.page(applications, .manageGroups, about: school, inputs: ContractWords.outcome) {
             try await ApplicationDeskPage(for: $0, database)
         }
@@ -64,7 +64,7 @@ enum ContractRoutes {
         }
         book.form(
             "\(contracts)/{contract}/end", .manageGroups, about: school, inputs: DecideApplications.reason,
-            again: { try await ContractBookPage(for: $0, database, wrong: $1) }
+            again: { try await ContractBookPage(for: $0, database, errors: $1) }
         ) { try await keeping.end($0) }
     }
 }

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What has become of places at organisations of supplementary education, as it is told: contracts, and applications that were refused.
+/// Builds and publishes `EnrolmentChanged` events for contracts and rejected applications.
 enum EnrolmentStates {
     private static let columns: SQL = """
         select e.id, e.version, e.person_id, e.organisation_id, p.title, e.state, p.payment = 'certificate' as is_certified,
@@ -66,12 +66,12 @@ enum EnrolmentStates {
         }
     }
 
-    /// All of them, in pages by identifier.
+    /// The events of all enrolments, paged by identifier, for republishing.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [EnrolmentChanged] {
         try states("\(after)::uuid is null or e.id > \(after)::uuid order by e.id limit \(limit)", in: transaction)
     }
 
-    /// Says every place and every group that has changed since it was last told.
+    /// Publishes every enrolment and group that has changed since it was last published.
     static func tell(in transaction: borrowing Transaction, outbox: Outbox) throws {
         let contracts = try transaction.rows(
             """

@@ -49,7 +49,7 @@ struct KeepContracts {
     let database: Database
     let outbox: Outbox
 
-    /// The contract that was named, or all.
+    /// Prolongs the contract that the form names, or all that can be prolonged.
     func prolong(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let reader = try await visit.formReader()

@@ -11,7 +11,7 @@ struct StudyContract: Sendable, Equatable {
     /// As the family gave them.
     let certificate: String
     let fullName: String
-    /// Nil where it was prolonged.
+    /// Nil for a contract that prolongs another.
     let applicationID: UUID?
     let term: StudyTerm
     let madeAt: Date
@@ -33,7 +33,7 @@ struct StudyContract: Sendable, Equatable {
             """, as: StudyContract.self)
     }
 
-    /// Who learns in a group by a contract, on a day or later: he leaves it with the contract alone.
+    /// The pupils whose contract with a group holds on a day or later. They leave the group only when it ends.
     static func learners(of group: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
         let people = try transaction.rows(
             "select person_id from study_contract where group_id = \(group) and closed_on is null and ends_on >= \(day)", as: UUID.self)

@@ -16,9 +16,9 @@ struct DescribeOrganisationPage: Page {
 }
 
 extension DescribeOrganisationPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (organisation, name) = try await database.read { tx in
             (try Organisation.of(school, in: tx), try Organisation.names(of: [school], in: tx)[school] ?? "")
         }

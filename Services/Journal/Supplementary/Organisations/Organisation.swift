@@ -9,7 +9,7 @@ struct Organisation: Sendable, Equatable, Identifiable {
     let id: UUID
     var about = ""
     var address = ""
-    /// Nil where nobody has said where it is: it is near to nobody.
+    /// Nil without coordinates; a search by distance then does not find it.
     var place: Coordinates?
     var phone = ""
     var site = ""
@@ -36,7 +36,7 @@ struct Organisation: Sendable, Equatable, Identifiable {
         try found("id = \(school)", in: transaction).first ?? Organisation(id: school)
     }
 
-    /// Programmes hang on what is written about a school, which may be nothing yet.
+    /// Creates the organisation's row if it is missing, because programmes refer to it.
     static func note(_ school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("insert into organisation (id) values (\(school)) on conflict do nothing")
     }

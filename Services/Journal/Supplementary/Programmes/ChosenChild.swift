@@ -15,7 +15,7 @@ struct ChosenChild: Sendable {
     /// When he was born, where his parents have said so.
     let born: Day?
     let address: ConvenientAddress?
-    /// Whether the reader may apply for him: the parents decide, whoever they let in reads.
+    /// Whether the reader may apply for the child. Parents may; those to whom they gave access only read.
     let mayApply: Bool
     /// Where his birthday and the convenient address are written; nil for whoever was not let in to his certificate.
     let settings: String?

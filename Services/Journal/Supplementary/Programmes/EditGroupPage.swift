@@ -25,8 +25,8 @@ struct EditGroupPage: Page {
 }
 
 extension EditGroupPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let isNew = (try? visit.parameter("group")) == nil
         let (programme, known) = try await database.read { tx -> (Programme, ProgrammeGroup?) in
             let programme = try Programme.named(visit, in: tx)

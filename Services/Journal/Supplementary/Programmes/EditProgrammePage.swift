@@ -32,9 +32,9 @@ struct EditProgrammePage: Page {
 }
 
 extension EditProgrammePage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let isNew = (try? visit.parameter("programme")) == nil
         let (programme, groups) = try await database.read { tx -> (Programme, [ProgrammeGroup]) in
             if isNew { return (Programme(id: UUID(), organisationID: school), []) }

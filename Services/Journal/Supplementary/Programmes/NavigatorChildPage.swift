@@ -30,9 +30,9 @@ extension NavigatorChildPage {
         let names: [UUID: String]
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let open = try Organisation.open(in: tx).filter { $0.place != nil }

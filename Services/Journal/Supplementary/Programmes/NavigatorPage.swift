@@ -21,15 +21,15 @@ struct NavigatorPage: Page {
     }
 
     static let template = "programmes/index"
-    /// So many stand on a page.
-    static let most = 30
+    /// How many programmes a page shows.
+    static let pageSize = 30
 
     let title: String
     let section = "navigator"
     let accent: String?
     let kids: LinkRow?
     let child: UUID?
-    /// By which birthday and from where is searched, or what could be said.
+    /// Says by which birthday and address the search was made; nil when neither is known.
     let known: String?
     let settings: String?
     let line: Field
@@ -63,7 +63,7 @@ extension NavigatorPage {
             let chosen = try ChosenChild(visit, page: { Routes.address("/journal/programmes", query: ["child": $0]) }, in: tx)
             let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
             let form = SearchFields(visit, born: chosen.born, near: chosen.address, municipalities: municipalities)
-            let found = try form.search.run(on: visit.today, after: after, limit: Self.most + 1, in: tx)
+            let found = try form.search.run(on: visit.today, after: after, limit: Self.pageSize + 1, in: tx)
             let programmes = try Programme.all(found.map(\.id), in: tx)
             return Reading(
                 chosen: chosen, form: form, found: found, programmes: programmes,
@@ -85,7 +85,7 @@ extension NavigatorPage {
         fields = form.fields
         isNarrowed = form.isNarrowed
         let offered = Dictionary(grouping: read.groups.filter { $0.isOffered(on: visit.today) }, by: \.programmeID)
-        self.programmes = found.prefix(Self.most).compactMap { one -> Row? in
+        self.programmes = found.prefix(Self.pageSize).compactMap { one -> Row? in
             guard let programme = read.programmes[one.id] else { return nil }
             let groups = offered[one.id] ?? []
             let free = groups.map(\.free).reduce(0, +)
@@ -97,19 +97,19 @@ extension NavigatorPage {
                 distance: one.kilometres.map { ProgrammeWords.distance($0, visit) }, address: programme.page(for: chosen.id))
         }
         hasProgrammes = !self.programmes.isEmpty
-        let isMore = found.count > Self.most
+        let isMore = found.count > Self.pageSize
         count =
             isMore || after > 0
-            ? visit.tr("Programmes %@ to %@", after + 1, after + min(found.count, Self.most))
+            ? visit.tr("Programmes %@ to %@", after + 1, after + min(found.count, Self.pageSize))
             : visit.trn(found.count, "%d programme", "%d programmes")
         nothing = .empty(
             visit.tr("There is no such programme"),
             visit.tr("Try another word, another day or a longer way. Only what one can apply for is shown."))
-        next = isMore ? Self.address(visit, after: after + Self.most) : nil
+        next = isMore ? Self.address(visit, after: after + Self.pageSize) : nil
         organisations = Routes.address("/journal/organisations", query: ["child": chosen.id])
     }
 
-    /// The same search, further on.
+    /// The address of a later page of the same search.
     private static func address(_ visit: Visit, after: Int) -> String {
         func encoded(_ text: String) -> String { text.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "" }
         let kept = visit.queries.values.filter { $0.key != Self.after.name }.sorted { $0.key < $1.key }

@@ -47,8 +47,8 @@ struct Programme: Sendable, Equatable, Identifiable {
     var takesSpecialNeeds = false
 
     static let (youngest, oldest) = (3, 18)
-    static let longestTitle = 120
-    static let longestText = 5000
+    static let maximumTitleLength = 120
+    static let maximumTextLength = 5000
 
     /// The address of its page for families, with the child for whom they search.
     func page(for child: UUID?) -> String { Routes.address("/journal/programmes/{programme}", id, query: ["child": child]) }

@@ -26,7 +26,7 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     /// How many places are taken.
     var taken = 0
 
-    static let mostPlaces = 1000
+    static let maximumPlaces = 1000
 
     var free: Int { max(0, places - taken) }
 

@@ -3,10 +3,10 @@ import Web
 
 /// What families read about a programme.
 struct ProgrammeInputs: Inputs {
-    let title = Input.line("title", .tr("What the programme is called"), maximumLength: Programme.longestTitle)
+    let title = Input.line("title", .tr("What the programme is called"), maximumLength: Programme.maximumTitleLength)
         .ifEmpty(.tr("Write at least a word."))
     let direction = Input.choice("direction", .tr("Direction"), of: Programme.Direction.allCases, title: { .tr($0.english) })
-    let about = Input.text("about", .tr("What is learned, and what it gives"), maximumLength: Programme.longestText).or("")
+    let about = Input.text("about", .tr("What is learned, and what it gives"), maximumLength: Programme.maximumTextLength).or("")
     let fromAge = Input.whole("from-age", .tr("Youngest age"), in: Programme.youngest...Programme.oldest)
     let untilAge = Input.whole(
         "until-age", .tr("Oldest age"), in: Programme.youngest...Programme.oldest, hint: .tr("In whole years, on the first day of study."))
@@ -28,11 +28,11 @@ struct ProgrammeGroupInputs: Inputs {
     /// How far from today a group begins and ends, in days: a slip of the finger is farther.
     private static let farthest = 1200
 
-    let title = Input.line("title", .tr("What the group is called"), maximumLength: Programme.longestTitle)
+    let title = Input.line("title", .tr("What the group is called"), maximumLength: Programme.maximumTitleLength)
         .ifEmpty(.tr("Write at least a word.")).assisted(placeholder: .tr("Group 1, beginners"))
     let period = PeriodInput(
         day("starts", .tr("First day")), day("ends", .tr("Last day")), maximumDays: 2 * farthest, error: .tr("It ends before it begins."))
-    let places = Input.whole("places", .tr("How many places"), in: 1...ProgrammeGroup.mostPlaces)
+    let places = Input.whole("places", .tr("How many places"), in: 1...ProgrammeGroup.maximumPlaces)
     let from = Input.time("from-{row}").optional
     let until = Input.time("until-{row}").optional
     let isOpen = Input<Bool>.choice(

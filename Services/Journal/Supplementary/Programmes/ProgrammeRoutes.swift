@@ -28,7 +28,7 @@ enum ProgrammeRoutes {
         book.page(own, .keepParticulars, about: child, inputs: Input.saved) { try await NavigatorChildPage(for: $0, database) }
         book.form(
             own, .keepParticulars, about: child, inputs: NavigatorChildForm.inputs,
-            again: { try await NavigatorChildPage(for: $0, database, wrong: $1) }
+            again: { try await NavigatorChildPage(for: $0, database, errors: $1) }
         ) { try await settings.save($0) }
     }
 
@@ -48,20 +48,20 @@ enum ProgrammeRoutes {
         book.page("\(root)/programmes", .manageGroups, about: school, inputs: Input.saved) {
             try await OwnProgrammesPage(for: $0, database)
         }
-        form("\(root)/organisation", DescribeOrganisation.inputs, { try await DescribeOrganisationPage(for: $0, database, wrong: $1) }) {
+        form("\(root)/organisation", DescribeOrganisation.inputs, { try await DescribeOrganisationPage(for: $0, database, errors: $1) }) {
             try await describing.save($0)
         }
-        form("\(root)/new-programme", ProgrammeForms.programme, { try await EditProgrammePage(for: $0, database, wrong: $1) }) {
+        form("\(root)/new-programme", ProgrammeForms.programme, { try await EditProgrammePage(for: $0, database, errors: $1) }) {
             try await forms.make($0)
         }
         let one = "\(root)/programmes/{programme}"
-        form(one, ProgrammeForms.programme, query: Input.saved, { try await EditProgrammePage(for: $0, database, wrong: $1) }) {
+        form(one, ProgrammeForms.programme, query: Input.saved, { try await EditProgrammePage(for: $0, database, errors: $1) }) {
             try await forms.change($0)
         }
         book.post("\(one)/publication", .manageGroups, about: school) { try await forms.publish($0, true) }
         book.post("\(one)/withdrawal", .manageGroups, about: school) { try await forms.publish($0, false) }
         for path in ["\(one)/groups", "\(one)/groups/{group}"] {
-            form(path, ProgrammeForms.group, { try await EditGroupPage(for: $0, database, wrong: $1) }) { try await forms.saveGroup($0) }
+            form(path, ProgrammeForms.group, { try await EditGroupPage(for: $0, database, errors: $1) }) { try await forms.saveGroup($0) }
         }
     }
 }

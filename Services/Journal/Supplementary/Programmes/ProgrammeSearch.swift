@@ -4,7 +4,7 @@ import Postgres
 
 /// What a family looks for among programmes (DO-2).
 ///
-/// Found is what one can apply for, and one group has everything: a place that is free on another group's days is of no use.
+/// Only programmes that take applications are found, and one single group must meet all the conditions.
 struct ProgrammeSearch: Sendable, Equatable {
     var words = ""
     var direction: Programme.Direction?
@@ -29,7 +29,7 @@ struct ProgrammeSearch: Sendable, Equatable {
         let kilometres: Double?
     }
 
-    /// «Шахматы в Маяке»: what only holds words together is looked for nowhere.
+    /// Prepositions and conjunctions, which the search ignores: «Шахматы в Маяке».
     private static let small: Set = ["в", "во", "для", "до", "и", "из", "или", "к", "на", "о", "от", "по", "с", "со", "у"]
 
     /// The nearest first where it is known from where; else by title.

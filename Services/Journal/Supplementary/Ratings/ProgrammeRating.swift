@@ -19,7 +19,7 @@ struct ProgrammeRating: Sendable, Equatable {
         }
     }
 
-    /// From so many families on others see the mean: fewer would tell of one.
+    /// How many families must rate a programme before its mean is shown. With fewer, one rating could be inferred.
     static let fewest = 3
 
     let scores: [Parameter: Int]
@@ -75,7 +75,7 @@ struct RatingScore: Encodable, Sendable, Equatable {
     let title: String
     /// `80%`, for the bar.
     let width: String
-    /// The same for people.
+    /// The score as it is shown: `80 %`.
     let value: String
 
     static func all(_ scores: [ProgrammeRating.Parameter: Int], _ visit: Visit) -> [RatingScore] {
