@@ -241,7 +241,7 @@ private struct Gate: Sendable {
         }
     }
 
-    @Test("A card is given in any notation, blocked and opened again; a wrong number comes back with words beside it")
+    @Test("AX-05: a card is given in any notation, blocked and opened again; a wrong number comes back with words beside it")
     func cards() async throws {
         let path = "/access/children/\(gate.masha.text)/cards"
         try await gate.story { [gate] client in

@@ -225,7 +225,7 @@ struct Counter: Sendable {
         }
     }
 
-    @Test("The cashier holds a card to the reader, counts, pays, and reads why it was refused")
+    @Test("CA-08: the cashier holds a card to the reader, counts, pays, and reads why it was refused")
     func cashier() async throws {
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen

@@ -12,7 +12,7 @@ import Testing
     private static func day(_ text: String) throws -> Day { try #require(Day(text)) }
 
     @Test(
-        "SE-19: the month for rating begins with the last day of study",
+        "SE-19, D-08: the month for rating begins with the last day of study",
         arguments: [
             ("2026-12-15", "2027-01-14"), ("2026-12-31", "2027-01-30"), ("2027-01-31", "2027-02-28"), ("2028-01-30", "2028-02-29"),
             ("2027-05-31", "2027-06-30"), ("2027-03-01", "2027-03-31"),
@@ -97,7 +97,7 @@ import Testing
         }
     }
 
-    @Test("SE-14 to SE-18: states, places and days of study are those of the model", arguments: 0..<12)
+    @Test("SE-14 to SE-18, D-07: states, places and days of study are those of the model", arguments: 0..<12)
     func anyOrder(seed: Int) async throws {
         let palace = Palace(places: World.places)
         try await palace.open()

@@ -53,7 +53,7 @@ import Web
         for wrong in ["[[", "{{", " style=", "missing-asset"] { #expect(!seen.body.contains(wrong), "\(wrong)") }
     }
 
-    @Test("TS-06 to TS-09: a course is offered, chosen by pupils alone, read by the school, and becomes a group with a journal")
+    @Test("TS-06 to TS-09, CO-1, CO-2: a course is offered, chosen by pupils alone, read by the school, and becomes a group")
     func wholeWay() async throws {
         try await school.story { [self] client in
             let director = try await school.reader(school.director, client)

@@ -195,7 +195,7 @@ import Web
         }
     }
 
-    @Test("whatever is added, confirmed, changed and counted in whatever order, a rating is the sum of what is confirmed", arguments: 0..<6)
+    @Test("D-12: whatever is added, confirmed, changed or counted in any order, a rating is the sum of what is confirmed", arguments: 0..<6)
     func anyOrder(seed: Int) async throws {
         try await school.story { [school] client in
             var dice = SeededGenerator(seed: seed)

@@ -139,7 +139,7 @@ import Web
         }
     }
 
-    @Test("a guardian who wanted to be told of a low balance finds it above with the way to top up, until he has paid in")
+    @Test("NT-07: a guardian who wanted to be told of a low balance finds it above with the way to top up, until he has paid in")
     func low() async throws {
         try await school.open()
         let school = school

@@ -133,7 +133,7 @@ import Testing
         }
     }
 
-    @Test("the home page shows both children, the account and the day; its JSON says the same") func home() async throws {
+    @Test("AX-08, NT-05: the home page shows both children, the account and the day; its JSON says the same") func home() async throws {
         try await school.open()
         try await school.enter()
         try await school.tell(school.mark("5"))
@@ -158,7 +158,7 @@ import Testing
         }
     }
 
-    @Test("CA-02, AC-06: a pupil reads what his purchases cost, and nothing of what came in or is left") func ownPurchases() async throws {
+    @Test("CA-02, CA-09, NT-05, AC-06: a pupil reads what his purchases cost, and nothing of what came in or is left") func ownPurchases() async throws {
         try await school.open()
         let bought = SaleCompleted(
             saleID: .v7(), personID: school.masha, schoolID: school.school, amount: Money(kopecks: 4_550), kind: .personal,

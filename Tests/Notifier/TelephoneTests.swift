@@ -38,7 +38,8 @@ extension PushServer {
         }
     }
 
-    @Test("BY-13: «пришла в школу» is on the telephone within two seconds, and nobody on the way can read it") func arrival() async throws {
+    @Test("BY-13, AX-08: «пришла в школу» is on the telephone within two seconds, and nobody on the way can read it")
+    func arrival() async throws {
         let service = try await PushServer()
         let school = TalkingSchool(seed: 8)
         let (mother, child) = (school.mother(0), school.pupil(0))

@@ -182,7 +182,7 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         #expect(few.tabs.count == 5 && !few.hasMore && !few.hasRest)
     }
 
-    @Test("the school's telephones can be dialled from below every page") func contacts() throws {
+    @Test("NT-10: the school's telephones can be dialled from below every page") func contacts() throws {
         let school = SchoolRecord(
             id: .v7(), name: "Школа <1>", zone: .moscow, modules: [], contacts: [.init(question: "Питание", name: "Н. В. Лаптева", phone: "+7 (000) 555-01-12")])
         let visit = try visit(schools: [school], viewer: mother)
