@@ -189,7 +189,7 @@ def test_the_curator_loads_the_roster_and_a_turnstile_reads_a_card(story: Story,
 
 
 def test_a_letter_is_signed_with_a_key_that_only_root_can_read(story: Story) -> None:
-    make_key, print_record = (line for line in manual.commands(manual.PAGES[0]) if "dkim.pem" in line)
+    make_key, print_record = (line for line in manual.commands(manual.DEPLOY / "manual" / "mail.md") if "dkim.pem" in line)
     record = story.first.run(f"{make_key} 2>/dev/null; {print_record}").strip()
     assert story.first.path("/etc/zvonok/dkim.pem").stat().st_mode & 0o077 == 0
     command = [*story.first.in_network, sys.executable, ROOT / "Tests" / "Support" / "smtp_server.py", "signed", record]

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
+from repository import anchors
 
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 MONITORING = DEPLOY / "monitoring"
@@ -154,12 +155,6 @@ def test_these_alerts_fire_and_no_others(case: Case, tmp_path: Path) -> None:
 
 def test_every_alert_fires_in_some_case() -> None:
     assert {name for case in CASES for names in case.firing.values() for name in names} == set(ALERTS)
-
-
-def anchors(page: Path) -> set[str]:
-    """The sections of a page, as links to them are written."""
-    text = re.sub(r"(?ms)^```.*?^```", "", page.read_text())
-    return {re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-") for title in re.findall(r"(?m)^#+ (.+)$", text)}
 
 
 @pytest.mark.parametrize("name", ALERTS)

@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
-PAGES = [DEPLOY / "operators.md", *sorted((DEPLOY / "manual").glob("*.md"))]
+PAGES = sorted((DEPLOY / "manual").glob("*.md"))
 #: These need root and a machine of their own: `deploy/test Packages` types their lines, and fails when it has left one out.
 OF_A_MACHINE = [DEPLOY / "manual" / "setup.md", DEPLOY / "manual" / "backup.md"]
 BLOCK = re.compile(r"^ *```(\w*)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)

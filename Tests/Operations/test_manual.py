@@ -61,18 +61,6 @@ def test_a_line_of_the_manual_runs(site: Site, folder: Path, line: str) -> None:
         assert done.returncode == 0, done.stdout
 
 
-def test_the_guide_links_every_page_and_every_link_leads_somewhere() -> None:
-    guide = manual.PAGES[0].read_text()
-    assert [page.name for page in manual.PAGES[1:] if f"(manual/{page.name})" not in guide] == []
-    for page in manual.PAGES:
-        for file, heading in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", page.read_text()):
-            target = page.parent / file if file else page
-            assert target.exists(), f"{page.name} links {file}"
-            if heading:
-                headings = re.findall(r"^#+ (.*)", target.read_text(), re.MULTILINE)
-                assert heading in [re.sub(r"[^\w -]", "", one.lower()).replace(" ", "-") for one in headings], f"{page.name}: {heading}"
-
-
 def test_the_units_are_handed_every_file_that_a_setting_names(site: Site) -> None:
     settings = [one for service in SERVICES for one in json.loads(shell(f"{service} settings --json", site, ROOT).stdout)]
     script = "import json; from zvonok_tools.setup import units; print(json.dumps(units.FILE_SETTINGS))"

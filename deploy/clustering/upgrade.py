@@ -1,4 +1,4 @@
-"""From the last release to this checkout while the day goes on, in the order of the guide for operators."""
+"""From the last release to this checkout while the day goes on, in the order of deploy/manual/upgrading.md."""
 
 from pathlib import Path
 
@@ -8,9 +8,9 @@ from clustering.installation import Installation
 from clustering.machines import APPLICATIONS
 from clustering.traffic import Traffic
 
-#: Identity is last, as the guide says.
+#: Identity is last, as the manual says.
 ORDER = ["notifier", "canteen", "journal", "access", "ledger", "identity"]
-#: Of these the guide lets no old copy run beside a new one.
+#: Of these the manual lets no old copy run beside a new one.
 ALL_AT_ONCE = ["ledger", "identity"]
 
 

@@ -58,8 +58,8 @@ def prepare(layout: Layout):
 
 
 def write_example(path: Path):
-    """A site for a server, where the services listen at 8001 to 8006 in the order of the guide."""
-    about = "# Name and certificate are yours to fill in; /usr/share/doc/zvonok-tools/operators.md says what to keep.\n\n"
+    """A site for a server, where the services listen at 8001 to 8006, as deploy/manual/proxy.md lists them."""
+    about = "# Name and certificate are yours to fill in; /usr/share/doc/zvonok-tools/manual/proxy.md says what to keep.\n\n"
     ports = {name: 8001 + number for number, name in enumerate(SERVICES)}
     text = site(ports, listen="443", name="cabinet.school", host="$host", tls="/etc/zvonok/tls", log="/var/log/nginx/zvonok.log")
     # The first lines speak of the checkout.

@@ -9,7 +9,7 @@ import Web
 
 /// Hands a few words to a program of the operator's, which sends them on as SMS or by a messenger.
 ///
-/// Requests are signed as Standard Webhooks does it, for which there are readers in every language; `deploy/operators.md` tells the rest.
+/// Requests are signed as Standard Webhooks does it, for which there are readers in every language; see `deploy/manual/gateway.md`.
 struct Gateway: Sendable {
     /// What people call it on the page where they choose: «SMS».
     let title: String
