@@ -4,7 +4,6 @@ Tests/Browser/test_metrics.py holds their names to what the services serve.
 """
 
 import json
-import re
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
