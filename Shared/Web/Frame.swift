@@ -104,8 +104,9 @@ struct Frame: Sendable {
         kiosk = visit.guest.map { guest in
             let keys = KioskPlaces.all.map { place in
                 Link(
-                    title: visit.tr(place.title), address: "/identity/kiosk/renewal?to=\(place.address)", isCurrent: place.section == section,
-                    icon: "icons/\(place.icon)")
+                    title: visit.tr(place.title),
+                    address: Routes.address("/identity/kiosk/renewal", query: ["to": ReturnPath(place.address)]),
+                    isCurrent: place.section == section, icon: "icons/\(place.icon)")
             }
             return Kiosk(code: guest.code, keys: keys)
         }

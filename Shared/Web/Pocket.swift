@@ -1,10 +1,9 @@
 import Directory
 import Kernel
 
-/// What a family has with it where there is no network (BY-17): `Assets/worker.js` keeps it, `Assets/pocket.js` asks for it.
+/// The pages that a family's browser stores for use offline (BY-17): `Assets/worker.js` stores them, `Assets/pocket.js` asks for them.
 enum Pocket {
-    /// Sections that open with one child; the others show all of them on one page.
-    private static let ofOneChild = ["diary", "absence"]
+    /// Sections that show all children on one page.
     private static let ofAll = ["home", "attendance", "meals"]
 
     /// The addresses that are kept for a reader, of what is open to him; nil for whoever has no family's pages.
@@ -13,8 +12,11 @@ enum Pocket {
         guard !children.isEmpty else { return nil }
         return entries.flatMap { entry -> [String] in
             if ofAll.contains(entry.section) { return [entry.address] }
-            guard ofOneChild.contains(entry.section) else { return [] }
-            return [entry.address] + children.map { "/journal/children/\($0.text)/\(entry.section)" }
+            switch entry.section {
+            case "diary": return [entry.address] + children.map { Routes.address("/journal/children/{child}/diary", $0) }
+            case "absence": return [entry.address] + children.map { Routes.address("/journal/children/{child}/absence", $0) }
+            default: return []
+            }
         }
     }
 }

@@ -35,7 +35,7 @@ public enum Routes {
             address.append(separator)
             append(name, to: &address)
             address.append(UInt8(ascii: "="))
-            append(value.addressText, to: &address)
+            append(value.addressText, keepingSlashes: value.keepsSlashes, to: &address)
             separator = UInt8(ascii: "&")
         }
         if let fragment {
@@ -48,10 +48,11 @@ public enum Routes {
     private static let hexadecimalDigits: [UInt8] = Array("0123456789ABCDEF".utf8)
 
     /// Percent-encodes all but the unreserved characters of RFC 3986, and «:» and «,», which separate nothing in a path or a query.
-    private static func append(_ text: String, to address: inout [UInt8]) {
+    private static func append(_ text: String, keepingSlashes: Bool = false, to address: inout [UInt8]) {
         for byte in text.utf8 {
             switch Unicode.Scalar(byte) {
             case "a"..."z", "A"..."Z", "0"..."9", "-", ".", "_", "~", ":", ",": address.append(byte)
+            case "/" where keepingSlashes: address.append(byte)
             default: address += [UInt8(ascii: "%"), hexadecimalDigits[Int(byte >> 4)], hexadecimalDigits[Int(byte & 15)]]
             }
         }
@@ -62,6 +63,20 @@ public enum Routes {
 public protocol AddressValue {
     /// The value as the route reads it, before percent-encoding.
     var addressText: String { get }
+    /// Whether «/» is left as it is in a query. In a path it is always encoded.
+    var keepsSlashes: Bool { get }
+}
+
+extension AddressValue {
+    public var keepsSlashes: Bool { false }
+}
+
+/// An address to go on to, as the value of a query. Its slashes stay readable: `?to=/journal/diary`.
+public struct ReturnPath: AddressValue {
+    public let addressText: String
+    public var keepsSlashes: Bool { true }
+
+    public init(_ address: String) { addressText = address }
 }
 
 extension String: AddressValue {

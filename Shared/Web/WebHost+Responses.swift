@@ -63,17 +63,16 @@ extension WebHost {
         let renewable = expired || visit.cookie(SessionToken.renewalCookie) != nil
         if renewable, visit.method == .post {
             // The browser sends the form again there, and from there once more here: what was typed is not lost.
-            headers[.location] = "/identity/session/renewal?again=1&to=\(Self.encoded(request.uri.description))"
+            headers[.location] = Routes.address("/identity/session/renewal", query: ["again": 1, "to": request.uri.description])
             return Response(status: .temporaryRedirect, headers: headers)
         }
         // Back to where he wanted to go; after a form, to the page it stood on.
         let wanted = visit.method == .get ? request.uri.description : Self.pathOnly(visit.head[.referer]) ?? "/"
-        headers[.location] = (renewable ? "/identity/session/renewal?to=" : "/identity/sign-in?to=") + Self.encoded(wanted)
+        headers[.location] =
+            renewable
+            ? Routes.address("/identity/session/renewal", query: ["to": wanted])
+            : Routes.address("/identity/sign-in", query: ["to": wanted])
         return Response(status: .seeOther, headers: headers)
-    }
-
-    private static func encoded(_ path: String) -> String {
-        path.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "%2F"
     }
 
     static func pathOnly(_ address: String?) -> String? {

@@ -58,7 +58,7 @@ struct RefusedPages: Sendable {
 }
 
 extension RefusedPages {
-    /// `#amount` for the first field that is wrong: there the page stands when it opens, also without scripts.
+    /// `#amount` for the first field that has an error: the page opens scrolled to it, also without scripts.
     static func firstError(in page: String) -> String {
         let field = page.firstMatch(of: /<[a-z]+ [^<>]*aria-invalid="true"[^<>]*>/)?.output.firstMatch(of: /\sid="([^"]+)"/)?.output.1
         return (field ?? page.firstMatch(of: /class="wrong" id="([^"]+)"/)?.output.1).map { "#\($0)" } ?? ""

@@ -6,7 +6,7 @@ import Postgres
 /// Forms that make something new, each of which is done once: those with the partial `once` in them.
 ///
 /// The same form with the same contents, sent again by a second press or after Back, leads where the first one led. Other contents under the
-/// same number are another wish and are done.
+/// same number are a new request and are carried out.
 ///
 /// A form that sets something, a limit or a rule, does not have the partial: setting it again is meant. Forms that move money have an
 /// identifier of their own.

@@ -27,9 +27,9 @@ extension WebHost {
         }
     }
 
-    /// What shows the refused pages of a form: at its own address, behind its own door.
+    /// The route that shows a form's refused pages, at the form's address and with the form's permission.
     ///
-    /// - Parameter hasPage: whether there is a page at this address, which is shown when the refused one is over.
+    /// - Parameter hasPage: whether there is a page at this address, which is shown when the refused one has expired.
     func refusals(of form: RouteBook.Route, hasPage: Bool) -> RouteBook.Route {
         let kept = RefusedPages(database: database)
         return RouteBook.Route(
@@ -48,7 +48,7 @@ extension WebHost {
     /// Whether a request asks for a refused form.
     static func asksForRefused(_ request: Request) -> Bool { request.uri.query?.contains("\(RefusedPages.query)=") == true }
 
-    /// For whom a page is kept: whoever is signed in; behind an open door the browser.
+    /// For whom a page is stored: the signed-in person or, on a route without sign-in, the browser.
     private static func reader(of route: RouteBook.Route, _ visit: Visit) -> String? {
         if case .permitted = route.door { return visit.viewer.personID.text }
         return visit.cookie(RefusedPages.cookie)

@@ -31,7 +31,7 @@ public struct FormReader: Sendable {
 
     /// The values of some inputs, in their order.
     ///
-    /// - Throws: ``FieldErrors`` of all that are wrong together with `others`, so that a person hears everything at once.
+    /// - Throws: ``FieldErrors`` of all that are wrong together with `others`, so that the form shows all errors at once.
     public func read<each Field: ReadableInput>(
         _ inputs: repeat each Field, besides others: FieldErrors = FieldErrors()
     ) throws -> (repeat (each Field).Value) {
