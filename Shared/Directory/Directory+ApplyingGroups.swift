@@ -30,21 +30,21 @@ extension Directory {
         let changed = Set(written)
         guard !changed.isEmpty else { return }
         let people = events.filter { changed.contains($0.groupID) }
-        let members = people.flatMap { group in group.members.map { (group.groupID, $0) } }
-        let teachers = people.flatMap { group in group.teachers.map { (group.groupID, $0) } }
+        let members = people.flatMap { group in group.members.map { (group: group.groupID, member: $0) } }
+        let teachers = people.flatMap { group in group.teachers.map { (group: group.groupID, teacher: $0) } }
         try tx.pipeline([
             "delete from directory_group_member where group_id = any(\(Array(changed)))",
             "delete from directory_group_teacher where group_id = any(\(Array(changed)))",
             """
             insert into directory_group_member (group_id, person_id, from_on, until_on)
             select * from unnest(
-                \(members.map(\.0)), \(members.map { $0.1.personID }), \(members.map { $0.1.from }), \(members.map { $0.1.until }))
+                \(members.map(\.group)), \(members.map(\.member.personID)), \(members.map(\.member.from)), \(members.map(\.member.until)))
             """,
             """
             insert into directory_group_teacher (group_id, person_id, subject, from_on, until_on)
             select * from unnest(
-                \(teachers.map(\.0)), \(teachers.map { $0.1.personID }), \(teachers.map { $0.1.subject }), \(teachers.map { $0.1.from }),
-                \(teachers.map { $0.1.until }))
+                \(teachers.map(\.group)), \(teachers.map(\.teacher.personID)), \(teachers.map(\.teacher.subject)),
+                \(teachers.map(\.teacher.from)), \(teachers.map(\.teacher.until)))
             """,
         ])
     }

@@ -21,7 +21,7 @@ extension Directory {
     /// The kinds whose members are all pupils of their classes.
     static let wholeClassKinds = GroupKind.allCases.filter(\.takesWholeClasses).map(\.rawValue)
 
-    /// By which a pupil `p` may be in a group `g` now: whoever has left the class or school that it is of is there no more, whether
+    /// The condition that pupil `p` may be in group `g` now. A pupil who has left the group's class or school is not in it, whether
     /// Journal has said so yet or not.
     static var hasPlace: SQL {
         """
@@ -30,7 +30,7 @@ extension Directory {
         """
     }
 
-    /// By which the membership `m` of a pupil `p` in a group `g` holds on a day, be it an old one.
+    /// The condition that membership `m` of pupil `p` in group `g` holds on a day, which may be in the past.
     private static func belongs(on day: Day, school: UUID, in tx: borrowing Transaction) throws -> SQL {
         let today = try zone(of: school, in: tx).day(of: Date())
         return """
@@ -40,18 +40,19 @@ extension Directory {
     }
 
     private static func groupRows(_ condition: SQL, in tx: borrowing Transaction) throws -> [GroupRecord] {
-        try tx.rows(
+        try tx.records(
             """
             select g.id, g.school_id, g.kind, g.title, g.subject, g.class_ids from directory_group g
             where not g.ended and \(condition) order by g.subject nulls first, g.title, g.id
-            """, as: UUID.self, UUID.self, String.self, String.self, String?.self, [UUID].self
-        ).compactMap { row in
-            // A kind that this program does not know yet is nobody's.
-            GroupKind(rawValue: row.2).map {
-                GroupRecord(
-                    id: row.0, schoolID: row.1, kind: $0, title: row.3, subject: row.4, classIDs: row.5)
+            """
+        ) { row in
+            // A group of a kind that this program does not know yet is left out.
+            try GroupKind(rawValue: row["kind"]).map { kind in
+                try GroupRecord(
+                    id: row["id"], schoolID: row["school_id"], kind: kind, title: row["title"], subject: row["subject"],
+                    classIDs: row["class_ids"])
             }
-        }
+        }.compactMap(\.self)
     }
 
     /// One group. A class is one, whether Journal has said so yet or not.
@@ -81,7 +82,7 @@ extension Directory {
         return try (schoolClass(home, in: tx).map { [wholeClass($0)] } ?? []) + groups
     }
 
-    /// In which groups these pupils learn on a day beside their classes, and what, in one statement; who is in none is not there.
+    /// For each pupil, the subject of each group other than his class in which he learns on a day. Pupils in none are left out.
     public static func groups(beside pupils: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
         guard !pupils.isEmpty else { return [:] }
         let rows = try tx.rows(
@@ -91,7 +92,10 @@ extension Directory {
                 select from directory_group_member m where m.group_id = g.id and m.person_id = p.id
                     and (m.from_on is null or m.from_on <= \(day)) and (m.until_on is null or m.until_on >= \(day))))
             """, as: UUID.self, UUID.self, String.self)
-        return Dictionary(grouping: rows, by: \.0).mapValues { Dictionary($0.map { ($0.1, $0.2) }, uniquingKeysWith: { $1 }) }
+        return rows.reduce(into: [:]) { subjects, row in
+            let (pupil, group, subject) = row
+            subjects[pupil, default: [:]][group] = subject
+        }
     }
 
     /// The groups in which somebody teaches on a day.
@@ -131,16 +135,19 @@ extension Directory {
         of groups: [UUID], on day: Day, in tx: borrowing Transaction
     ) throws -> [UUID: [GroupTeacher]] {
         guard !groups.isEmpty else { return [:] }
-        let rows = try tx.rows(
+        let rows = try tx.records(
             """
             select group_id, person_id, subject, from_on, until_on from directory_group_teacher t
             where group_id = any(\(groups)) and (from_on is null or from_on <= \(day)) and (until_on is null or until_on >= \(day))
                 and \(hasNotLeft)
             order by subject, person_id
-            """, as: UUID.self, UUID.self, String.self, Day?.self, Day?.self)
-        return Dictionary(grouping: rows, by: \.0).mapValues { rows in
-            rows.map { GroupTeacher(personID: $0.1, subject: $0.2, from: $0.3, until: $0.4) }
+            """
+        ) { row in
+            let teacher = try GroupTeacher(
+                personID: row["person_id"], subject: row["subject"], from: row["from_on"], until: row["until_on"])
+            return (group: try row["group_id", as: UUID.self], teacher: teacher)
         }
+        return Dictionary(grouping: rows, by: \.group).mapValues { $0.map(\.teacher) }
     }
 
     private static func wholeClass(_ record: ClassRecord) -> GroupRecord {
@@ -163,10 +170,12 @@ extension Directory {
             from directory_past_class c left join directory_school s on s.id = c.school_id
             where c.person_id = \(child) order by c.until_at
             """, as: UUID.self, UUID.self, Date.self, String?.self)
-        return rows.map { ($0.0, $0.1, ($0.3.flatMap(SchoolZone.init) ?? .moscow).day(of: $0.2)) }
+        return rows.map { school, schoolClass, until, zone in
+            (school, schoolClass, (zone.flatMap(SchoolZone.init) ?? .moscow).day(of: until))
+        }
     }
 
-    /// On which day each of these pupils left the last class that he was in before; whoever never did is not there.
+    /// The day on which each of these pupils last changed class. Pupils who never did are left out.
     public static func lastMoves(of pupils: [UUID], in tx: borrowing Transaction) throws -> [UUID: Day] {
         guard !pupils.isEmpty else { return [:] }
         let rows = try tx.rows(
@@ -176,7 +185,8 @@ extension Directory {
             where c.person_id = any(\(pupils)) order by c.person_id, c.until_at desc
             """, as: UUID.self, Date.self, String?.self)
         return Dictionary(
-            rows.map { ($0.0, ($0.2.flatMap(SchoolZone.init) ?? .moscow).day(of: $0.1)) }, uniquingKeysWith: { $1 })
+            rows.map { pupil, until, zone in (pupil, (zone.flatMap(SchoolZone.init) ?? .moscow).day(of: until)) },
+            uniquingKeysWith: { $1 })
     }
 
     /// On the day of a move the new class counts.

@@ -58,18 +58,20 @@ extension Directory {
         """
 
     private static func childRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [ChildRecord] {
-        try tx.rows(
-            sql, as: UUID.self, UUID.self, UUID?.self, String.self, String.self, String?.self, Bool.self, Int?.self,
-            String?.self, String?.self, String?.self, String?.self, String?.self, String?.self
-        ).map { row in
-            let name = row.9.flatMap { surname in
-                row.10.map { PersonName(surname: surname, given: $0, patronymic: row.11) }
+        try tx.records(sql) { row in
+            var name: PersonName?
+            if let surname = try row["surname", as: String?.self], let given = try row["given_name", as: String?.self] {
+                name = try PersonName(surname: surname, given: given, patronymic: row["patronymic"])
             }
-            let className = row.7.flatMap { grade in row.8.map { ClassName(grade: grade, letter: $0) } }
-            return ChildRecord(
-                id: row.0, name: name, gender: row.12.flatMap(Gender.init(rawValue:)), accent: row.13.flatMap(Accent.init) ?? .sea,
-                schoolID: row.1, classID: row.2, className: className, accountNumber: row.3, pupilCode: row.4,
-                rosterNumber: row.5, hasLeft: row.6)
+            var className: ClassName?
+            if let grade = try row["grade", as: Int?.self], let letter = try row["letter", as: String?.self] {
+                className = ClassName(grade: grade, letter: letter)
+            }
+            return try ChildRecord(
+                id: row["id"], name: name, gender: row["gender", as: String?.self].flatMap(Gender.init(rawValue:)),
+                accent: row["accent", as: String?.self].flatMap(Accent.init) ?? .sea, schoolID: row["school_id"],
+                classID: row["class_id"], className: className, accountNumber: row["account_number"], pupilCode: row["pupil_code"],
+                rosterNumber: row["roster_number"], hasLeft: row["ended"])
         }
     }
 
@@ -158,7 +160,7 @@ extension Directory {
             select guardian_id, child_id, topics from directory_guardianship
             where guardian_id = any(\(guardians)) and (until_on is null or until_on >= \(day))
             """, as: UUID.self, UUID.self, [String].self
-        ).map { ($0.0, $0.1, Set($0.2.compactMap(Topic.init))) }
+        ).map { guardian, child, topics in (guardian, child, Set(topics.compactMap(Topic.init))) }
     }
 
     /// Who may see what of several children on this day.
@@ -171,7 +173,7 @@ extension Directory {
             select guardian_id, child_id, topics from directory_guardianship
             where child_id = any(\(children)) and (until_on is null or until_on >= \(day))
             """, as: UUID.self, UUID.self, [String].self
-        ).map { ($0.0, $0.1, Set($0.2.compactMap(Topic.init))) }
+        ).map { guardian, child, topics in (guardian, child, Set(topics.compactMap(Topic.init))) }
     }
 
     /// Who may read about a topic of a child on this day, by name or not: the audience of a notice.
@@ -203,7 +205,7 @@ extension Directory {
             where child_id = any(\(children)) and (until_on is null or until_on >= \(day)) and \(topic.rawValue) = any(topics)
             order by child_id, is_primary desc, guardian_id
             """, as: UUID.self, UUID.self
-        ).map { (guardianID: $0.0, childID: $0.1) }
+        ).map { guardian, child in (guardianID: guardian, childID: child) }
     }
 }
 
@@ -216,13 +218,11 @@ extension Directory {
         """
 
     private static func personRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [PersonRecord] {
-        try tx.rows(
-            sql, as: UUID.self, String.self, String.self, String?.self, String.self, UUID?.self, UUID?.self,
-            String?.self, Bool.self
-        ).map { row in
-            PersonRecord(
-                id: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3),
-                gender: Gender(rawValue: row.4), schoolID: row.5, classID: row.6, rosterNumber: row.7, isPupil: row.8)
+        try tx.records(sql) { row in
+            try PersonRecord(
+                id: row["id"], name: PersonName(surname: row["surname"], given: row["given_name"], patronymic: row["patronymic"]),
+                gender: Gender(rawValue: row["gender"]), schoolID: row["school_id"], classID: row["class_id"],
+                rosterNumber: row["roster_number"], isPupil: row["is_pupil"])
         }
     }
 
@@ -274,12 +274,14 @@ extension Directory {
             where roster_number = any(\(Array(rosterNumbers))) and not ended
                 and (\(school)::uuid is null or school_id = \(school) or school_id is null)
             """, as: String.self, UUID.self)
-        return Dictionary(rows.map { ($0.0, $0.1) }, uniquingKeysWith: { first, _ in first })
+        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
     }
 
     private static func classRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [ClassRecord] {
-        try tx.rows(sql, as: UUID.self, UUID.self, Int.self, String.self, Bool.self).map {
-            ClassRecord(id: $0.0, schoolID: $0.1, name: ClassName(grade: $0.2, letter: $0.3), hasEnded: $0.4)
+        try tx.records(sql) { row in
+            try ClassRecord(
+                id: row["id"], schoolID: row["school_id"], name: ClassName(grade: row["grade"], letter: row["letter"]),
+                hasEnded: row["ended"])
         }
     }
 
@@ -312,9 +314,10 @@ extension Directory {
     }
 
     private static func schoolRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [SchoolRecord] {
-        try tx.rows(sql, as: UUID.self, String.self, String.self, [String].self, JSON<[SchoolContact]>.self).map {
-            SchoolRecord(
-                id: $0.0, name: $0.1, zone: SchoolZone($0.2) ?? .moscow, modules: $0.3, contacts: $0.4.value)
+        try tx.records(sql) { row in
+            try SchoolRecord(
+                id: row["id"], name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
+                contacts: row["contacts", as: JSON<[SchoolContact]>.self].value)
         }
     }
 
@@ -370,12 +373,16 @@ public struct PublicKey: Sendable, Hashable {
 extension Directory {
     /// Every key that is not withdrawn and not past its term.
     public static func publicKeys(now: Date = Date(), in tx: borrowing Transaction) throws -> [PublicKey] {
-        try tx.rows(
+        try tx.records(
             """
             select id, algorithm, public_key, valid_from, valid_until from directory_signing_key
             where not ended and valid_until > \(now) order by valid_from, id
-            """, as: UUID.self, String.self, String.self, Date.self, Date.self
-        ).map { PublicKey(id: $0.0, algorithm: $0.1, pem: $0.2, validFrom: $0.3, validUntil: $0.4) }
+            """
+        ) { row in
+            try PublicKey(
+                id: row["id"], algorithm: row["algorithm"], pem: row["public_key"], validFrom: row["valid_from"],
+                validUntil: row["valid_until"])
+        }
     }
 
     /// The sessions that ended in the last day; of some, where they are named.

@@ -39,13 +39,17 @@ extension Directory {
     /// Whether the pupil's place here is the one that the transfer brought, or a later one: he may have gone back meanwhile.
     private static func knowsNewPlace(_ heard: Received<TransferChanged>, in tx: borrowing Transaction) throws -> Bool {
         let transfer = heard.event
-        let known = try tx.first(
-            "select epoch, version, school_id, class_id, ended from directory_pupil where id = \(transfer.personID)",
-            as: Int64.self, Int64.self, UUID.self, UUID?.self, Bool.self)
+        let arrived = try tx.record(
+            "select epoch, version, school_id, class_id from directory_pupil where id = \(transfer.personID) and not ended"
+        ) { row in
+            if let placeVersion = transfer.placeVersion {
+                return try (row["epoch", as: Int64.self], row["version", as: Int64.self]) >= (heard.epoch, placeVersion)
+            }
+            let (schoolID, classID) = try (row["school_id", as: UUID.self], row["class_id", as: UUID?.self])
+            return schoolID != transfer.fromSchoolID || classID != transfer.fromClassID
+        }
         // Nobody who is unknown here can be seen by the old school here; one who has left neither.
-        guard let (epoch, version, schoolID, classID, hasLeft) = known, !hasLeft else { return true }
-        if let placeVersion = transfer.placeVersion { return (epoch, version) >= (heard.epoch, placeVersion) }
-        return schoolID != transfer.fromSchoolID || classID != transfer.fromClassID
+        return arrived ?? true
     }
 
     /// What is said to a state of a transfer; nothing to one that is over.

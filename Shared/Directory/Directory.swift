@@ -46,12 +46,8 @@ public enum Directory {
         guard !Entitlement.needsFamily(for: permission, about: subject) else {
             return try await database.read { try judge(viewer, permission, about: subject, on: day, in: $0) }
         }
-        let known = Known(
-            try await database.rows(
-                Known.statement(viewer, subject, groupsOn: permission.asksGroups ? day : nil),
-                as: Int64?.self, Bool?.self, JSON<[RoleHeld]>?.self, JSON<[Guardianship]>?.self, Bool.self, UUID?.self,
-                UUID?.self, Bool?.self, Bool?.self
-            ).first)
+        let statement = Known.statement(viewer, subject, groupsOn: permission.asksGroups ? day : nil)
+        let known = try await database.records(statement, as: Known.self).first ?? Known()
         return judge(viewer, permission, about: subject, on: day, by: known, family: [:])
     }
 
@@ -149,7 +145,7 @@ public enum Directory {
             "select id, school_id, class_id, ended from directory_pupil where id = any(\(people))",
             as: UUID.self, UUID.self, UUID?.self, Bool.self)
         return Dictionary(
-            rows.map { ($0.0, Entitlement.Place(schoolID: $0.1, classID: $0.2, hasLeft: $0.3)) },
+            rows.map { id, school, schoolClass, hasLeft in (id, Entitlement.Place(schoolID: school, classID: schoolClass, hasLeft: hasLeft)) },
             uniquingKeysWith: { $1 })
     }
 }

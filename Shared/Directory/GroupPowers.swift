@@ -44,18 +44,18 @@ extension Directory {
         let entitlement = Entitlement(viewer: viewer, rights: known.rights, sessionHasEnded: known.sessionHasEnded, on: day)
         let schools = Array(Set((known.rights?.roles ?? []).map(\.schoolID)))
         guard !schools.isEmpty else { return GroupPowers(entitlement, [:]) }
-        let rows = try tx.rows(
+        let groups = try tx.records(
             """
-            select g.id, g.school_id, case when cardinality(g.class_ids) = 1 then g.class_ids[1] end,
+            select g.id, g.school_id, case when cardinality(g.class_ids) = 1 then g.class_ids[1] end as class_id,
                 g.ended, array(
                     select t.subject from directory_group_teacher t
-                    where t.group_id = g.id and not g.ended and \(TaughtBy(viewer.personID, on: day).teaches))
+                    where t.group_id = g.id and not g.ended and \(TaughtBy(viewer.personID, on: day).teaches)) as subjects
             from directory_group g where g.school_id = any(\(schools))
-            """, as: UUID.self, UUID.self, UUID?.self, Bool.self, [String].self)
-        return GroupPowers(
-            entitlement,
-            Dictionary(
-                rows.map { ($0.0, (Entitlement.Place(schoolID: $0.1, classID: $0.2, hasLeft: $0.3), Set($0.4))) }, uniquingKeysWith: { $1 })
-        )
+            """
+        ) { row in
+            let place = try Entitlement.Place(schoolID: row["school_id"], classID: row["class_id"], hasLeft: row["ended"])
+            return try (row["id", as: UUID.self], (place: place, subjects: Set(row["subjects", as: [String].self])))
+        }
+        return GroupPowers(entitlement, Dictionary(groups, uniquingKeysWith: { $1 }))
     }
 }

@@ -3,38 +3,31 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What one statement tells of a viewer and of what he asks about.
+/// A viewer's rights and the place of what he asks about, read in one statement.
 struct Known {
-    let rights: Entitlement.Rights?
-    let sessionHasEnded: Bool
-    let place: Entitlement.Place?
+    var rights: Entitlement.Rights?
+    var sessionHasEnded = false
+    var place: Entitlement.Place?
+}
 
-    typealias Row = (Int64?, Bool?, JSON<[RoleHeld]>?, JSON<[Guardianship]>?, Bool, UUID?, UUID?, Bool?, Bool?)
-
+extension Known: Record {
     /// - Parameter day: on which it matters who teaches whom; nil where no role reaches its own groups.
     init(of viewer: Viewer, about subject: Subject, groupsOn day: Day? = nil, in tx: borrowing Transaction) throws {
-        self.init(
-            try tx.first(
-                Known.statement(viewer, subject, groupsOn: day),
-                as: Int64?.self, Bool?.self, JSON<[RoleHeld]>?.self, JSON<[Guardianship]>?.self, Bool.self, UUID?.self,
-                UUID?.self, Bool?.self, Bool?.self))
+        self = try tx.record(Known.statement(viewer, subject, groupsOn: day), as: Known.self) ?? Known()
     }
 
-    init(_ row: Row?) {
-        guard let (version, ended, roles, children, sessionHasEnded, schoolID, classID, hasLeft, isTaught) = row else {
-            rights = nil
-            self.sessionHasEnded = false
-            place = nil
-            return
+    init(row: DatabaseRow) throws {
+        let isVoid = try row["ended", as: Bool?.self] ?? true
+        rights = try row["version", as: Int64?.self].map { version in
+            try Entitlement.Rights(
+                version: version, roles: isVoid ? [] : row["roles", as: JSON<[RoleHeld]>?.self]?.value ?? [],
+                children: isVoid ? [] : row["children", as: JSON<[Guardianship]>?.self]?.value ?? [])
         }
-        let isVoid = ended ?? true
-        rights = version.map {
-            Entitlement.Rights(
-                version: $0, roles: isVoid ? [] : roles?.value ?? [], children: isVoid ? [] : children?.value ?? [])
-        }
-        self.sessionHasEnded = sessionHasEnded
-        place = schoolID.map {
-            Entitlement.Place(schoolID: $0, classID: classID, hasLeft: hasLeft ?? false, isTaught: isTaught)
+        sessionHasEnded = try row["session_has_ended"]
+        place = try row["school_id", as: UUID?.self].map { school in
+            try Entitlement.Place(
+                schoolID: school, classID: row["class_id", as: UUID?.self], hasLeft: row["has_left", as: Bool?.self] ?? false,
+                isTaught: row["is_taught", as: Bool?.self])
         }
     }
 
@@ -43,31 +36,33 @@ struct Known {
         let isTaught: SQL = day.flatMap { TaughtBy(viewer.personID, on: $0).condition(for: subject) } ?? "false"
         let known: SQL = """
             select r.version, r.ended, r.roles, r.children,
-                exists (select from directory_ended_session where id = \(viewer.sessionID))
+                exists (select from directory_ended_session where id = \(viewer.sessionID)) as session_has_ended
             """
         let viewers: SQL = "from (values (1)) one left join directory_rights r on r.id = \(viewer.personID)"
         switch subject {
         case .child(let id):
             return """
-                \(known), p.school_id, p.class_id, p.ended, \(isTaught)
+                \(known), p.school_id, p.class_id, p.ended as has_left, \(isTaught) as is_taught
                 \(viewers) left join directory_pupil p on p.id = \(id)
                 """
         case .schoolClass(let id):
             return """
-                \(known), c.school_id, c.id, c.ended, \(isTaught)
+                \(known), c.school_id, c.id as class_id, c.ended as has_left, \(isTaught) as is_taught
                 \(viewers) left join directory_class c on c.id = \(id)
                 """
         case .group(let id, _):
             return """
-                \(known), g.school_id, case when cardinality(g.class_ids) = 1 then g.class_ids[1] end, g.ended, \(isTaught)
+                \(known), g.school_id, case when cardinality(g.class_ids) = 1 then g.class_ids[1] end as class_id,
+                    g.ended as has_left, \(isTaught) as is_taught
                 \(viewers) left join directory_group g on g.id = \(id)
                 """
         case .school(let id):
             return """
-                \(known), s.id, null::uuid, s.ended, false
+                \(known), s.id as school_id, null::uuid as class_id, s.ended as has_left, false as is_taught
                 \(viewers) left join directory_school s on s.id = \(id)
                 """
-        case .oneself, .anySchool: return "\(known), null::uuid, null::uuid, null::boolean, false \(viewers)"
+        case .oneself, .anySchool:
+            return "\(known), null::uuid as school_id, null::uuid as class_id, null::boolean as has_left, false as is_taught \(viewers)"
         }
     }
 }

@@ -6,23 +6,23 @@ public import Web
 
 /// A file that somebody has attached to something: a message, a note, a piece of homework.
 ///
-/// It has no door of its own: the service lets in whoever may read what it hangs on, and gives it as a download.
+/// It has no permission of its own: whoever may read the thing that it is attached to may download it.
 public struct AttachedFile: Sendable, Equatable, Identifiable {
     public let id: UUID
-    /// What it hangs on.
+    /// What it is attached to.
     public let thingID: UUID
     /// As it was typed.
     public let name: String
     /// In bytes.
     public let size: Int
 
-    /// The most that one may weigh.
+    /// The maximum size of one file, in bytes.
     public static let mostOfOne = 10 << 20
-    /// The most that hangs on one thing.
-    public static let mostOnThing = 10
-    /// The most that all files of one person may weigh in a service.
+    /// The maximum number of files on one thing.
+    public static let maximumPerThing = 10
+    /// The maximum size of all files of one person in a service, in bytes.
     public static let mostOfPerson = 300 << 20
-    /// For the form that brings some: `book.form(…, most: AttachedFile.mostOfForm)`.
+    /// The maximum size of a form with files: `book.form(…, most: AttachedFile.mostOfForm)`.
     public static let mostOfForm = 24 << 20
 }
 
@@ -32,8 +32,8 @@ extension AttachedFile {
     /// Keeps files that came with a form, in the order in which they were chosen.
     ///
     /// - Parameters:
-    ///   - field: beside which it is said what is wrong with them.
-    ///   - thing: what they hang on.
+    ///   - field: the form field that shows their errors.
+    ///   - thing: what they are attached to.
     /// - Throws: `FieldErrors` in the reader's language; then nothing is kept.
     @discardableResult
     public static func keep(_ files: [FormFile], from field: String, on thing: UUID, for visit: Visit, in tx: borrowing Transaction) throws
@@ -47,8 +47,8 @@ extension AttachedFile {
             ])
         }
         let there = try tx.first("select count(*) from attached_file where thing_id = \(thing)", as: Int.self) ?? 0
-        guard there + files.count <= mostOnThing else {
-            throw FieldErrors([field: visit.tr("%@ files at most can be attached.", mostOnThing)])
+        guard there + files.count <= maximumPerThing else {
+            throw FieldErrors([field: visit.tr("%@ files at most can be attached.", maximumPerThing)])
         }
         // Two forms of one person at once must not both find room for the last file.
         try tx.execute("select pg_advisory_xact_lock(hashtext('attached_file'), hashtext(\(owner.text)))")
@@ -73,7 +73,7 @@ extension AttachedFile {
         }
     }
 
-    /// Forgets everything that hangs on things which are no more.
+    /// Deletes the files of things that were deleted.
     public static func delete(on things: [UUID], in tx: borrowing Transaction) throws {
         guard !things.isEmpty else { return }
         try tx.execute("delete from attached_file where thing_id = any(\(things))")
@@ -83,17 +83,17 @@ extension AttachedFile {
 // MARK: - Found
 
 extension AttachedFile {
-    /// What hangs on some things, in the order in which it was attached.
+    /// The files of these things, in the order in which they were attached.
     public static func on(_ things: [UUID], in tx: borrowing Transaction) throws -> [UUID: [AttachedFile]] {
         guard !things.isEmpty else { return [:] }
         let files = try tx.rows(
             "select id, thing_id, name, size from attached_file where thing_id = any(\(things)) order by added_at, id",
             as: UUID.self, UUID.self, String.self, Int.self
-        ).map { AttachedFile(id: $0.0, thingID: $0.1, name: $0.2, size: $0.3) }
+        ).map { id, thing, name, size in AttachedFile(id: id, thingID: thing, name: name, size: size) }
         return Dictionary(grouping: files, by: \.thingID)
     }
 
-    /// A file as a download; not found when it does not hang there. Whether the reader may read the thing is asked before.
+    /// A file as a download; not found unless it is attached to the thing. The caller checks that the reader may read the thing.
     public static func download(_ id: UUID, on thing: UUID, in tx: borrowing Transaction) throws -> Answer {
         let found = try tx.first(
             """

@@ -8,9 +8,9 @@ extension AttachedFile {
     /// The tables, for the schema of a service that takes files.
     public static let migrations = Migrations("files", in: .module)
 
-    /// What becomes of somebody's files when he is forgotten: they go, whatever they hang on.
+    /// The rule of export and erasure: a person's files are deleted with him, whatever they are attached to.
     ///
-    /// - Parameter things: the query of the ids whose files a reader finds named in a person's file, beside those that he has added himself.
+    /// - Parameter things: selects the things whose files are listed in a person's export, beside the files that he added himself.
     public static func kept(on things: @escaping @Sendable (KeptReading) -> SQL) -> KeptTable {
         KeptTable(
             "attached_file", about: ["added_by"],

@@ -26,7 +26,7 @@ extension Gender {
             self = told
             return
         }
-        let surname = name.surname.lowercased().replacing("ё", with: "е")
+        let surname = name.surname.folded
         if ["ова", "ева", "ина", "ына", "ая"].contains(where: surname.hasSuffix) {
             self = .female
         } else if ["ов", "ев", "ин", "ын", "ий", "ый", "ой"].contains(where: surname.hasSuffix) {

@@ -1,22 +1,22 @@
 extension String {
-    /// The most bytes of one letter. The longest that people write, a couple with the colours of their skin, has 35.
-    public static let mostBytesOfLetter = 64
+    /// The maximum size of one `Character` in UTF-8. The longest in real use, the emoji of a couple with skin tones, has 35 bytes.
+    public static let maximumLetterBytes = 64
 
-    /// Whether the character 0 stands in it, which no database keeps. With an accent behind it, it is another letter and the same byte.
+    /// Whether it contains U+0000, which Postgres cannot store. Bytes are compared, since with an accent it is another `Character`.
     public var hasZero: Bool { utf8.contains(0) }
 
-    /// Whether it weighs more than its letters can: one of them over ``mostBytesOfLetter``, or all together over eight bytes each and 512
+    /// Whether it has too many bytes for its letters: one of them over ``maximumLetterBytes``, or all together over eight bytes each and 512
     /// to spare. Where it does not, a limit in letters is a limit in bytes too.
     public var isOverweight: Bool {
-        guard utf8.count > Self.mostBytesOfLetter else { return false }
+        guard utf8.count > Self.maximumLetterBytes else { return false }
         var letters = 0
         for letter in self {
-            if letter.utf8.count > Self.mostBytesOfLetter { return true }
+            if letter.utf8.count > Self.maximumLetterBytes { return true }
             letters += 1
         }
         return utf8.count > 8 * letters + 512
     }
 
-    /// Whether it may be kept as somebody's words.
+    /// Whether it may be stored as a user's text.
     public var canBeKept: Bool { !hasZero && !isOverweight }
 }

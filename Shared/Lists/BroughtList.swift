@@ -7,7 +7,7 @@ public import Service
 public import Tables
 import Web
 
-/// A list that somebody has brought on a page of his school.
+/// A list that somebody has uploaded for his school.
 struct BroughtList: Sendable {
     /// How long one is kept: it may name people.
     static let life: TimeInterval = 86_400
@@ -17,7 +17,7 @@ struct BroughtList: Sendable {
     let content: Data
     /// Whose register it is, which terminal wrote it; empty where the list says everything itself.
     let about: String
-    /// What became of it; nil as long as it is only looked at.
+    /// The result of loading it; nil while it is only previewed.
     let outcome: ListOutcome?
 
     static func keep(
@@ -32,12 +32,14 @@ struct BroughtList: Sendable {
         return id
     }
 
-    /// The list of a door and school; nil when there is none, or no more.
+    /// The list that was uploaded at this route for this school; nil when there is none, or it has expired.
     static func read(_ id: UUID, at door: String, _ school: UUID, in transaction: borrowing Transaction) throws -> BroughtList? {
         try transaction.first(
             "select file_name, content, about, outcome from brought_list where id = \(id) and door = \(door) and school_id = \(school)",
             as: String.self, Data.self, String.self, JSON<ListOutcome>?.self
-        ).map { BroughtList(id: id, fileName: $0.0, content: $0.1, about: $0.2, outcome: $0.3?.value) }
+        ).map { name, content, about, outcome in
+            BroughtList(id: id, fileName: name, content: content, about: about, outcome: outcome?.value)
+        }
     }
 }
 
@@ -85,12 +87,12 @@ public struct ListOutcome: Sendable, Codable, Equatable {
 public enum ListTables {
     public static let migrations = Migrations("lists", in: .module)
 
-    /// What becomes of them when somebody is forgotten.
+    /// Their rule of erasure.
     public static let kept = KeptTable(
         "brought_list", about: [], merely: ["brought_by"], .kept("A list that somebody has loaded is deleted after a day."))
 }
 
-/// Lists do not stay: they were brought to be loaded.
+/// Deletes uploaded lists after a day.
 public struct ForgetLists: RepeatedWork {
     public static let name = "old lists forgotten"
 

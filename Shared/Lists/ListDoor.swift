@@ -6,25 +6,25 @@ public import Postgres
 public import Tables
 public import Web
 
-/// A page on which a school brings one kind of list: it is dropped, looked at, loaded; what did not fit comes back as a file.
+/// The pages on which a school uploads, previews and loads one kind of list. Refused rows come back as a file.
 public struct ListDoor: Sendable {
-    /// Does what a list says. It is run once more for nothing, to show what it would do.
+    /// Applies a list. For the preview it runs in a transaction that is rolled back.
     public typealias Take = @Sendable (Table, Bringing, borrowing Transaction, Outbox) throws -> ListOutcome
 
-    /// Who brings a list, and for which school.
+    /// Who uploads a list, and for which school.
     public struct Bringing: Sendable {
         public let school: UUID
         public let viewer: Viewer
         public let now: Date
         /// What was chosen beside the file.
         public let about: String
-        /// Whether it will be taken back: then others need not be told.
+        /// Whether this is the preview, which is rolled back and need not publish events.
         public let isLook: Bool
         /// The rows are counted here.
         public let done: RowsDone
     }
 
-    /// What people read of it; English, the catalogue has the Russian.
+    /// The texts of the upload page; English, the catalogue has the Russian.
     public struct Words: Sendable {
         let title: String
         let field: String
@@ -37,9 +37,9 @@ public struct ListDoor: Sendable {
         }
     }
 
-    /// What a list is about that it does not say itself.
+    /// A choice beside the file, for what the list does not say itself: whose register it is, which terminal wrote it.
     public struct About: Sendable {
-        /// English, as everything that people read of it.
+        /// English; the catalogue has the Russian.
         let label: String
         /// Said where there is nothing to choose from.
         let nothing: String
@@ -67,7 +67,7 @@ public struct ListDoor: Sendable {
     public struct Reading: Sendable {
         /// Names of the columns for programs that write none.
         let titles: [String]
-        /// Whether what stands in columns that nobody asked for is not even kept while one looks.
+        /// Whether unknown columns are dropped before the file is stored for the preview.
         let keepsOnlyKnown: Bool
 
         public init(titles: [String] = [], keepsOnlyKnown: Bool = false) {
@@ -93,7 +93,7 @@ public struct ListDoor: Sendable {
     /// `/access/schools/{school}/card-lists`
     let path: String
     let permission: Permission
-    /// The first that the reader has is his.
+    /// The reader is led back to the first of these that is open to him.
     let homes: [Home]
     let words: Words
     let about: About?
@@ -101,7 +101,7 @@ public struct ListDoor: Sendable {
     let reading: Reading
     /// A row to begin with, by the titles of its columns; none where programs make the files.
     let example: [(title: String, value: String)]
-    /// Tells others that something has changed.
+    /// Runs after the commit of a load, to wake those who wait for changes.
     let afterwards: @Sendable (Database) async -> Void
     let take: Take
 
@@ -128,15 +128,15 @@ public struct ListDoor: Sendable {
         let list = path + "/{list}"
         let (inputs, answer) = (ListInputs(self), ColumnQuestion.inputs)
         book.page(path, permission, about: school, inputs: inputs.about) { try await forms.start($0) }
-        book.form(path, permission, about: school, most: 10 << 20, inputs: inputs, again: { try await forms.start($0, wrong: $1) }) {
+        book.form(path, permission, about: school, most: 10 << 20, inputs: inputs, again: { try await forms.start($0, errors: $1) }) {
             try await forms.bring($0)
         }
         if !example.isEmpty { book.get(path + "-example", permission, about: school) { try forms.example($0) } }
         book.page(list, permission, about: school) { try await forms.page($0) }
-        book.form(list, permission, about: school, again: { try await forms.page($0, wrong: $1) }) { try await forms.load($0) }
+        book.form(list, permission, about: school, again: { try await forms.page($0, errors: $1) }) { try await forms.load($0) }
         book.get(list + "/refused", permission, about: school) { try await forms.refused($0) }
         book.page(list + "/columns", permission, about: school, inputs: answer.kind) { try await forms.columns($0) }
-        book.form(list + "/columns", permission, about: school, inputs: answer, again: { try await forms.columns($0, wrong: $1) }) {
+        book.form(list + "/columns", permission, about: school, inputs: answer, again: { try await forms.columns($0, errors: $1) }) {
             try await forms.name($0)
         }
         book.live(list + "/loading", permission, about: school) { visit in
@@ -150,6 +150,6 @@ public struct ListDoor: Sendable {
         return Home(home.section, home.title, home.address.replacing("{school}", with: try visit.uuid("school").text))
     }
 
-    /// Where a school brings it.
+    /// The address of a school's upload page.
     public func address(of school: UUID) -> String { path.replacing("{school}", with: school.text) }
 }

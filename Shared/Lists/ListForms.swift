@@ -8,7 +8,7 @@ import Spreadsheet
 import Tables
 import Web
 
-/// What somebody does at the door of a list.
+/// The handlers of a ``ListDoor``'s routes.
 struct ListForms: Sendable {
     let door: ListDoor
     let database: Database
@@ -25,12 +25,12 @@ struct ListForms: Sendable {
         return try await database.read { try about.choices(school, $0) }
     }
 
-    func start(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> BringListPage {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    func start(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> BringListPage {
+        let form = try await FormRenderer(for: visit, errors: errors)
         return try BringListPage(visit, door, try await choices(visit.uuid("school")), form)
     }
 
-    /// A list is read at once, so that one that is none is refused beside its field; where only its titles are strange, they are asked about.
+    /// Stores an upload. A file that is no such list is refused at its field; unknown column titles lead to the question about columns.
     func bring(_ visit: Visit) async throws -> Answer {
         let (reader, inputs) = (try await visit.formReader(), ListInputs(door))
         let school = try visit.uuid("school")
@@ -59,7 +59,7 @@ struct ListForms: Sendable {
         return .seeOther("\(door.address(of: school))/\(id.text)" + (table == nil ? "/columns" : ""))
     }
 
-    /// What is kept of a list where not all of it may be.
+    /// The list without its unknown columns; nil where the whole file may be stored.
     private func bare(_ table: Table) -> Data? { door.reading.keepsOnlyKnown ? Data(table.bare.utf8) : nil }
 
     /// A file of a program that writes no names of columns gets them.
@@ -86,7 +86,7 @@ struct ListForms: Sendable {
         }
     }
 
-    func page(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> BroughtListPage {
+    func page(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> BroughtListPage {
         let list = try await read(visit)
         let table = try await table(list, visit)
         let (loading, failure) = try await database.read { tx in
@@ -97,10 +97,10 @@ struct ListForms: Sendable {
         let about = try await choices(visit.uuid("school")).first { $0.value == list.about }?.title
         return try BroughtListPage(
             visit, door, list, about: about, table, outcome ?? ListOutcome([], isNews: false, bad: []),
-            loading: list.outcome == nil ? loading : nil, alarm: wrong["form"] ?? (list.outcome == nil ? failure : nil))
+            loading: list.outcome == nil ? loading : nil, alarm: errors["form"] ?? (list.outcome == nil ? failure : nil))
     }
 
-    /// What it would do: done in a transaction that is taken back.
+    /// The preview: applies the list in a transaction that is rolled back.
     private func tried(_ table: Table, _ list: BroughtList, _ visit: Visit) async throws -> ListOutcome {
         struct Tried: Error { let outcome: ListOutcome }
         let bringing = try bringing(list, visit, isLook: true)
@@ -119,7 +119,7 @@ struct ListForms: Sendable {
     }
 
     func load(_ visit: Visit) async throws -> Answer {
-        /// What the page offers no button for is not loaded by a request of one's own either.
+        /// Rolls back a list for which the page offers no button, if the request is sent anyway.
         struct NothingToLoad: Error {}
         let (list, school) = (try await read(visit), try visit.uuid("school"))
         let table = try await table(list, visit)
@@ -166,12 +166,12 @@ struct ListForms: Sendable {
         .bytes(try sheet.xlsx(), type: Spreadsheet.type).with(.contentDisposition, "attachment; filename=\"\(name).xlsx\"")
     }
 
-    func columns(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
+    func columns(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
         let (list, school) = (try await read(visit), try visit.uuid("school"))
         let file = try await TableFile.read(list.content, name: list.fileName)
         return try await question(school, try await names(school)).page(
             visit, about: file, at: "\(door.address(of: school))/\(list.id.text)", another: door.address(of: school),
-            section: door.home(of: visit).section, wrong: wrong)
+            section: door.home(of: visit).section, wrong: errors)
     }
 
     func name(_ visit: Visit) async throws -> Answer {

@@ -175,25 +175,26 @@ public final class Relay: Service {
             : """
             and (try_after > '-infinity' or partition_key is null or exchange || '/' || partition_key <> all(\(late)))
             """
-        let found = try await database.rows(
+        let found = try await database.records(
             """
             with mine as materialized (select \(Self.lock) as held)
             select seq, event_id, exchange, routing_key, type, body, correlation_id, created_at, partition_key
             from mine, outbox where held and try_after <= now() \(held) order by seq limit \(Self.batch)
-            """, as: Int64.self, UUID.self, String.self, String.self, String.self, Bytes.self, String?.self, Date.self,
-            UUID?.self)
+            """
+        ) { [service = outbox.service] row in
+            try Row(
+                seq: row["seq"], aggregate: row["partition_key"],
+                message: BrokerMessage(
+                    exchange: row["exchange"], routingKey: row["routing_key"], body: row["body", as: Bytes.self].bytes,
+                    messageID: row["event_id", as: UUID.self].text, type: row["type", as: String.self], contentType: Envelope.contentType,
+                    correlationID: row["correlation_id", as: String?.self], appID: service, timestamp: row["created_at", as: Date.self]))
+        }
         if let first = found.first {
-            if late.isEmpty { show(oldest: first.7) }
+            if late.isEmpty { show(oldest: first.message.timestamp) }
         } else if !isFresh, try await !lookUp() {
             return nil
         }
-        return found.map { row in
-            Row(
-                seq: row.0, aggregate: row.8,
-                message: BrokerMessage(
-                    exchange: row.2, routingKey: row.3, body: row.5.bytes, messageID: row.1.text, type: row.4,
-                    contentType: Envelope.contentType, correlationID: row.6, appID: outbox.service, timestamp: row.7))
-        }
+        return found
     }
 
     /// True when this copy is the one that sends; the same session may take the lock any number of times.

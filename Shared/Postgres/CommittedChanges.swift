@@ -5,7 +5,7 @@ import Synchronization
 /// Wakes whoever waits for something to change, in every copy of a service.
 ///
 /// A transaction notes what it is about to change; after its commit that is told: to those who wait in this process at once, to the other
-/// copies by notifications. Nobody misses more than he can read again: a lost notification costs the time until his next look.
+/// copies by notifications. A lost notification only delays a waiter until it next reads the database.
 public final class CommittedChanges: Sendable {
     private struct State {
         /// What transactions are about to change.
@@ -15,18 +15,18 @@ public final class CommittedChanges: Sendable {
     }
 
     /// A notification carries 8000 bytes; an identifier and its comma take 37.
-    private static let mostNamed = 200
+    private static let maximumPerNotification = 200
 
     public let channel: String
-    /// Stands first in what this copy says, so that it does not wake its own twice.
+    /// The first identifier in this copy's notifications, by which it ignores its own.
     private let copy = UUID.v7()
     private let state = Mutex(State())
 
     public init(channel: String) { self.channel = channel }
 
-    // MARK: - Saying
+    // MARK: - Notifying
 
-    /// Remembers what a transaction changes. One that is rolled back wakes in vain, which costs a look.
+    /// Remembers what a transaction changes. If it is rolled back, waiters are woken needlessly and read once more.
     public func note(_ things: [UUID]) {
         state.withLock { $0.noted.formUnion(things) }
     }
@@ -39,29 +39,29 @@ public final class CommittedChanges: Sendable {
         }
         guard !changed.isEmpty else { return }
         wake(changed)
-        for start in stride(from: 0, to: changed.count, by: Self.mostNamed) {
-            await say(changed[start..<min(changed.count, start + Self.mostNamed)], database)
+        for start in stride(from: 0, to: changed.count, by: Self.maximumPerNotification) {
+            await notify(changed[start..<min(changed.count, start + Self.maximumPerNotification)], database)
         }
     }
 
-    /// Wakes everybody: something has changed, and it is not worth a word what.
+    /// Wakes every waiter in every copy, without naming what has changed.
     public func tellAll(_ database: Database) async {
         wakeAll()
-        await say([], database)
+        await notify([], database)
     }
 
-    private func say(_ things: ArraySlice<UUID>, _ database: Database) async {
+    private func notify(_ things: ArraySlice<UUID>, _ database: Database) async {
         try? await database.notify(channel, ([copy] + things).map(\.text).joined(separator: ","))
     }
 
-    // MARK: - Hearing
+    // MARK: - Listening
 
-    /// Hears what other copies say, until the task is cancelled.
+    /// Listens for the notifications of other copies, until the task is cancelled.
     public func hear(_ database: Database) async {
         for await word in database.listen(channel) { hear(word) }
     }
 
-    /// What another copy said: its own identifier and those of the things. Without any, and after an interruption, everybody looks.
+    /// Handles a notification: the sender's identifier, then those of the changed things. If it names none, every waiter is woken.
     func hear(_ word: String) {
         let said = word.split { $0 == "," || $0 == " " }.compactMap { UUID(uuidString: String($0)) }
         guard said.first != copy else { return }

@@ -224,12 +224,11 @@ public struct Migrations: Sendable {
 
     private static func living(in transaction: borrowing Transaction) throws -> [String: [String: LivingText.Applied]] {
         var living: [String: [String: LivingText.Applied]] = [:]
-        let rows = try transaction.rows(
-            "select series, name, revision, checksum, is_latest from living_text",
-            as: String.self, String.self, Int.self, String.self, Bool.self)
-        for (series, name, revision, checksum, isLatest) in rows {
-            living[series, default: [:]][name] = LivingText.Applied(revision: revision, checksum: checksum, isLatest: isLatest)
+        let rows = try transaction.records("select series, name, revision, checksum, is_latest from living_text") { row in
+            let applied = try LivingText.Applied(revision: row["revision"], checksum: row["checksum"], isLatest: row["is_latest"])
+            return try (series: row["series", as: String.self], name: row["name", as: String.self], applied: applied)
         }
+        for row in rows { living[row.series, default: [:]][row.name] = row.applied }
         return living
     }
 

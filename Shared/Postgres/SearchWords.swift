@@ -1,4 +1,4 @@
-import Foundation
+import Kernel
 
 /// Words as a search compares them: without difference between large and small letters, е and ё, a letter in one sign and in two.
 ///
@@ -6,23 +6,20 @@ import Foundation
 /// is found by «план». Each word is kept as it stands too: «не было» are words that no stem is kept of.
 public enum SearchWords {
     /// The words of a text, each in the form in which it is compared.
-    public static func of(_ text: String) -> [String] {
-        let plain = text.precomposedStringWithCanonicalMapping.lowercased().replacing("ё", with: "е")
-        return plain.split { !$0.isLetter && !$0.isNumber }.map(String.init)
-    }
+    public static func of(_ text: String) -> [String] { text.foldedWords }
 
-    /// What is kept of something that is searched.
+    /// The `tsvector` to store for these texts.
     public static func vector(_ texts: [String]) -> SQL {
         let words = texts.flatMap(of).joined(separator: " ")
         return "(to_tsvector('russian', \(words)) || to_tsvector('simple', \(words)))"
     }
 
-    /// The most words that are looked for.
-    private static let most = 12
+    /// Further words of a query are ignored.
+    private static let maximumWords = 12
 
-    /// By which things are found that have all the words, or words that begin so; nil when none was typed.
+    /// The `tsquery` that finds texts with all the words, or words that begin so; nil when none was typed.
     public static func query(_ text: String) -> SQL? {
-        let words = of(text).prefix(most).map { "\($0):*" }
+        let words = of(text).prefix(maximumWords).map { "\($0):*" }
         guard let first = words.first else { return nil }
         func either(_ word: String) -> SQL { "(to_tsquery('russian', \(word)) || to_tsquery('simple', \(word)))" }
         return words.dropFirst().reduce(either(first)) { "\($0) && \(either($1))" }

@@ -158,8 +158,8 @@ final class DatabaseWatch: RepeatedWork {
             "select origin, timeline, epoch from database_history", as: String.self, String.self, Int64.self)
         let evidence = HistoryEvidence(
             place: .init(origin: origin, timeline: timeline), epoch: epoch,
-            recorded: recorded.map { (place: .init(origin: $0.0, timeline: $0.1), epoch: $0.2) }, ownEpoch: ownEpoch,
-            lastHeartbeat: heartbeat, storedBeat: storedBeat)
+            recorded: recorded.map { origin, timeline, epoch in (place: .init(origin: origin, timeline: timeline), epoch: epoch) },
+            ownEpoch: ownEpoch, lastHeartbeat: heartbeat, storedBeat: storedBeat)
         return (evidence, now)
     }
 

@@ -20,14 +20,13 @@ struct BackupMetrics: RepeatedWork {
     }
 
     func round() async throws -> Int {
-        let rows = try await database.rows(
-            "select task, last_failed, succeeded_at, size_bytes, duration_seconds from backup_outcome",
-            as: String.self, Bool.self, Date?.self, Int64?.self, Double?.self)
-        var outcomes: [String: Outcome] = [:]
-        for (task, lastFailed, succeededAt, sizeBytes, durationSeconds) in rows {
-            outcomes[task] = Outcome(
-                lastFailed: lastFailed, succeededAt: succeededAt, sizeBytes: sizeBytes, durationSeconds: durationSeconds)
+        let rows = try await database.records("select task, last_failed, succeeded_at, size_bytes, duration_seconds from backup_outcome") {
+            let outcome = try Outcome(
+                lastFailed: $0["last_failed"], succeededAt: $0["succeeded_at"], sizeBytes: $0["size_bytes"],
+                durationSeconds: $0["duration_seconds"])
+            return (try $0["task", as: String.self], outcome)
         }
+        let outcomes = Dictionary(rows, uniquingKeysWith: { $1 })
         let (backup, drill) = (outcomes["backup"] ?? Outcome(), outcomes["drill"] ?? Outcome())
         Gauge(label: "zvonok_backup_success_timestamp_seconds").record(backup.succeededAt?.timeIntervalSince1970 ?? 0)
         Gauge(label: "zvonok_backup_failed").record(backup.lastFailed ? 1 : 0)

@@ -1,7 +1,7 @@
 public import Postgres
 public import ServiceLifecycle
 
-/// Carries what other copies have changed to those who wait in this one.
+/// Listens for the changes that other copies of the service commit, and wakes the waiters in this one.
 public struct HearingChanges: ServiceLifecycle.Service {
     private let changes: CommittedChanges
     private let database: Database
