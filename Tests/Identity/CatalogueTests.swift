@@ -84,7 +84,7 @@ import Web
         for path in ["//evil.example", "https://evil.example", "/\\evil.example", "/a\nSet-Cookie: x", "", "journal", "/a b"] {
             #expect(SignInRoutes.local(path) == nil, "\(path)")
         }
-        #expect(SignInRoutes.encoded("/a?b=c&d") == "/a%3Fb%3Dc%26d")
+        #expect(Routes.address("/identity/sign-in", query: ["to": ReturnPath("/a?b=c&d")]) == "/identity/sign-in?to=/a%3Fb%3Dc%26d")
     }
 
     @Test("SC-03: staff see the sections their roles open")

@@ -45,7 +45,7 @@ struct PortalStory: Sendable {
 
     /// To the portal, signed in there, and back: what our side answers.
     private func come(_ browser: Browser, _ esia: Esia, as login: String, to: String = "", declines: Bool = false) async throws -> Browser.Seen {
-        let left = try await browser.get("/identity/gosuslugi" + (to.isEmpty ? "" : "?to=\(SignInRoutes.encoded(to))"))
+        let left = try await browser.get(GosuslugiRoutes.link(to: to.isEmpty ? nil : to))
         #expect(left.status == .seeOther)
         let answer = try await esia.signIn(login, at: left.location ?? "", declines: declines)
         #expect(answer.location?.hasPrefix(Esia.callback) == true, "\(answer)")

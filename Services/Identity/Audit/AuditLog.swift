@@ -30,9 +30,9 @@ struct AuditLog: Sendable {
     var limit = 50
 
     func run(in transaction: borrowing Transaction) throws -> [Entry] {
-        try transaction.rows(
+        try transaction.records(
             """
-            select a.id, a.at, a.action, b.surname, b.given_name, b.patronymic, a.by_person_id,
+            select a.id, a.at, a.action, b.surname as by_surname, b.given_name as by_given, b.patronymic as by_patronymic, a.by_person_id,
                    p.surname, p.given_name, p.patronymic, a.about_person_id, a.detail
             from audit a left join person b on b.id = a.by_person_id left join person p on p.id = a.about_person_id
             where a.schools && \(schools)
@@ -44,17 +44,13 @@ struct AuditLog: Sendable {
               and (\(from == nil) or a.at >= \(from ?? .distantPast)) and (\(until == nil) or a.at < \(until ?? .distantFuture))
               and (\(after == nil) or (a.at, a.id) < (select x.at, x.id from audit x where x.id = \(after ?? UUID.least)))
             order by a.at desc, a.id desc limit \(limit)
-            """,
-            as: UUID.self, Date.self, String.self, String?.self, String?.self, String?.self, UUID?.self, String?.self, String?.self,
-            String?.self, UUID?.self, JSON<[String: String]>.self
-        ).map { row in
-            Entry(
-                id: row.0, at: row.1, action: AuditAction(rawValue: row.2), rawAction: row.2, by: Self.name(row.3, row.4, row.5),
-                byID: row.6, about: Self.name(row.7, row.8, row.9), aboutID: row.10, detail: row.11.value)
+            """
+        ) { row in
+            let action: String = try row["action"]
+            return try Entry(
+                id: row["id"], at: row["at"], action: AuditAction(rawValue: action), rawAction: action,
+                by: row.optionalName("by_surname", "by_given", "by_patronymic"), byID: row["by_person_id"], about: row.optionalName(),
+                aboutID: row["about_person_id"], detail: row["detail", as: JSON<[String: String]>.self].value)
         }
-    }
-
-    private static func name(_ surname: String?, _ given: String?, _ patronymic: String?) -> PersonName? {
-        surname.flatMap { surname in given.map { PersonName(surname: surname, given: $0, patronymic: patronymic) } }
     }
 }

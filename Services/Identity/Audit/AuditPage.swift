@@ -51,7 +51,7 @@ struct AuditPage: Page {
                 what: entry.action.map { visit.tr($0.text) } ?? entry.rawAction,
                 by: entry.by?.full ?? visit.tr("the installation"), byID: entry.byID,
                 about: entry.aboutID == entry.byID ? nil : entry.about?.full,
-                aboutLink: entry.aboutID == entry.byID ? nil : entry.aboutID.map { "/identity/audit?person=\($0.text)" },
+                aboutLink: entry.aboutID == entry.byID ? nil : entry.aboutID.map { Routes.address("/identity/audit", query: ["person": $0]) },
                 detail: entry.detail.isEmpty ? nil : visit.facts(entry.detail), facts: entry.detail)
         }
         isEmpty = entries.isEmpty
@@ -70,11 +70,9 @@ struct AuditFilter: Sendable, Equatable {
 
     /// The address of the page after an entry.
     func address(after id: UUID) -> String {
-        var parts: [String] = []
-        for (key, value) in [("q", text), ("from", fromText), ("to", toText), ("person", person?.text ?? "")] where !value.isEmpty {
-            parts.append("\(key)=\(value.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")")
-        }
-        return "/identity/audit?" + (parts + ["after=\(id.text)"]).joined(separator: "&")
+        func given(_ text: String) -> String? { text.isEmpty ? nil : text }
+        return Routes.address(
+            "/identity/audit", query: ["q": given(text), "from": given(fromText), "to": given(toText), "person": person, "after": id])
     }
 }
 

@@ -28,7 +28,7 @@ struct CertificateRoutes: Sendable {
                 throw FieldErrors([error.item.rawValue: visit.tr("That is longer than %@ characters.", Particulars.most)])
             }
             try await cabinet.database.transaction { try particulars.save(guardian: viewer, child: id, now: now, in: $0) }
-            return .seeOther("/identity/children/\(id.text)/certificate?done=1")
+            return .seeOther(Routes.address("/identity/children/{child}/certificate", id, query: ["done": "1"]))
         }
         book.form(
             "/identity/children/{child}/certificate", .keepParticulars, about: child,
@@ -65,22 +65,24 @@ struct CertificateRoutes: Sendable {
         let (id, viewer) = (try visit.uuid("child"), visit.viewer.personID)
         let (reader, today) = (visit.viewer, visit.today)
         let read = try await cabinet.database.read { transaction -> CertificatePage.Reading? in
-            guard let record = try Directory.child(id, in: transaction), let name = record.name,
-                let own = try transaction.first(
-                    """
-                    select p.surname, p.given_name, p.patronymic, coalesce(c.new_email, c.email), coalesce(c.email_confirmed and c.new_email is null, false),
-                        (select number from certificate where child_id = \(id))
-                    from person p left join contact c on c.person_id = p.id where p.id = \(viewer)
-                    """,
-                    as: String.self, String.self, String?.self, String?.self, Bool.self, String?.self)
-            else { return nil }
+            guard let record = try Directory.child(id, in: transaction), let name = record.name else { return nil }
             let answers = try Directory.decide(reader, .representChild, about: .child(id), on: today, in: transaction) == .allowed
             let consent = try ConsentsOf.read(answers ? id : viewer, in: transaction).first { $0.purpose == .personalData }
-            return CertificatePage.Reading(
-                child: id, name: name.full, accent: record.accent.rawValue, number: own.5,
-                representative: PersonName(surname: own.0, given: own.1, patronymic: own.2).full, email: own.3, isEmailConfirmed: own.4, consent: consent?.state,
-                consents: answers ? "/identity/children/\(id.text)/consents" : "/identity/profile/consents",
-                particulars: try Particulars.read(guardian: viewer, child: id, in: transaction))
+            let particulars = try Particulars.read(guardian: viewer, child: id, in: transaction)
+            return try transaction.record(
+                """
+                select p.surname, p.given_name, p.patronymic, coalesce(c.new_email, c.email) as email,
+                    coalesce(c.email_confirmed and c.new_email is null, false) as email_confirmed,
+                    (select number from certificate where child_id = \(id)) as number
+                from person p left join contact c on c.person_id = p.id where p.id = \(viewer)
+                """
+            ) { row in
+                try CertificatePage.Reading(
+                    child: id, name: name.full, accent: record.accent.rawValue, number: row["number"], representative: row.name().full,
+                    email: row["email"], isEmailConfirmed: row["email_confirmed"], consent: consent?.state,
+                    consents: answers ? Routes.address("/identity/children/{child}/consents", id) : "/identity/profile/consents",
+                    particulars: particulars)
+            }
         }
         guard let read else { throw Problem.notFound }
         return read

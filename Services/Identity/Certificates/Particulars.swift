@@ -44,16 +44,19 @@ struct Particulars: Sendable, Equatable {
     struct TooLong: Error, Equatable { let item: Item }
 
     static func read(guardian: UUID, child: UUID, in transaction: borrowing Transaction) throws -> Particulars {
-        let found = try transaction.first(
+        let found = try transaction.record(
             """
             select address, passport, passport_issued, registered_at, child_document from particulars
             where guardian_id = \(guardian) and child_id = \(child)
-            """,
-            as: String?.self, String?.self, String?.self, String?.self, String?.self)
-        guard let row = found else { return Particulars() }
-        let texts: [(Item, String?)] = [
-            (.address, row.0), (.passport, row.1), (.passportIssued, row.2), (.registeredAt, row.3), (.childDocument, row.4),
-        ]
+            """
+        ) { row -> [(Item, String?)] in
+            try [
+                (.address, row["address", as: String?.self]), (.passport, row["passport", as: String?.self]),
+                (.passportIssued, row["passport_issued", as: String?.self]), (.registeredAt, row["registered_at", as: String?.self]),
+                (.childDocument, row["child_document", as: String?.self]),
+            ]
+        }
+        guard let texts = found else { return Particulars() }
         return Particulars(values: Dictionary(uniqueKeysWithValues: texts.compactMap { item, text in text.map { (item, $0) } }))
     }
 

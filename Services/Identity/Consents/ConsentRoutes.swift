@@ -16,14 +16,14 @@ struct ConsentRoutes: Sendable {
         }
         book.post("/identity/profile/consents/{text}", .seeOneself, about: .oneself) { visit in
             guard !visit.viewer.isPupil else { throw Problem.notFound }
-            return try await decide(visit, about: visit.viewer.personID, child: nil, back: "/identity/profile/consents")
+            return try await decide(visit, about: visit.viewer.personID, child: nil)
         }
         book.page("/identity/children/{child}/consents", .representChild, about: .child(parameter: "child")) { visit in
             try await page(visit, child: try visit.uuid("child"), notice: Self.notice(visit))
         }
         book.post("/identity/children/{child}/consents/{text}", .representChild, about: .child(parameter: "child")) { visit in
             let child = try visit.uuid("child")
-            return try await decide(visit, about: child, child: child, back: "/identity/children/\(child.text)/consents")
+            return try await decide(visit, about: child, child: child)
         }
         book.page("/identity/consents", .seeConsents, about: .anySchool) { visit in
             let viewer = visit.viewer.personID
@@ -42,16 +42,15 @@ struct ConsentRoutes: Sendable {
         }
         book.page("/identity/consent-texts/{text}", .seeOneself, about: .oneself) { visit in
             let id = try visit.uuid("text")
-            let found = try await cabinet.database.read { transaction in
-                try transaction.first(
-                    "select title, purpose, version, body, published_at from consent_text where id = \(id)",
-                    as: String.self, String.self, Int.self, String.self, Date.self)
-            }
-            guard let (title, purpose, version, body, at) = found else { throw Problem.notFound }
-            return ConsentTextPage(
-                title: title, purpose: visit.tr(ConsentPurpose(rawValue: purpose)?.text ?? purpose),
-                published: visit.tr("Version %@ of %@.", "\(version)", visit.format.date(visit.zone.day(of: at), thisYear: 0)),
-                paragraphs: body.split(separator: "\n").map(String.init))
+            let page = try await cabinet.database.records(
+                "select title, purpose, version, body, published_at from consent_text where id = \(id)"
+            ) { row in
+                try ConsentTextPage(
+                    title: row["title"], purpose: Self.purpose(row, visit), published: Self.version(row, visit),
+                    paragraphs: row["body", as: String.self].split(separator: "\n").map(String.init))
+            }.first
+            guard let page else { throw Problem.notFound }
+            return page
         }
         book.page("/identity/consent-texts", .administer, about: .anySchool) { visit in
             try await texts(visit, typed: [:], wrong: [:])
@@ -79,7 +78,7 @@ struct ConsentRoutes: Sendable {
             visit, lines, child: child.map { (id: $0, name: name) }, mayDecide: child != nil || !visit.viewer.isPupil, notice: notice)
     }
 
-    private func decide(_ visit: Visit, about person: UUID, child: UUID?, back: String) async throws -> Answer {
+    private func decide(_ visit: Visit, about person: UUID, child: UUID?) async throws -> Answer {
         let form = try await visit.form()
         guard let answer = form["given"], ["yes", "no"].contains(answer) else {
             return .page(try await page(visit, child: child, notice: visit.tr("Choose what you decide.")), .unprocessableContent)
@@ -89,7 +88,10 @@ struct ConsentRoutes: Sendable {
         let outbox = cabinet.outbox
         let outcome = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
         switch outcome {
-        case .done: return .seeOther("\(back)?done=\(command.isGiven ? "yes" : "withdrawn")")
+        case .done:
+            let done = command.isGiven ? "yes" : "withdrawn"
+            guard let child else { return .seeOther(Routes.address("/identity/profile/consents", query: ["done": done])) }
+            return .seeOther(Routes.address("/identity/children/{child}/consents", child, query: ["done": done]))
         case .changedMeanwhile:
             return .page(
                 try await page(visit, child: child, notice: visit.tr("The text has changed meanwhile. Read it before you decide.")),
@@ -97,35 +99,43 @@ struct ConsentRoutes: Sendable {
         }
     }
 
+    private static func purpose(_ row: DatabaseRow, _ visit: Visit) throws -> String {
+        let purpose: String = try row["purpose"]
+        return visit.tr(ConsentPurpose(rawValue: purpose)?.text ?? purpose)
+    }
+
+    private static func version(_ row: DatabaseRow, _ visit: Visit) throws -> String {
+        let (version, publishedAt) = try (row["version", as: Int.self], row["published_at", as: Date.self])
+        return visit.tr("Version %@ of %@.", "\(version)", visit.format.date(visit.zone.day(of: publishedAt), thisYear: 0))
+    }
+
     private func texts(_ visit: Visit, typed: [String: String], wrong: [String: FieldMessage]) async throws -> ConsentTextsPage {
         let viewer = visit.viewer.personID
-        typealias Row = (UUID, String, UUID?, String?, Int, String, Date)
-        let (schools, isOperator, rows) = try await cabinet.database.read { transaction -> ([(UUID, String)], Bool, [Row]) in
+        let (schools, isOperator, texts) = try await cabinet.database.read { transaction -> ([(UUID, String)], Bool, [ConsentTextsPage.Text]) in
             let mine = try SchoolsOf.keeper(viewer, Role.administering, in: transaction)
             let schools = try transaction.rows(
                 "select id, name from school where id = any(\(mine)) and not ended order by name, id", as: UUID.self, String.self)
-            let rows = try transaction.rows(
+            let texts = try transaction.records(
                 """
                 select distinct on (t.purpose, s.name, t.school_id) t.id, t.purpose, t.school_id, s.name, t.version, t.title, t.published_at
                 from consent_text t left join school s on s.id = t.school_id
                 where t.school_id is null or t.school_id = any(\(mine))
                 order by t.purpose, s.name nulls first, t.school_id, t.version desc
-                """,
-                as: UUID.self, String.self, UUID?.self, String?.self, Int.self, String.self, Date.self)
-            return (schools, try !SchoolsOf.keeper(viewer, [.operatorOfSystem], in: transaction).isEmpty, rows)
+                """
+            ) { row in
+                try ConsentTextsPage.Text(
+                    title: row["title"], purpose: Self.purpose(row, visit),
+                    place: row["name", as: String?.self] ?? visit.tr("The whole installation"), version: Self.version(row, visit),
+                    address: Routes.address("/identity/consent-texts/{text}", row["id", as: UUID.self]))
+            }
+            return (schools, try !SchoolsOf.keeper(viewer, [.operatorOfSystem], in: transaction).isEmpty, texts)
         }
-        var places = schools.map { Field.Choice($0.0.text, $0.1, isChosen: typed["school"] == $0.0.text) }
+        var places = schools.map { id, name in Field.Choice(id.text, name, isChosen: typed["school"] == id.text) }
         if isOperator { places.append(.init("all", visit.tr("The whole installation"), isChosen: typed["school"] == "all")) }
         func field(_ name: String) -> String? { wrong[name].map(visit.sentence) }
         return ConsentTextsPage(
             title: visit.tr("Texts of consents"), done: visit.query("done") == nil ? nil : visit.tr("The text is published."),
-            texts: rows.map { row in
-                ConsentTextsPage.Text(
-                    title: row.5, purpose: visit.tr(ConsentPurpose(rawValue: row.1)?.text ?? row.1),
-                    place: row.3 ?? visit.tr("The whole installation"),
-                    version: visit.tr("Version %@ of %@.", "\(row.4)", visit.format.date(visit.zone.day(of: row.6), thisYear: 0)),
-                    address: "/identity/consent-texts/\(row.0.text)")
-            },
+            texts: texts,
             school: .choice("school", visit.tr("For whom"), places, wrong: field("school")),
             purpose: .choice(
                 "purpose", visit.tr("What for"),

@@ -44,14 +44,14 @@ enum ConsentsOf {
     static func ofClass(
         _ classID: UUID, school: UUID, in transaction: borrowing Transaction
     ) throws -> [(id: UUID, name: PersonName, lines: [ConsentLine])] {
-        let pupils = try transaction.rows(
+        let pupils = try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic from pupil u join person p on p.id = u.person_id
             where u.class_id = \(classID) and not u.ended order by p.search_name, p.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self)
-        let lines = try lines(pupils.map { ($0.0, [school]) }, ConsentPurpose.allCases, in: transaction)
-        return pupils.map { (id: $0.0, name: PersonName(surname: $0.1, given: $0.2, patronymic: $0.3), lines: lines[$0.0] ?? []) }
+            """
+        ) { row in try (id: row["id", as: UUID.self], name: row.name()) }
+        let lines = try lines(pupils.map { ($0.id, [school]) }, ConsentPurpose.allCases, in: transaction)
+        return pupils.map { (id: $0.id, name: $0.name, lines: lines[$0.id] ?? []) }
     }
 
     /// How far the classes have come of which somebody reads the consents: his own class, or all of the schools he works for.
@@ -63,22 +63,29 @@ enum ConsentsOf {
             where person_id = \(viewer) and role = any(\(reach.filter { $0.value == .wholeSchool }.map(\.key.rawValue)))
               and class_id is null and not ended
             """, as: UUID.self)
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
-            select c.id, c.grade, c.letter, s.id, s.name, array(select u.person_id from pupil u where u.class_id = c.id and not u.ended)
+            select c.id, c.grade, c.letter, c.school_id, s.name as school_name,
+                array(select u.person_id from pupil u where u.class_id = c.id and not u.ended) as pupils
             from class c join school s on s.id = c.school_id
             where not c.ended and (c.school_id = any(\(schools)) or c.id in (
                 select r.class_id from role_held r
                 where r.person_id = \(viewer) and r.role = any(\(reach.keys.map(\.rawValue))) and not r.ended))
             order by s.name, s.id
-            """, as: UUID.self, Int.self, String.self, UUID.self, String.self, [UUID].self)
-        let decided = try lines(rows.flatMap { row in row.5.map { ($0, [row.3]) } }, ConsentPurpose.allCases, in: transaction)
+            """
+        ) { row in
+            try (
+                id: row["id", as: UUID.self], name: row.className(),
+                school: (id: row["school_id", as: UUID.self], name: row["school_name", as: String.self]), pupils: row["pupils", as: [UUID].self]
+            )
+        }
+        let decided = try lines(rows.flatMap { row in row.pupils.map { ($0, [row.school.id]) } }, ConsentPurpose.allCases, in: transaction)
         return rows.map { row in
             ClassConsents(
-                id: row.0, name: ClassName(grade: row.1, letter: row.2), schoolID: row.3, schoolName: row.4, pupils: row.5.count,
+                id: row.id, name: row.name, schoolID: row.school.id, schoolName: row.school.name, pupils: row.pupils.count,
                 given: Dictionary(
                     uniqueKeysWithValues: ConsentPurpose.allCases.map { purpose in
-                        (purpose, row.5.count { pupil in decided[pupil]?.contains { $0.purpose == purpose && $0.state.holds } ?? false })
+                        (purpose, row.pupils.count { pupil in decided[pupil]?.contains { $0.purpose == purpose && $0.state.holds } ?? false })
                     }))
         }
     }
@@ -100,40 +107,40 @@ enum ConsentsOf {
     private static func lines(
         _ people: [(id: UUID, schools: [UUID])], _ purposes: [ConsentPurpose], in transaction: borrowing Transaction
     ) throws -> [UUID: [ConsentLine]] {
-        var newest: [Stream: Text] = [:]
-        for row in try transaction.rows(
+        let texts = try transaction.records(
             """
-            select distinct on (t.purpose, t.school_id) t.id, t.purpose, t.school_id, s.name, t.version, t.title
+            select distinct on (t.purpose, t.school_id) t.id, t.purpose, t.school_id, s.name as school_name, t.version, t.title
             from consent_text t left join school s on s.id = t.school_id
             order by t.purpose, t.school_id, t.version desc
-            """,
-            as: UUID.self, String.self, UUID?.self, String?.self, Int.self, String.self)
-        {
-            guard let purpose = ConsentPurpose(rawValue: row.1) else { continue }
-            newest[Stream(purpose: purpose, school: row.2)] = Text(
-                id: row.0, purpose: purpose, schoolID: row.2, schoolName: row.3, version: row.4, title: row.5)
+            """
+        ) { row -> Text? in
+            guard let purpose = try ConsentPurpose(rawValue: row["purpose"]) else { return nil }
+            return try Text(
+                id: row["id"], purpose: purpose, schoolID: row["school_id"], schoolName: row["school_name"], version: row["version"],
+                title: row["title"])
         }
+        var newest: [Stream: Text] = [:]
+        for case let text? in texts { newest[Stream(purpose: text.purpose, school: text.schoolID)] = text }
         struct Key: Hashable {
             let person: UUID
             let stream: Stream
         }
-        var last: [Key: (ConsentDecision, PersonName?)] = [:]
-        for row in try transaction.rows(
+        let decisions = try transaction.records(
             """
             select distinct on (c.person_id, t.purpose, t.school_id) c.person_id, t.purpose, t.school_id, t.version, c.given, c.at,
-                   b.surname, b.given_name, b.patronymic, c.by_person_id = c.person_id
+                   b.surname, b.given_name, b.patronymic, c.by_person_id = c.person_id as is_own
             from consent c join consent_text t on t.id = c.text_id join person b on b.id = c.by_person_id
             where c.person_id = any(\(people.map(\.id)))
             order by c.person_id, t.purpose, t.school_id, c.at desc, c.id desc
-            """,
-            as: UUID.self, String.self, UUID?.self, Int.self, Bool.self, Date.self, String.self, String.self, String?.self, Bool.self)
-        {
-            guard let purpose = ConsentPurpose(rawValue: row.1) else { continue }
-            last[Key(person: row.0, stream: Stream(purpose: purpose, school: row.2))] = (
-                ConsentDecision(version: row.3, isGiven: row.4, at: row.5),
-                row.9 ? nil : PersonName(surname: row.6, given: row.7, patronymic: row.8)
-            )
+            """
+        ) { row -> (Key, (decision: ConsentDecision, by: PersonName?))? in
+            guard let purpose = try ConsentPurpose(rawValue: row["purpose"]) else { return nil }
+            let key = try Key(person: row["person_id"], stream: Stream(purpose: purpose, school: row["school_id"]))
+            let decision = try ConsentDecision(version: row["version"], isGiven: row["given"], at: row["at"])
+            let by: PersonName? = try row["is_own", as: Bool.self] ? nil : row.name()
+            return (key, (decision, by))
         }
+        let last = Dictionary(decisions.compactMap(\.self), uniquingKeysWith: { $1 })
         var result: [UUID: [ConsentLine]] = [:]
         for (person, schools) in people {
             var seen: Set<Stream> = []
@@ -143,11 +150,11 @@ enum ConsentsOf {
                     let own = Stream(purpose: purpose, school: school)
                     let stream = newest[own] == nil ? Stream(purpose: purpose, school: nil) : own
                     guard let text = newest[stream], seen.insert(stream).inserted else { continue }
-                    let decision = last[Key(person: person, stream: stream)]
+                    let latest = last[Key(person: person, stream: stream)]
                     result[person, default: []].append(
                         ConsentLine(
                             textID: text.id, purpose: purpose, title: text.title, version: text.version, schoolID: text.schoolID,
-                            schoolName: text.schoolName, last: decision?.0, lastBy: decision?.1))
+                            schoolName: text.schoolName, last: latest?.decision, lastBy: latest?.by))
                 }
             }
         }

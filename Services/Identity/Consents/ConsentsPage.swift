@@ -43,17 +43,18 @@ struct ConsentsPage: Page {
             ? visit.tr("Each can be given and withdrawn on any day; every decision is kept with its time.")
             : visit.tr("Your parent decides about them.")
         self.notice = notice
-        let base = child.map { "/identity/children/\($0.id.text)/consents" } ?? "/identity/profile/consents"
         self.lines = lines.map { line in
             let by = line.lastBy.map { visit.tr("by %@", $0.initials) }
             return Line(
                 title: line.title, purpose: visit.tr(line.purpose.text), school: line.schoolName, version: line.version,
-                text: "/identity/consent-texts/\(line.textID.text)", state: line.state, stateWords: visit.tr(line.state.text),
+                text: Routes.address("/identity/consent-texts/{text}", line.textID), state: line.state, stateWords: visit.tr(line.state.text),
                 isOpen: line.state == .open || line.state == .outdated,
                 decided: line.last.map { last in
                     [visit.format.moment(last.at, now: visit.now), by].compactMap(\.self).joined(separator: ", ")
                 },
-                action: "\(base)/\(line.textID.text)", mayGive: mayDecide && line.state != .given,
+                action: child.map { Routes.address("/identity/children/{child}/consents/{text}", $0.id, line.textID) }
+                    ?? Routes.address("/identity/profile/consents/{text}", line.textID),
+                mayGive: mayDecide && line.state != .given,
                 mayWithdraw: mayDecide && line.state.holds,
                 effect: visit.tr(
                     line.purpose.effect(
@@ -133,7 +134,7 @@ struct ConsentOverviewPage: Page {
                 name: school.name,
                 classes: school.classes.map { item in
                     SchoolClass(
-                        id: item.id, name: item.name.description, address: "/identity/classes/\(item.id.text)/consents",
+                        id: item.id, name: item.name.description, address: Routes.address("/identity/classes/{class}/consents", item.id),
                         cells: visit.consentCells { purpose in
                             let given = item.given[purpose] ?? 0
                             return (visit.tr("%@ of %@", given, item.pupils), given < item.pupils)

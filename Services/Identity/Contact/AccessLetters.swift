@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Web
 
 /// Letters about somebody's own access. Identity says what they are for, Notifier writes and sends them: the command leaves
 /// in the transaction of the change, so that no link is sent that is not good, and none is good that was not sent.
@@ -14,7 +15,7 @@ struct AccessLetters: Sendable {
     func askToConfirm(_ email: String, of personID: UUID, now: Date, in transaction: borrowing Transaction) throws {
         let token = try LetterToken.issue(.confirm, for: personID, at: email, now: now, in: transaction)
         try send(
-            .confirmAddress, to: email, personID, link: "/identity/confirmation/\(token.text)",
+            .confirmAddress, to: email, personID, link: Routes.address("/identity/confirmation/{token}", token.text),
             until: now.addingTimeInterval(LetterToken.Purpose.confirm.goodFor), now: now, in: transaction)
     }
 
@@ -30,7 +31,7 @@ struct AccessLetters: Sendable {
         let token = try LetterToken.issue(.recover, for: personID, at: email, now: now, in: transaction)
         let login = try transaction.first("select name from login where person_id = \(personID)", as: String.self)
         try send(
-            .recoverAccess, to: email, personID, about: login, link: "/identity/recovery/\(token.text)",
+            .recoverAccess, to: email, personID, about: login, link: Routes.address("/identity/recovery/{token}", token.text),
             until: now.addingTimeInterval(LetterToken.Purpose.recover.goodFor), now: now, in: transaction)
     }
 

@@ -66,7 +66,7 @@ struct ConfirmationRoutes: Sendable {
     private func answer(_ visit: Visit, _ token: String, email: String?, isDone: Bool) -> Answer {
         .page(
             ConfirmationPage(
-                title: visit.tr("Confirming the address"), action: "/identity/confirmation/\(token)",
+                title: visit.tr("Confirming the address"), action: Routes.address("/identity/confirmation/{token}", token),
                 email: email.map(EmailAddress.masked) ?? "", isDone: isDone && email != nil, isOver: email == nil),
             email == nil ? .gone : .ok
         ).with(.cacheControl, "no-store")

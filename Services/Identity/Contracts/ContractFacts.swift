@@ -31,45 +31,41 @@ struct ContractFacts: Sendable, Equatable {
     let pinSetAt: Date?
 
     static func read(_ child: UUID, in transaction: borrowing Transaction) throws -> ContractFacts? {
-        let found = try transaction.first(
+        let guardians = try transaction.records(
             """
-            select p.surname, p.given_name, p.patronymic, p.accent, u.class_id, k.grade, k.letter, s.name, u.account_number,
-                u.pupil_code, n.set_at
-            from pupil u join person p on p.id = u.person_id join school s on s.id = u.school_id
-                left join class k on k.id = u.class_id left join pin n on n.child_id = u.person_id
-            where u.person_id = \(child) and not u.ended
-            """,
-            as: String.self, String.self, String?.self, String.self, UUID?.self, Int?.self, String?.self, String.self, String.self,
-            String.self, Date?.self)
-        guard let row = found else { return nil }
-        let guardians = try transaction.rows(
-            """
-            select p.id, p.surname, p.given_name, p.patronymic, g.relation, exists (select from login l where l.person_id = p.id)
+            select p.id, p.surname, p.given_name, p.patronymic, g.relation,
+                exists (select from login l where l.person_id = p.id) as is_registered
             from guardianship g join person p on p.id = g.guardian_id
             where g.child_id = \(child) and not g.ended and not p.ended and g.source <> 'family'
             order by g.is_primary desc, p.search_name, p.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self, String?.self, Bool.self
-        ).map {
-            Guardian(id: $0.0, name: PersonName(surname: $0.1, given: $0.2, patronymic: $0.3), relation: $0.4, isRegistered: $0.5)
-        }
-        let signed = try transaction.first(
             """
-            select c.guardian_id, g.surname, g.given_name, g.patronymic, c.signed_on, e.surname, e.given_name, e.patronymic
+        ) { row in try Guardian(id: row["id"], name: row.name(), relation: row["relation"], isRegistered: row["is_registered"]) }
+        let signed = try transaction.record(
+            """
+            select c.guardian_id, g.surname, g.given_name, g.patronymic, c.signed_on,
+                e.surname as by_surname, e.given_name as by_given, e.patronymic as by_patronymic
             from contract c join person g on g.id = c.guardian_id join person e on e.id = c.entered_by
             where c.child_id = \(child) and c.ended_at is null
-            """,
-            as: UUID.self, String.self, String.self, String?.self, Day.self, String.self, String.self, String?.self)
-        return ContractFacts(
-            childID: child, childName: PersonName(surname: row.0, given: row.1, patronymic: row.2), accent: row.3, classID: row.4,
-            className: row.5.flatMap { grade in row.6.map { ClassName(grade: grade, letter: $0) } }, schoolName: row.7,
-            accountNumber: row.8, pupilCode: row.9, guardians: guardians,
-            signed: signed.map {
-                Signed(
-                    guardianID: $0.0, guardianName: PersonName(surname: $0.1, given: $0.2, patronymic: $0.3), on: $0.4,
-                    enteredBy: PersonName(surname: $0.5, given: $0.6, patronymic: $0.7))
-            },
-            pinSetAt: row.10)
+            """
+        ) { row in
+            try Signed(
+                guardianID: row["guardian_id"], guardianName: row.name(), on: row["signed_on"],
+                enteredBy: row.name("by_surname", "by_given", "by_patronymic"))
+        }
+        return try transaction.record(
+            """
+            select p.surname, p.given_name, p.patronymic, p.accent, u.class_id, k.grade, k.letter, s.name as school_name, u.account_number,
+                u.pupil_code, n.set_at
+            from pupil u join person p on p.id = u.person_id join school s on s.id = u.school_id
+            left join class k on k.id = u.class_id left join pin n on n.child_id = u.person_id
+            where u.person_id = \(child) and not u.ended
+            """
+        ) { row in
+            try ContractFacts(
+                childID: child, childName: row.name(), accent: row["accent"], classID: row["class_id"], className: row.optionalClassName(),
+                schoolName: row["school_name"], accountNumber: row["account_number"], pupilCode: row["pupil_code"], guardians: guardians,
+                signed: signed, pinSetAt: row["set_at"])
+        }
     }
 
     var spacedNumber: String { AccountNumber.spaced(accountNumber) }

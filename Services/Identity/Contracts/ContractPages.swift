@@ -36,7 +36,9 @@ struct ContractPage: Page {
             visit.tr("Signed by %@ on %@, entered by %@", $0.guardianName.full, visit.format.date($0.on, thisYear: visit.today.year), $0.enteredBy.full)
         }
         pin = facts.pinSetAt.map { visit.tr("set %@", visit.format.moment($0, now: visit.now)) } ?? visit.tr("not set")
-        prints = facts.guardians.map { Print(name: $0.name.full, href: "/identity/children/\(facts.childID.text)/contract/print?guardian=\($0.id.text)") }
+        prints = facts.guardians.map {
+            Print(name: $0.name.full, href: Routes.address("/identity/children/{child}/contract/print", facts.childID, query: ["guardian": $0.id]))
+        }
         hasPrints = !prints.isEmpty
         guardian = .choice(
             "guardian", visit.tr("Who has signed"),

@@ -65,7 +65,7 @@ struct ContractRoutes: Sendable {
             } catch is HashingBusy {
                 throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
             }
-            return .seeOther("/identity/children/\(id.text)/pin?done=1")
+            return .seeOther(Routes.address("/identity/children/{child}/pin", id, query: ["done": "1"]))
         }
     }
 

@@ -82,6 +82,6 @@ struct ErasePerson: Sendable {
             where r.done_at is not null and (\(after)::uuid is null or p.id > \(after)::uuid)
             group by p.id, p.version order by p.id limit \(limit)
             """, as: UUID.self, Int64.self, Date.self
-        ).map { PersonErased(personID: $0.0, version: $0.1, at: $0.2) }
+        ).map { id, version, at in PersonErased(personID: id, version: version, at: at) }
     }
 }

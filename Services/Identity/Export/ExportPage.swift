@@ -42,18 +42,18 @@ struct ExportPage: Page {
         person = export.personID
         self.name = name.full
         isOfChild = child != nil
-        let base = child.map { "/identity/children/\($0.text)" } ?? "/identity/profile"
-        file = base + "/export.json"
-        deletion = base + "/deletion"
+        file = (child.map { Routes.address("/identity/children/{child}/export", $0) } ?? "/identity/profile/export") + ".json"
+        deletion = child.map { Routes.address("/identity/children/{child}/deletion", $0) } ?? "/identity/profile/deletion"
         package = "zvonok-\(export.personID.text).json"
-        let services: [(String, String)] = [
-            ("journal", "Diary and marks"), ("access", "Cards"), ("canteen", "Diet and meals"), ("notifier", "Letters"), ("ledger", "Money"),
+        let services: [(title: String, address: String?)] = [
+            ("People and access", file),
+            ("Diary and marks", child.map { Routes.address("/journal/children/{child}/kept", $0) } ?? "/journal/kept"),
+            ("Cards", child.map { Routes.address("/access/children/{child}/kept", $0) } ?? "/access/kept"),
+            ("Diet and meals", child.map { Routes.address("/canteen/children/{child}/kept", $0) } ?? "/canteen/kept"),
+            ("Letters", child.map { Routes.address("/notifier/children/{child}/kept", $0) } ?? "/notifier/kept"),
+            ("Money", child.map { Routes.address("/ledger/children/{child}/kept", $0) }),
         ]
-        files = [ProfileSafety.Link(title: visit.tr("People and access"), address: base + "/export.json")]
-            + services.filter { child != nil || $0.0 != "ledger" }.map { service, title in
-                ProfileSafety.Link(
-                    title: visit.tr(title), address: child.map { "/\(service)/children/\($0.text)/kept" } ?? "/\(service)/kept")
-            }
+        files = services.compactMap { title, address in address.map { ProfileSafety.Link(title: visit.tr(title), address: $0) } }
         parts = export.parts.map { part in
             Part(
                 table: part.table, title: visit.tr(part.title),
@@ -118,9 +118,8 @@ struct DeletionPage: Page {
                 guard case .kept(let why) = record.end, !record.about.isEmpty else { return nil }
                 return visit.tr(why)
             }
-        let base = child.map { "/identity/children/\($0.id.text)" } ?? "/identity/profile"
-        action = base + "/deletion"
-        cancel = base + "/deletion/end"
+        action = child.map { Routes.address("/identity/children/{child}/deletion", $0.id) } ?? "/identity/profile/deletion"
+        cancel = child.map { Routes.address("/identity/children/{child}/deletion/end", $0.id) } ?? "/identity/profile/deletion/end"
         password = .password("password", visit.tr("Your present password"), wrong: wrong)
     }
 }

@@ -75,7 +75,7 @@ struct ExportRoutes: Sendable {
     }
 
     private static func address(_ child: UUID?) -> String {
-        child.map { "/identity/children/\($0.text)/deletion" } ?? "/identity/profile/deletion"
+        child.map { Routes.address("/identity/children/{child}/deletion", $0) } ?? "/identity/profile/deletion"
     }
 
     /// Also of a child who has left: his family still answers for him.

@@ -51,52 +51,57 @@ struct FamilyAccess: Sendable {
     let zones: [SchoolZone]
 
     static func read(for reader: UUID, now: Date, in transaction: borrowing Transaction) throws -> FamilyAccess {
-        let places = try transaction.rows(
+        struct Place {
+            let childID: UUID
+            let name: PersonName
+            let accent: Accent
+            let className: ClassName?
+            let schoolName: String
+            let zone: SchoolZone
+        }
+        let places = try transaction.records(
             """
-            select c.id, c.surname, c.given_name, c.patronymic, c.accent, k.grade, k.letter, s.name, s.time_zone
+            select c.id, c.surname, c.given_name, c.patronymic, c.accent, k.grade, k.letter, s.name as school_name, s.time_zone
             from guardianship g join person c on c.id = g.child_id and not c.ended
                 join pupil u on u.person_id = c.id join school s on s.id = u.school_id
                 left join class k on k.id = u.class_id
             where g.guardian_id = \(reader) and not g.ended
               and (g.until_on is null or g.until_on >= (\(now) at time zone s.time_zone)::date)
             order by c.birth_on, c.given_name, c.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self, String.self, Int?.self, String?.self, String.self,
-            String.self)
-        var adults: [UUID: [Adult]] = [:]
-        for row in try transaction.rows(
+            """
+        ) { row in
+            try Place(
+                childID: row["id"], name: row.name(), accent: Accent(rawValue: row["accent"]) ?? .sea, className: row.optionalClassName(),
+                schoolName: row["school_name"], zone: row.zone())
+        }
+        let grants = try transaction.records(
             """
             select g.child_id, p.id, p.surname, p.given_name, p.patronymic, g.relation, g.source, g.topics, g.until_on,
-                   g.granted_at, b.surname, b.given_name, b.patronymic
+                   g.granted_at, b.surname as by_surname, b.given_name as by_given, b.patronymic as by_patronymic
             from guardianship g join person p on p.id = g.guardian_id and not p.ended
                 join pupil u on u.person_id = g.child_id join school s on s.id = u.school_id
                 left join person b on b.id = g.granted_by
-            where g.child_id = any(\(places.map(\.0))) and not g.ended
+            where g.child_id = any(\(places.map(\.childID))) and not g.ended
               and (g.until_on is null or g.until_on >= (\(now) at time zone s.time_zone)::date)
             order by g.is_primary desc, g.source desc, p.search_name, p.id
-            """,
-            as: UUID.self, UUID.self, String.self, String.self, String?.self, String?.self, String.self, [String].self,
-            Day?.self, Date.self, String?.self, String?.self, String?.self)
-        {
-            adults[row.0, default: []].append(
-                Adult(
-                    id: row.1, name: PersonName(surname: row.2, given: row.3, patronymic: row.4), relation: row.5,
-                    origin: Origin(rawValue: row.6) ?? .family,
-                    terms: GrantTerms(kept: row.7.compactMap(Topic.init(rawValue:)), until: row.8, source: row.6),
-                    grantedAt: row.9,
-                    giver: row.10.flatMap { surname in row.11.map { PersonName(surname: surname, given: $0, patronymic: row.12) } }))
+            """
+        ) { row in
+            let source: String = try row["source"]
+            let adult = try Adult(
+                id: row["id"], name: row.name(), relation: row["relation"], origin: Origin(rawValue: source) ?? .family,
+                terms: GrantTerms(kept: row.topics(), until: row["until_on"], source: source), grantedAt: row["granted_at"],
+                giver: row.optionalName("by_surname", "by_given", "by_patronymic"))
+            return (childID: try row["child_id", as: UUID.self], adult: adult)
         }
-        let children = places.compactMap { row -> Child? in
-            let all = adults[row.0] ?? []
+        let children = places.compactMap { place -> Child? in
+            let all = grants.filter { $0.childID == place.childID }.map(\.adult)
             guard let own = all.first(where: { $0.id == reader }) else { return nil }
             let isMine = own.origin != .family
             return Child(
-                id: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3),
-                accent: Accent(rawValue: row.4) ?? .sea,
-                className: row.5.flatMap { grade in row.6.map { ClassName(grade: grade, letter: $0) } }, schoolName: row.7,
+                id: place.childID, name: place.name, accent: place.accent, className: place.className, schoolName: place.schoolName,
                 isMine: isMine, own: own, others: isMine ? all.filter { $0.id != reader } : [])
         }
-        let zones = places.map { SchoolZone($0.8) ?? .moscow }
+        let zones = places.map(\.zone)
         return FamilyAccess(children: children, open: try openInvitations(of: reader, now: now, in: transaction), zones: zones)
     }
 

@@ -88,13 +88,13 @@ struct FamilyPage: Page {
                 place: [child.className?.description, child.schoolName].compactMap(\.self).joined(separator: ", "),
                 own: visit.topics(child.own.terms).lowercased(), until: visit.until(child.own.terms),
                 giver: child.own.giver.map { visit.tr("Let in by: %@", $0.full) }, isMine: child.isMine,
-                looks: child.isMine ? "/identity/children/\(child.id.text)/looks" : nil,
+                looks: child.isMine ? Routes.address("/identity/children/{child}/looks", child.id) : nil,
                 adults: child.others.map { adult in
                     Adult(
                         id: adult.id, name: adult.name.full, how: visit.how(adult), topics: visit.topics(adult.terms),
                         until: visit.until(adult.terms),
                         change: adult.origin == .family
-                            ? "/identity/children/\(child.id.text)/adults/\(adult.id.text)" : nil)
+                            ? Routes.address("/identity/children/{child}/adults/{adult}", child.id, adult.id) : nil)
                 },
                 hasAdults: !child.others.isEmpty)
         }
@@ -154,7 +154,7 @@ struct GrantPage: Page {
         name = adult.name.full
         self.child = child.name.listed
         accent = child.accent.rawValue
-        action = "/identity/children/\(child.id.text)/adults/\(adult.id.text)"
+        action = Routes.address("/identity/children/{child}/adults/{adult}", child.id, adult.id)
         topics = visit.topicBoxes(
             ticked: typed.map { Set($0.all("topic")) } ?? Set(adult.terms.topics.map(\.rawValue)), wrong: wrong["topic"])
         until = .day(
@@ -165,7 +165,8 @@ struct GrantPage: Page {
             sentence: visit.tr(
                 "%@ will see nothing of %@ any more, at once and everywhere. A new invitation would be needed.", adult.name.full,
                 child.name.given),
-            action: action + "/revocation", decision: visit.tr("Take the access away"))
+            action: Routes.address("/identity/children/{child}/adults/{adult}/revocation", child.id, adult.id),
+            decision: visit.tr("Take the access away"))
     }
 }
 
@@ -182,7 +183,7 @@ struct FamilySheetPage: Page {
         title = visit.tr("Invitation")
         heading = title
         hasSheets = true
-        let qr = try QRCode("\(publicAddress)/identity/registration?code=\(issued.code.signs)")
+        let qr = try QRCode(publicAddress + Routes.address("/identity/registration", query: ["code": issued.code.signs]))
         sheets = [
             InvitationSheetsPage.Sheet(
                 school: issued.schoolName, role: visit.tr(InvitationKind.family.text),

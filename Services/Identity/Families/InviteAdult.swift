@@ -81,23 +81,26 @@ struct InviteAdult: Sendable {
     private func chosen(
         in transaction: borrowing Transaction
     ) throws -> (children: [(id: UUID, name: PersonName)], schoolID: UUID?, schoolName: String, today: Day) {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
-            select c.id, c.surname, c.given_name, c.patronymic, s.id, s.name, s.time_zone
+            select c.id, c.surname, c.given_name, c.patronymic, u.school_id, s.name as school_name, s.time_zone
             from guardianship g join person c on c.id = g.child_id and not c.ended
                 join pupil u on u.person_id = c.id and not u.ended join school s on s.id = u.school_id
             where g.guardian_id = \(giverID) and g.child_id = any(\(children)) and g.source <> 'family' and not g.ended
             order by c.birth_on, c.given_name, c.id
             for update of g
-            """,
-            as: UUID.self, String.self, String.self, String?.self, UUID.self, String.self, String.self)
+            """
+        ) { row in
+            try (
+                child: (id: row["id", as: UUID.self], name: row.name()), schoolID: row["school_id", as: UUID.self],
+                schoolName: row["school_name", as: String.self], zone: row.zone()
+            )
+        }
         // Some of them his and one not: the whole wish is refused, so that nobody learns which.
-        let isWhole = Set(rows.map(\.0)) == Set(children)
+        let isWhole = Set(rows.map(\.child.id)) == Set(children)
         // A term must not be over at any of the schools.
-        let today = rows.map { (SchoolZone($0.6) ?? .moscow).day(of: now) }.max() ?? SchoolZone.moscow.day(of: now)
-        return (
-            isWhole ? rows.map { ($0.0, PersonName(surname: $0.1, given: $0.2, patronymic: $0.3)) } : [],
-            rows.first?.4, rows.first?.5 ?? "", today)
+        let today = rows.map { $0.zone.day(of: now) }.max() ?? SchoolZone.moscow.day(of: now)
+        return (isWhole ? rows.map(\.child) : [], rows.first?.schoolID, rows.first?.schoolName ?? "", today)
     }
 }
 

@@ -12,7 +12,7 @@ struct OfferedGrant: Sendable, Equatable {
     /// What a family's invitation still opens: children for whom its giver answers to this day, and whose term is not over by
     /// the clock of their school.
     static func standing(of invitation: UUID, now: Date, in transaction: borrowing Transaction) throws -> [OfferedGrant] {
-        try transaction.rows(
+        try transaction.records(
             """
             select o.child_id, c.surname, c.given_name, c.patronymic, o.topics, o.until_on
             from offered_grant o join invitation i on i.id = o.invitation_id
@@ -23,12 +23,9 @@ struct OfferedGrant: Sendable, Equatable {
             where o.invitation_id = \(invitation)
               and (o.until_on is null or o.until_on >= (\(now) at time zone s.time_zone)::date)
             order by c.birth_on, c.given_name, c.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self, [String].self, Day?.self
-        ).map { row in
-            OfferedGrant(
-                childID: row.0, childName: PersonName(surname: row.1, given: row.2, patronymic: row.3),
-                terms: GrantTerms(topics: Set(row.4.compactMap(Topic.init(rawValue:))), until: row.5))
+            """
+        ) { row in
+            try OfferedGrant(childID: row["child_id"], childName: row.name(), terms: GrantTerms(topics: Set(row.topics()), until: row["until_on"]))
         }
     }
 }

@@ -22,7 +22,7 @@ struct GosuslugiRoutes: Sendable {
     }
 
     /// The address behind the button.
-    static func link(to: String?) -> String { to.map { "\(path)?to=\(SignInRoutes.encoded($0))" } ?? path }
+    static func link(to: String?) -> String { Routes.address("/identity/gosuslugi", query: ["to": to.map(ReturnPath.init)]) }
 
     private func leave(_ visit: Visit) async throws -> Answer {
         guard let portal = cabinet.portal else { throw Problem.notFound }

@@ -62,15 +62,12 @@ struct SnilsBook: Sendable {
     }
 
     static func entry(of personID: UUID, in transaction: borrowing Transaction) throws -> Entry? {
-        try transaction.first(
+        try transaction.record(
             """
             select s.last_digits, s.entered_at, b.surname, b.given_name, b.patronymic
             from snils s left join person b on b.id = s.entered_by where s.person_id = \(personID)
-            """, as: String.self, Date.self, String?.self, String?.self, String?.self
-        ).map { digits, at, surname, given, patronymic in
-            let by = surname.flatMap { surname in given.map { PersonName(surname: surname, given: $0, patronymic: patronymic) } }
-            return Entry(lastDigits: digits, enteredAt: at, by: by)
-        }
+            """
+        ) { row in try Entry(lastDigits: row["last_digits"], enteredAt: row["entered_at"], by: row.optionalName()) }
     }
 
     /// Who the school has entered this number for; nobody who has left.

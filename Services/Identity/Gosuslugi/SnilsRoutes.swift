@@ -27,7 +27,7 @@ struct SnilsRoutes: Sendable {
                 try SnilsBook.remove(id, in: transaction)
                 try Audit.note(.identityUnlinked, by: by, about: id, at: now, in: transaction)
             }
-            return .seeOther("/identity/people/\(id.text)/snils?done=removed")
+            return .seeOther(Routes.address("/identity/people/{person}/snils", id, query: ["done": "removed"]))
         }
     }
 
@@ -47,7 +47,7 @@ struct SnilsRoutes: Sendable {
         } catch let error as PostgresError where error.constraint == "snils_once" {
             throw FieldErrors(["snils": visit.tr("This SNILS is entered for somebody else already.")])
         }
-        return .seeOther("/identity/people/\(id.text)/snils?done=saved")
+        return .seeOther(Routes.address("/identity/people/{person}/snils", id, query: ["done": "saved"]))
     }
 
     private func change(_ visit: Visit, _ body: @escaping @Sendable (borrowing Transaction) throws -> Void) async throws {

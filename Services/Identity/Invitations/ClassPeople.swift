@@ -21,69 +21,73 @@ struct ClassPerson: Sendable, Equatable {
 
 enum ClassPeople {
     static func read(_ classID: UUID, now: Date, in transaction: borrowing Transaction) throws -> [ClassPerson] {
-        let pupils = try transaction.rows(
+        struct Member {
+            let id: UUID
+            let name: PersonName
+            let number: String?
+            let isRegistered: Bool
+        }
+        func member(_ row: DatabaseRow) throws -> Member {
+            try Member(id: row["id"], name: row.name(), number: row["roster_number"], isRegistered: row["is_registered"])
+        }
+        let pupils = try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.roster_number,
-                   exists (select from login l where l.person_id = p.id)
+                exists (select from login l where l.person_id = p.id) as is_registered
             from pupil u join person p on p.id = u.person_id
             where u.class_id = \(classID) and not u.ended
             order by p.search_name, p.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self, String?.self, Bool.self)
-        var guardians: [UUID: [(id: UUID, name: PersonName, number: String?, relation: String?, isRegistered: Bool)]] = [:]
-        for row in try transaction.rows(
+            """, member)
+        let guardians = try transaction.records(
             """
             select g.child_id, p.id, p.surname, p.given_name, p.patronymic, p.roster_number, g.relation,
-                   exists (select from login l where l.person_id = p.id)
+                exists (select from login l where l.person_id = p.id) as is_registered
             from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
             where u.class_id = \(classID) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
             order by g.is_primary desc, p.search_name, p.id
-            """,
-            as: UUID.self, UUID.self, String.self, String.self, String?.self, String?.self, String?.self, Bool.self)
-        {
-            guardians[row.0, default: []].append(
-                (row.1, PersonName(surname: row.2, given: row.3, patronymic: row.4), row.5, row.6, row.7))
-        }
+            """
+        ) { row in try (child: row["child_id", as: UUID.self], guardian: member(row), relation: row["relation", as: String?.self]) }
+        let families = Dictionary(grouping: guardians, by: \.child)
         struct Key: Hashable {
             let kind: String
             let person: UUID?
             let child: UUID?
         }
-        var open: [Key: (UUID, Date)] = [:]
-        for row in try transaction.rows(
+        let invitations = try transaction.records(
             """
             select kind, person_id, child_id, id, expires_at from invitation
             where class_id = \(classID) and used_at is null and revoked_at is null and expires_at > \(now)
-            """,
-            as: String.self, UUID?.self, UUID?.self, UUID.self, Date.self)
-        {
-            open[Key(kind: row.0, person: row.1, child: row.2)] = (row.3, row.4)
+            """
+        ) { row in
+            let key = try Key(kind: row["kind"], person: row["person_id"], child: row["child_id"])
+            return try (key, (id: row["id", as: UUID.self], expiresAt: row["expires_at", as: Date.self]))
         }
+        let open = Dictionary(invitations, uniquingKeysWith: { $1 })
         var result: [ClassPerson] = []
-        for (id, surname, given, patronymic, number, isRegistered) in pupils {
-            let name = PersonName(surname: surname, given: given, patronymic: patronymic)
+        for pupil in pupils {
+            let (id, name, number) = (pupil.id, pupil.name, pupil.number)
             let own = open[Key(kind: "pupil", person: id, child: id)]
             result.append(
                 ClassPerson(
                     kind: .pupil, personID: id, name: name, number: number, childID: id, childName: name,
-                    childNumber: number, relation: nil, isRegistered: isRegistered, invitationID: own?.0,
-                    expiresAt: own?.1))
-            let family = guardians[id] ?? []
-            for guardian in family {
+                    childNumber: number, relation: nil, isRegistered: pupil.isRegistered, invitationID: own?.id,
+                    expiresAt: own?.expiresAt))
+            let family = families[id] ?? []
+            for (_, guardian, relation) in family {
                 let code = open[Key(kind: "guardian", person: guardian.id, child: id)]
                 result.append(
                     ClassPerson(
                         kind: .guardian, personID: guardian.id, name: guardian.name, number: guardian.number,
-                        childID: id, childName: name, childNumber: number, relation: guardian.relation,
-                        isRegistered: guardian.isRegistered, invitationID: code?.0, expiresAt: code?.1))
+                        childID: id, childName: name, childNumber: number, relation: relation,
+                        isRegistered: guardian.isRegistered, invitationID: code?.id, expiresAt: code?.expiresAt))
             }
             if family.isEmpty {
                 let code = open[Key(kind: "guardian", person: nil, child: id)]
                 result.append(
                     ClassPerson(
                         kind: .guardian, personID: nil, name: nil, number: nil, childID: id, childName: name,
-                        childNumber: number, relation: nil, isRegistered: false, invitationID: code?.0,
-                        expiresAt: code?.1))
+                        childNumber: number, relation: nil, isRegistered: false, invitationID: code?.id,
+                        expiresAt: code?.expiresAt))
             }
         }
         return result

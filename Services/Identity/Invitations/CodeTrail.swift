@@ -27,25 +27,22 @@ struct CodeTrail: Sendable, Equatable {
             case .schoolClass(let id): (id, nil)
             case .staff(let school): (nil, school)
             }
-        return try transaction.rows(
+        return try transaction.records(
             """
-            select i.id, i.kind, c.surname, c.given_name, c.patronymic, b.surname, b.given_name, b.patronymic, i.issued_at,
-                   u.surname, u.given_name, u.patronymic, i.used_at
+            select i.id, i.kind, c.surname, c.given_name, c.patronymic,
+                b.surname as by_surname, b.given_name as by_given, b.patronymic as by_patronymic, i.issued_at,
+                u.surname as user_surname, u.given_name as user_given, u.patronymic as user_patronymic, i.used_at
             from invitation i left join person c on c.id = i.child_id left join person b on b.id = i.issued_by
                 left join person u on u.id = i.used_by
             where i.kind <> 'family' and (i.class_id = \(schoolClass) or i.kind = 'staff' and i.school_id = \(school))
               and (i.used_at is not null or i.revoked_at is null and i.expires_at > \(now))
             order by i.used_at desc nulls last, i.issued_at desc, i.id limit 500
-            """,
-            as: UUID.self, String.self, String?.self, String?.self, String?.self, String?.self, String?.self, String?.self, Date.self,
-            String?.self, String?.self, String?.self, Date?.self
-        ).map { row in
-            func name(_ surname: String?, _ given: String?, _ patronymic: String?) -> PersonName? {
-                surname.flatMap { surname in given.map { PersonName(surname: surname, given: $0, patronymic: patronymic) } }
-            }
-            return CodeTrail(
-                id: row.0, kind: InvitationKind(rawValue: row.1) ?? .guardian, childName: name(row.2, row.3, row.4),
-                issuedBy: name(row.5, row.6, row.7), issuedAt: row.8, usedBy: name(row.9, row.10, row.11), usedAt: row.12)
+            """
+        ) { row in
+            try CodeTrail(
+                id: row["id"], kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, childName: row.optionalName(),
+                issuedBy: row.optionalName("by_surname", "by_given", "by_patronymic"), issuedAt: row["issued_at"],
+                usedBy: row.optionalName("user_surname", "user_given", "user_patronymic"), usedAt: row["used_at"])
         }
     }
 }

@@ -54,60 +54,56 @@ struct Invitation: Sendable, Equatable {
     ) throws -> Invitation {
         // Two registrations with one code must meet at its row.
         if lock { try transaction.execute("select 1 from invitation where code_hash = \(hash) for update") }
-        let found = try transaction.first(
+        let found = try transaction.record(
             """
-            select i.id, i.kind, i.expires_at, i.used_at is not null, i.revoked_at is not null
+            select i.id, i.kind, i.expires_at, i.used_at is not null as is_used, i.revoked_at is not null as is_revoked
             from invitation i where i.code_hash = \(hash)
-            """,
-            as: UUID.self, String.self, Date.self, Bool.self, Bool.self)
-        guard let (id, kindText, expiresAt, isUsed, isRevoked) = found, let kind = InvitationKind(rawValue: kindText)
-        else { throw InvitationRefused.unknown }
-        if isUsed { throw InvitationRefused.used }
-        if isRevoked { throw InvitationRefused.revoked }
-        if expiresAt <= now { throw InvitationRefused.expired }
+            """
+        ) { row in
+            guard let kind = try InvitationKind(rawValue: row["kind"]) else { throw InvitationRefused.unknown }
+            if try row["is_used", as: Bool.self] { throw InvitationRefused.used }
+            if try row["is_revoked", as: Bool.self] { throw InvitationRefused.revoked }
+            if try row["expires_at", as: Date.self] <= now { throw InvitationRefused.expired }
+            return (try row["id", as: UUID.self], kind)
+        }
+        guard let (id, kind) = found else { throw InvitationRefused.unknown }
         return try read(id, kind, now: now, in: transaction)
     }
 
     private static func read(
         _ id: UUID, _ kind: InvitationKind, now: Date, in transaction: borrowing Transaction
     ) throws -> Invitation {
-        let found = try transaction.first(
-            """
-            select i.school_id, s.name, s.password_signs, i.child_id, i.person_id,
-                   coalesce(c.surname, ''), coalesce(c.given_name, ''), c.patronymic,
-                   coalesce(p.surname, ''), coalesce(p.given_name, ''), p.patronymic,
-                   l.person_id is not null, coalesce(p.ended, false) or coalesce(c.ended, false), i.issued_by
-            from invitation i join school s on s.id = i.school_id
-                left join person c on c.id = i.child_id left join person p on p.id = i.person_id
-                left join login l on l.person_id = i.person_id
-            where i.id = \(id)
-            """,
-            as: UUID.self, String.self, Bool.self, UUID?.self, UUID?.self, String.self, String.self, String?.self,
-            String.self, String.self, String?.self, Bool.self, Bool.self, UUID?.self)
-        guard let row = found, !row.12 else { throw InvitationRefused.revoked }
-        let details = try transaction.first(
-            """
-            select p.birth_on, p.room, c.grade || c.letter
-            from person p left join pupil u on u.person_id = p.id left join class c on c.id = u.class_id
-            where p.id = \(row.4)
-            """,
-            as: Day?.self, String?.self, String?.self)
         var offers: [OfferedGrant] = []
         if kind == .family {
             offers = try OfferedGrant.standing(of: id, now: now, in: transaction)
             // Whoever offered it answers for the child no more, or its term is over.
             if offers.isEmpty { throw InvitationRefused.revoked }
-        } else if kind == .guardian, let child = row.3 {
-            let name = PersonName(surname: row.5, given: row.6, patronymic: row.7)
-            offers = [OfferedGrant(childID: child, childName: name, terms: .whole)]
         }
-        return Invitation(
-            id: id, kind: kind, schoolID: row.0, schoolName: row.1, allowsPasswordSigns: row.2, childID: row.3,
-            childName: row.3 == nil ? nil : PersonName(surname: row.5, given: row.6, patronymic: row.7),
-            personID: row.4,
-            personName: row.4 == nil ? nil : PersonName(surname: row.8, given: row.9, patronymic: row.10),
-            isRegistered: row.11, birthDate: details?.0,
-            rooms: [details?.1, details?.2].compactMap(\.self), offers: offers, giverID: kind == .family ? row.13 : nil)
+        let found = try transaction.record(
+            """
+            select i.school_id, s.name as school_name, s.password_signs, i.child_id, i.person_id,
+                c.surname as child_surname, c.given_name as child_given, c.patronymic as child_patronymic,
+                p.surname, p.given_name, p.patronymic, p.birth_on, p.room, k.grade || k.letter as class_name,
+                l.person_id is not null as is_registered, i.issued_by
+            from invitation i join school s on s.id = i.school_id
+            left join person c on c.id = i.child_id left join person p on p.id = i.person_id
+            left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
+            left join login l on l.person_id = i.person_id
+            where i.id = \(id) and p.ended is not true and c.ended is not true
+            """
+        ) { row in
+            let child = try row["child_id", as: UUID?.self]
+            let childName = try row.optionalName("child_surname", "child_given", "child_patronymic")
+            if kind == .guardian, let child, let childName { offers = [OfferedGrant(childID: child, childName: childName, terms: .whole)] }
+            let rooms = try [row["room", as: String?.self], row["class_name", as: String?.self]].compactMap(\.self)
+            return try Invitation(
+                id: id, kind: kind, schoolID: row["school_id"], schoolName: row["school_name"], allowsPasswordSigns: row["password_signs"],
+                childID: child, childName: childName, personID: row["person_id"], personName: row.optionalName(),
+                isRegistered: row["is_registered"], birthDate: row["birth_on"], rooms: rooms, offers: offers,
+                giverID: kind == .family ? row["issued_by", as: UUID?.self] : nil)
+        }
+        guard let found else { throw InvitationRefused.revoked }
+        return found
     }
 
     /// Marks it used: a code is good once (ID-05).

@@ -32,25 +32,25 @@ enum InvitationProgress {
         let own = try transaction.rows(
             "select class_id from role_held where person_id = \(viewer) and role = 'classTeacher' and not ended and class_id is not null",
             as: UUID.self)
-        let rows = try transaction.rows(
+        let classes = try transaction.records(
             """
-            select s.id, s.name, c.id, c.grade, c.letter,
+            select c.school_id, s.name as school_name, c.id, c.grade, c.letter,
                 (select count(*) from pupil u where u.class_id = c.id and not u.ended)
                 + (select count(*) from pupil u join guardianship g on g.child_id = u.person_id
-                   where u.class_id = c.id and not u.ended and not g.ended and g.source <> 'family'),
+                   where u.class_id = c.id and not u.ended and not g.ended and g.source <> 'family') as people,
                 (select count(*) from pupil u join login l on l.person_id = u.person_id
                  where u.class_id = c.id and not u.ended)
                 + (select count(*) from pupil u join guardianship g on g.child_id = u.person_id
                    join login l on l.person_id = g.guardian_id where u.class_id = c.id and not u.ended and not g.ended
-                     and g.source <> 'family')
+                     and g.source <> 'family') as registered
             from class c join school s on s.id = c.school_id
             where not c.ended and (c.school_id = any(\(whole)) or c.id = any(\(own)))
             order by s.name, s.id
-            """,
-            as: UUID.self, String.self, UUID.self, Int.self, String.self, Int.self, Int.self)
-        let classes = rows.map { row in
-            SchoolClass(
-                id: row.2, name: ClassName(grade: row.3, letter: row.4), schoolID: row.0, schoolName: row.1, registered: row.6, all: row.5)
+            """
+        ) { row in
+            try SchoolClass(
+                id: row["id"], name: row.className(), schoolID: row["school_id"], schoolName: row["school_name"],
+                registered: row["registered"], all: row["people"])
         }
         return try classes.bySchool().map { school in
             var staff: Count?
@@ -73,12 +73,12 @@ struct StaffInvitee: Sendable, Equatable {
     let expiresAt: Date?
 
     static func read(_ school: UUID, now: Date, in transaction: borrowing Transaction) throws -> [StaffInvitee] {
-        try transaction.rows(
+        try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic,
                 (select array_agg(distinct r.role order by r.role) from role_held r
-                 where r.person_id = p.id and r.school_id = \(school) and not r.ended),
-                exists (select from login l where l.person_id = p.id), i.id, i.expires_at
+                 where r.person_id = p.id and r.school_id = \(school) and not r.ended) as roles,
+                exists (select from login l where l.person_id = p.id) as is_registered, i.id as invitation_id, i.expires_at
             from person p left join lateral (
                 select id, expires_at from invitation x
                 where x.person_id = p.id and x.kind = 'staff' and x.used_at is null and x.revoked_at is null
@@ -86,12 +86,11 @@ struct StaffInvitee: Sendable, Equatable {
             where not p.ended
               and exists (select from role_held r where r.person_id = p.id and r.school_id = \(school) and not r.ended)
             order by p.search_name, p.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self, [String].self, Bool.self, UUID?.self, Date?.self
-        ).map { row in
-            StaffInvitee(
-                id: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3),
-                roles: row.4.compactMap(Role.init(rawValue:)), isRegistered: row.5, invitationID: row.6, expiresAt: row.7)
+            """
+        ) { row in
+            try StaffInvitee(
+                id: row["id"], name: row.name(), roles: row.roles(), isRegistered: row["is_registered"], invitationID: row["invitation_id"],
+                expiresAt: row["expires_at"])
         }
     }
 }

@@ -43,7 +43,7 @@ struct InvitationRoutes: Sendable {
             }
             guard let (classID, schoolID) = place else { throw Problem.notFound }
             return .seeOther(
-                classID.map { "/identity/classes/\($0.text)/invitations" } ?? "/identity/schools/\(schoolID.text)/invitations")
+                classID.map { Routes.address("/identity/classes/{class}/invitations", $0) } ?? Routes.address("/identity/schools/{school}/invitations", schoolID))
         }
     }
 

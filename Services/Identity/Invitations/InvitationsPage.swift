@@ -39,7 +39,7 @@ struct InvitationsPage: Page {
                 },
                 staff: school.staff.map {
                     Staff(
-                        href: "/identity/schools/\(school.id.text)/invitations",
+                        href: Routes.address("/identity/schools/{school}/invitations", school.id),
                         progress: visit.progress($0.registered, of: $0.all))
                 })
         }
@@ -100,8 +100,8 @@ struct ClassInvitationsPage: Page {
     init(_ visit: Visit, classID: UUID, name: ClassName, _ people: [ClassPerson], _ trail: [CodeTrail]) {
         heading = visit.tr("Class %@", name.description)
         title = heading
-        action = "/identity/classes/\(classID.text)/invitations"
-        consents = "/identity/classes/\(classID.text)/consents"
+        action = Routes.address("/identity/classes/{class}/invitations", classID)
+        consents = Routes.address("/identity/classes/{class}/consents", classID)
         progress = visit.progress(people.count { $0.isRegistered }, of: people.count)
         var order: [UUID] = []
         var families: [UUID: [ClassPerson]] = [:]
@@ -139,7 +139,7 @@ struct ClassInvitationsPage: Page {
     init(_ visit: Visit, schoolID: UUID, staff: [StaffInvitee], _ trail: [CodeTrail]) {
         heading = visit.tr("Staff")
         title = heading
-        action = "/identity/schools/\(schoolID.text)/invitations"
+        action = Routes.address("/identity/schools/{school}/invitations", schoolID)
         consents = nil
         progress = visit.progress(staff.count { $0.isRegistered }, of: staff.count)
         people = staff.map { person in
@@ -216,7 +216,7 @@ struct InvitationSheetsPage: Page {
         self.heading = heading
         hasSheets = !issued.isEmpty
         sheets = try issued.map { invitation in
-            let qr = try QRCode("\(publicAddress)/identity/registration?code=\(invitation.code.signs)")
+            let qr = try QRCode(publicAddress + Routes.address("/identity/registration", query: ["code": invitation.code.signs]))
             let child = [invitation.childName?.listed, invitation.className?.description].compactMap(\.self).joined(separator: ", ")
             let name: String
             let about: String?

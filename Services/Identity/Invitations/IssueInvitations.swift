@@ -128,24 +128,23 @@ struct IssueInvitations: Sendable {
 
     private func ofStaff(_ school: UUID, in transaction: borrowing Transaction) throws -> [Candidate] {
         let expiresAt = now.addingTimeInterval(Self.goodFor)
-        return try transaction.rows(
+        return try transaction.records(
             """
-            select p.surname, p.given_name, p.patronymic, p.id, p.roster_number, s.name
+            select p.surname, p.given_name, p.patronymic, p.id, p.roster_number, s.name as school_name
             from person p join school s on s.id = \(school)
             where not p.ended and not exists (select from login l where l.person_id = p.id)
               and exists (select from role_held r where r.person_id = p.id and r.school_id = s.id and not r.ended)
             order by p.search_name, p.id
-            """,
-            as: String.self, String.self, String?.self, UUID.self, String?.self, String.self
-        ).filter { only?.contains($0.3) ?? true }.map { surname, given, patronymic, id, number, schoolName in
-            Candidate(
+            """
+        ) { row -> Candidate? in
+            let id: UUID = try row["id"]
+            guard only?.contains(id) ?? true else { return nil }
+            return try Candidate(
                 kind: .staff, schoolID: school, classID: nil, childID: nil, personID: id,
                 issued: IssuedInvitation(
-                    code: .random(), kind: .staff,
-                    personName: PersonName(surname: surname, given: given, patronymic: patronymic),
-                    personNumber: number, childName: nil, childNumber: nil, className: nil, schoolName: schoolName,
-                    expiresAt: expiresAt))
-        }
+                    code: .random(), kind: .staff, personName: row.name(), personNumber: row["roster_number"], childName: nil,
+                    childNumber: nil, className: nil, schoolName: row["school_name"], expiresAt: expiresAt))
+        }.compactMap(\.self)
     }
 }
 

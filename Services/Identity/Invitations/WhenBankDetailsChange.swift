@@ -38,21 +38,23 @@ extension Transaction {
     /// What banks' apps read to pay onto the accounts of these children, by child (ГОСТ Р 56042); the account number alone says
     /// whose it is (D-05). Empty where the school's details are not known.
     func paymentCodes(of children: [UUID], school: UUID) throws -> [UUID: PaymentCode] {
-        guard
-            let (payee, account, bank, bic, correspondent, inn, kpp, encoding) = try first(
-                """
-                select payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details
-                where school_id = \(school) and not ended
-                """,
-                as: String.self, String.self, String.self, String.self, String.self, String?.self, String?.self, String.self)
-        else { return [:] }
         let numbers = try rows(
             "select person_id, account_number from pupil where person_id = any(\(children)) and not ended", as: UUID.self, String.self)
-        return try numbers.reduce(into: [:]) { codes, row in
-            codes[row.0] = try PaymentCode(
-                payee: payee, account: account, bank: bank, bic: bic, correspondent: correspondent, inn: inn, kpp: kpp,
-                purpose: "Питание, лицевой счёт \(row.1)", personalAccount: row.1,
-                encoding: PaymentCode.Encoding(rawValue: encoding) ?? .utf8)
+        let codes = try record(
+            """
+            select payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details
+            where school_id = \(school) and not ended
+            """
+        ) { row in
+            var codes: [UUID: PaymentCode] = [:]
+            for (child, number) in numbers {
+                codes[child] = try PaymentCode(
+                    payee: row["payee"], account: row["account"], bank: row["bank"], bic: row["bic"], correspondent: row["correspondent"],
+                    inn: row["inn", as: String?.self], kpp: row["kpp", as: String?.self], purpose: "Питание, лицевой счёт \(number)",
+                    personalAccount: number, encoding: PaymentCode.Encoding(rawValue: row["encoding"]) ?? .utf8)
+            }
+            return codes
         }
+        return codes ?? [:]
     }
 }

@@ -86,7 +86,7 @@ struct TerminalsPage: Page {
                     revocation: Confirmation(
                         id: "end-\(terminal.id.text)", button: visit.tr("Take out of service"), heading: visit.tr("Take %@ out of service?", terminal.name),
                         sentence: visit.tr("Whoever stands before it is signed out, and nobody signs in there any more."),
-                        action: "/identity/terminals/\(terminal.id.text)/end", decision: visit.tr("Take out of service")))
+                        action: Routes.address("/identity/terminals/{terminal}/end", terminal.id), decision: visit.tr("Take out of service")))
             }
             return Place(id: school.id, name: school.name, terminals: rows, hasTerminals: !rows.isEmpty)
         }

@@ -18,7 +18,7 @@ struct Terminal: Sendable, Equatable {
         return try transaction.first(
             "select id, school_id, name from terminal where key_hash = \(RandomToken.hash(key)) and ended_at is null",
             as: UUID.self, UUID.self, String.self
-        ).map { Terminal(id: $0.0, schoolID: $0.1, name: $0.2) }
+        ).map { id, school, name in Terminal(id: id, schoolID: school, name: name) }
     }
 
     /// A terminal as its administrator sees it.
@@ -31,14 +31,15 @@ struct Terminal: Sendable, Equatable {
     }
 
     static func all(of schools: [UUID], in transaction: borrowing Transaction) throws -> [Listed] {
-        try transaction.rows(
+        try transaction.records(
             """
-            select t.id, t.school_id, t.name, t.key_hash is not null,
-                (select max(v.touched_at) from terminal_visit v where v.terminal_id = t.id)
+            select t.id, t.school_id, t.name, t.key_hash is not null as is_set_up,
+                (select max(v.touched_at) from terminal_visit v where v.terminal_id = t.id) as last_visit_at
             from terminal t where t.school_id = any(\(schools)) and t.ended_at is null order by t.name, t.id
-            """,
-            as: UUID.self, UUID.self, String.self, Bool.self, Date?.self
-        ).map { Listed(id: $0.0, schoolID: $0.1, name: $0.2, isSetUp: $0.3, lastVisitAt: $0.4) }
+            """
+        ) { row in
+            try Listed(id: row["id"], schoolID: row["school_id"], name: row["name"], isSetUp: row["is_set_up"], lastVisitAt: row["last_visit_at"])
+        }
     }
 }
 

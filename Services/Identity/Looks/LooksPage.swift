@@ -56,16 +56,18 @@ struct LooksPage: Page {
                 visit.tr("Children"),
                 siblings.map {
                     LinkRow.Link(
-                        $0.name.given, "/identity/children/\($0.id.text)/looks", isCurrent: $0.id == child.id,
+                        $0.name.given, Routes.address("/identity/children/{child}/looks", $0.id), isCurrent: $0.id == child.id,
                         note: $0.className?.description, accent: $0.accent)
                 })
-        let path = "/identity/children/\(child.id.text)/looks?month="
+        func address(_ month: Kernel.Day) -> String {
+            Routes.address("/identity/children/{child}/looks", child.id, query: ["month": LooksMonth.text(month)])
+        }
         let (first, today) = (LooksMonth.first(of: month), visit.today)
         let next = LooksMonth.first(of: first + 31)
         self.month = Pager(
             visit.tr("Month"), visit.format.month(first, thisYear: today.year),
-            before: beginning.map { $0 < first } == true ? path + LooksMonth.text(first - 1) : nil, visit.tr("The month before"),
-            after: next <= today ? path + LooksMonth.text(next) : nil, visit.tr("The month after"))
+            before: beginning.map { $0 < first } == true ? address(first - 1) : nil, visit.tr("The month before"),
+            after: next <= today ? address(next) : nil, visit.tr("The month after"))
         var days: [Day] = []
         for look in looks {
             let line = Look(visit, look)

@@ -28,22 +28,19 @@ struct WhoLooked: Sendable {
     let days: ClosedRange<Day>
 
     func read(in transaction: borrowing Transaction) throws -> [Look] {
-        try transaction.rows(
+        try transaction.records(
             """
             select l.day_on, l.viewer_id, p.surname, p.given_name, p.patronymic, l.permission, l.service, l.as_guardian, l.roles,
                    l.first_at, l.last_at, l.times
             from look l left join person p on p.id = l.viewer_id
             where l.child_id = \(childID) and l.day_on between \(days.lowerBound) and \(days.upperBound)
             order by l.day_on desc, l.last_at desc, l.viewer_id, l.permission limit \(Self.most)
-            """,
-            as: Day.self, UUID.self, String?.self, String?.self, String?.self, String.self, String.self, Bool.self,
-            [String].self, Date.self, Date.self, Int.self
-        ).map { row in
-            Look(
-                day: row.0, viewerID: row.1,
-                name: row.2.flatMap { surname in row.3.map { PersonName(surname: surname, given: $0, patronymic: row.4) } },
-                permission: row.5, service: row.6, asGuardian: row.7, roles: row.8.compactMap(Role.init(rawValue:)),
-                firstAt: row.9, lastAt: row.10, times: row.11)
+            """
+        ) { row in
+            try Look(
+                day: row["day_on"], viewerID: row["viewer_id"], name: row.optionalName(), permission: row["permission"],
+                service: row["service"], asGuardian: row["as_guardian"], roles: row.roles(), firstAt: row["first_at"],
+                lastAt: row["last_at"], times: row["times"])
         }
     }
 

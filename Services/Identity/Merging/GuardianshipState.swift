@@ -30,18 +30,17 @@ struct GuardianshipState: Codable, Sendable, Hashable {
 
     /// The same, only to look at.
     static func present(of guardian: UUID, in transaction: borrowing Transaction) throws -> [GuardianshipState] {
-        try transaction.rows(
+        try transaction.records(
             """
             select child_id, relation, topics, is_primary, until_on, source, granted_by,
-                (extract(epoch from granted_at) * 1000000)::bigint, ended, ended_by
+                (extract(epoch from granted_at) * 1000000)::bigint as granted_at_microseconds, ended, ended_by
             from guardianship where guardian_id = \(guardian) order by child_id
-            """,
-            as: UUID.self, String?.self, [String].self, Bool.self, Day?.self, String.self, UUID?.self, Int64.self, Bool.self,
-            String?.self
-        ).map { row in
-            GuardianshipState(
-                childID: row.0, relation: row.1, topics: row.2.compactMap(Topic.init(rawValue:)), isPrimary: row.3, until: row.4,
-                source: row.5, grantedBy: row.6, grantedAt: row.7, ended: row.8, endedBy: row.9)
+            """
+        ) { row in
+            try GuardianshipState(
+                childID: row["child_id"], relation: row["relation"], topics: row.topics(), isPrimary: row["is_primary"], until: row["until_on"],
+                source: row["source"], grantedBy: row["granted_by"], grantedAt: row["granted_at_microseconds"], ended: row["ended"],
+                endedBy: row["ended_by"])
         }
     }
 

@@ -153,9 +153,12 @@ struct MergeAccounts: Sendable {
     /// What the account that stays lacks comes from the other one; what it has stays. Only an address that the school gave
     /// comes along, and unconfirmed: nobody recovers this account by a mailbox that was not proven for it (ID-15).
     private func fillContact(in transaction: borrowing Transaction) throws -> (MergingTrace.Contact?, Int64?) {
-        let before = try transaction.first(
-            "select phone, email, email_confirmed, email_from_school from contact where person_id = \(keptID) for update",
-            as: String?.self, String?.self, Bool.self, Bool.self)
+        let before = try transaction.record(
+            "select phone, email, email_confirmed, email_from_school from contact where person_id = \(keptID) for update"
+        ) { row in
+            try MergingTrace.Contact(
+                phone: row["phone"], email: row["email"], isConfirmed: row["email_confirmed"], isFromSchool: row["email_from_school"])
+        }
         let version = try transaction.first(
             """
             insert into contact as k (person_id, phone, email, email_confirmed, email_from_school, language)
@@ -172,10 +175,7 @@ struct MergeAccounts: Sendable {
             returning version
             """, as: Int64.self)
         guard let version else { return (nil, nil) }
-        return (
-            MergingTrace.Contact(
-                phone: before?.0, email: before?.1, isConfirmed: before?.2 ?? false, isFromSchool: before?.3 ?? false), version
-        )
+        return (before ?? MergingTrace.Contact(phone: nil, email: nil, isConfirmed: false, isFromSchool: false), version)
     }
 }
 
@@ -194,25 +194,37 @@ struct MergingCheck: Sendable {
     ) throws -> (after: [GuardianshipState], schools: [UUID]) {
         guard keptID != extraID else { throw MergingRefused.sameAccount }
         guard by != keptID, by != extraID else { throw MergingRefused.ownAccount }
-        let people = try transaction.rows(
+        struct Person {
+            let id: UUID
+            let isGuardian: Bool
+            let hasEnded: Bool
+            let hasRole: Bool
+            let isRegistered: Bool
+        }
+        let people = try transaction.records(
             """
-            select p.id, p.kind, p.ended or p.merged_into is not null,
-                exists (select from role_held r where r.person_id = p.id and not r.ended),
-                exists (select from login l where l.person_id = p.id)
+            select p.id, p.kind = 'guardian' as is_guardian, p.ended or p.merged_into is not null as has_ended,
+                exists (select from role_held r where r.person_id = p.id and not r.ended) as has_role,
+                exists (select from login l where l.person_id = p.id) as is_registered
             from person p where p.id = any(\([keptID, extraID]))
-            """, as: UUID.self, String.self, Bool.self, Bool.self, Bool.self)
-        guard let first = people.first(where: { $0.0 == keptID }), let other = people.first(where: { $0.0 == extraID }) else {
+            """
+        ) { row in
+            try Person(
+                id: row["id"], isGuardian: row["is_guardian"], hasEnded: row["has_ended"], hasRole: row["has_role"],
+                isRegistered: row["is_registered"])
+        }
+        guard let first = people.first(where: { $0.id == keptID }), let other = people.first(where: { $0.id == extraID }) else {
             throw MergingRefused.notGuardians
         }
-        guard first.1 == "guardian", other.1 == "guardian" else { throw MergingRefused.notGuardians }
-        guard !first.2, !other.2 else { throw MergingRefused.ended }
+        guard first.isGuardian, other.isGuardian else { throw MergingRefused.notGuardians }
+        guard !first.hasEnded, !other.hasEnded else { throw MergingRefused.ended }
         // Roles do not travel: nobody of a school's staff ends by a merging, and none gets a family by one.
-        guard !first.3, !other.3 else { throw MergingRefused.worksAtSchool }
+        guard !first.hasRole, !other.hasRole else { throw MergingRefused.worksAtSchool }
         let places = try Self.places(of: kept + extra, in: transaction)
         let schools = Set((kept + extra).filter { !$0.ended }.compactMap { places[$0.childID]?.school })
         let mine = Set(try SchoolsOf.keeper(by, [.curator], in: transaction))
         guard schools.isSubset(of: mine), !schools.isEmpty else { throw MergingRefused.elsewhere }
-        guard first.4 || !other.4 else { throw MergingRefused.otherWayRound }
+        guard first.isRegistered || !other.isRegistered else { throw MergingRefused.otherWayRound }
         do {
             let after = try JoinedGuardianships.joined(kept: kept, extra: extra) { child in
                 (places[child]?.zone ?? .moscow).day(of: now)
@@ -232,6 +244,6 @@ struct MergingCheck: Sendable {
                 select u.person_id, s.id, s.time_zone from pupil u join school s on s.id = u.school_id
                 where u.person_id = any(\(states.map(\.childID)))
                 """, as: UUID.self, UUID.self, String.self
-            ).map { ($0.0, ($0.1, SchoolZone($0.2) ?? .moscow)) }, uniquingKeysWith: { $1 })
+            ).map { child, school, zone in (child, (school, SchoolZone(zone) ?? .moscow)) }, uniquingKeysWith: { $1 })
     }
 }

@@ -24,22 +24,20 @@ struct Merging: Sendable, Equatable {
     }
 
     private static func read(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Merging] {
-        try transaction.rows(
+        try transaction.records(
             """
-            select m.id, m.kept_id, k.surname, k.given_name, k.patronymic, e.surname, e.given_name, e.patronymic,
-                   b.surname, b.given_name, b.patronymic, m.merged_at, m.undo_until, m.undone_at
+            select m.id, m.kept_id, k.surname, k.given_name, k.patronymic,
+                e.surname as extra_surname, e.given_name as extra_given, e.patronymic as extra_patronymic,
+                b.surname as by_surname, b.given_name as by_given, b.patronymic as by_patronymic, m.merged_at, m.undo_until, m.undone_at
             from merging m join person k on k.id = m.kept_id join person e on e.id = m.extra_id
                 join person b on b.id = m.merged_by
             where \(condition)
-            """,
-            as: UUID.self, UUID.self, String.self, String.self, String?.self, String.self, String.self, String?.self, String.self,
-            String.self, String?.self, Date.self, Date.self, Date?.self
-        ).map { row in
-            Merging(
-                id: row.0, keptID: row.1, kept: PersonName(surname: row.2, given: row.3, patronymic: row.4),
-                extra: PersonName(surname: row.5, given: row.6, patronymic: row.7),
-                by: PersonName(surname: row.8, given: row.9, patronymic: row.10), at: row.11, undoUntil: row.12,
-                undoneAt: row.13)
+            """
+        ) { row in
+            try Merging(
+                id: row["id"], keptID: row["kept_id"], kept: row.name(), extra: row.name("extra_surname", "extra_given", "extra_patronymic"),
+                by: row.name("by_surname", "by_given", "by_patronymic"), at: row["merged_at"], undoUntil: row["undo_until"],
+                undoneAt: row["undone_at"])
         }
     }
 
@@ -122,19 +120,18 @@ struct MergingPreview: Sendable {
     private static func account(
         _ id: UUID, _ children: [Child], now: Date, in transaction: borrowing Transaction
     ) throws -> Account? {
-        try transaction.first(
+        try transaction.record(
             """
-            select p.surname, p.given_name, p.patronymic, l.name, p.roster_number,
-                (select max(x.last_seen_at) from session x where x.person_id = p.id),
-                (select count(*) from session x where x.person_id = p.id and x.ended_at is null and x.expires_at > \(now)),
-                coalesce(c.phone is not null, false), coalesce(coalesce(c.email, c.new_email) is not null, false)
+            select p.surname, p.given_name, p.patronymic, l.name as login, p.roster_number,
+                (select max(x.last_seen_at) from session x where x.person_id = p.id) as last_seen_at,
+                (select count(*) from session x where x.person_id = p.id and x.ended_at is null and x.expires_at > \(now)) as sessions,
+                coalesce(c.phone is not null, false) as has_phone, coalesce(coalesce(c.email, c.new_email) is not null, false) as has_email
             from person p left join login l on l.person_id = p.id left join contact c on c.person_id = p.id where p.id = \(id)
-            """,
-            as: String.self, String.self, String?.self, String?.self, String?.self, Date?.self, Int.self, Bool.self, Bool.self
-        ).map { row in
-            Account(
-                id: id, name: PersonName(surname: row.0, given: row.1, patronymic: row.2), login: row.3, rosterNumber: row.4,
-                lastSeenAt: row.5, sessions: row.6, hasPhone: row.7, hasEmail: row.8, children: children)
+            """
+        ) { row in
+            try Account(
+                id: id, name: row.name(), login: row["login"], rosterNumber: row["roster_number"], lastSeenAt: row["last_seen_at"],
+                sessions: row["sessions"], hasPhone: row["has_phone"], hasEmail: row["has_email"], children: children)
         }
     }
 }
@@ -151,22 +148,16 @@ private enum Names {
     /// Of those who learn at these schools.
     static func of(_ states: [GuardianshipState], at schools: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Place] {
         Dictionary(
-            try transaction.rows(
+            try transaction.records(
                 """
-                select c.id, c.surname, c.given_name, c.patronymic, k.grade, k.letter, s.name, s.time_zone
+                select c.id, c.surname, c.given_name, c.patronymic, k.grade, k.letter, s.name as school_name, s.time_zone
                 from person c join pupil u on u.person_id = c.id join school s on s.id = u.school_id
                     left join class k on k.id = u.class_id
                 where c.id = any(\(states.map(\.childID))) and u.school_id = any(\(schools))
-                """,
-                as: UUID.self, String.self, String.self, String?.self, Int?.self, String?.self, String.self, String.self
-            ).map { row in
-                (
-                    row.0,
-                    Place(
-                        name: PersonName(surname: row.1, given: row.2, patronymic: row.3),
-                        className: row.4.flatMap { grade in row.5.map { ClassName(grade: grade, letter: $0) } },
-                        school: row.6, zone: SchoolZone(row.7) ?? .moscow)
-                )
+                """
+            ) { row in
+                let place = try Place(name: row.name(), className: row.optionalClassName(), school: row["school_name"], zone: row.zone())
+                return (try row["id", as: UUID.self], place)
             }, uniquingKeysWith: { $1 })
     }
 }

@@ -31,7 +31,7 @@ struct MergingCandidatesPage: Page {
             Candidate(
                 id: person.id, name: person.name.full,
                 children: person.children.isEmpty ? nil : visit.tr("Children: %@", person.children.joined(separator: "; ")),
-                login: person.login, href: "/identity/people/\(card.id.text)/merging/\(person.id.text)")
+                login: person.login, href: Routes.address("/identity/people/{person}/merging/{other}", card.id, person.id))
         }
         hasCandidates = !candidates.isEmpty
     }
@@ -91,13 +91,13 @@ struct MergingPreviewPage: Page {
             visit.tr("Phone and e-mail stay those of the account that stays; what it lacks comes from the other."),
             visit.trn(MergeAccounts.undoDays, "It can be taken back for %d day.", "It can be taken back for %d days."),
         ].compactMap(\.self)
-        swapped = "/identity/people/\(preview.extra.id.text)/merging/\(preview.kept.id.text)"
+        swapped = Routes.address("/identity/people/{person}/merging/{other}", preview.extra.id, preview.kept.id)
         decision = refused != nil
             ? nil
             : Confirmation(
                 id: "merge", button: visit.tr("Merge"), heading: visit.tr("Make one account of the two?"),
                 sentence: visit.tr("%@ will see the children of both. Make sure that both accounts are one person's.", kept),
-                action: "/identity/people/\(preview.kept.id.text)/merging/\(preview.extra.id.text)", decision: visit.tr("Merge"))
+                action: Routes.address("/identity/people/{person}/merging/{other}", preview.kept.id, preview.extra.id), decision: visit.tr("Merge"))
     }
 }
 

@@ -13,12 +13,16 @@ struct UndoMerging: Sendable {
 
     /// - Throws: ``MergingRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
-        let found = try transaction.first(
-            "select kept_id, extra_id, schools, undo_until, undone_at is not null, trace from merging where id = \(id) for update",
-            as: UUID.self, UUID.self, [UUID].self, Date.self, Bool.self, JSON<MergingTrace>?.self)
-        guard let (keptID, extraID, schools, until, isUndone, trace) = found else { throw MergingRefused.tooLate }
-        if isUndone { throw MergingRefused.undone }
-        guard now < until, let trace = trace?.value else { throw MergingRefused.tooLate }
+        let found = try transaction.record(
+            "select kept_id, extra_id, schools, undo_until, undone_at is not null as is_undone, trace from merging where id = \(id) for update"
+        ) { row in
+            if try row["is_undone", as: Bool.self] { throw MergingRefused.undone }
+            guard try now < row["undo_until", as: Date.self], let trace = try row["trace", as: JSON<MergingTrace>?.self]?.value else {
+                throw MergingRefused.tooLate
+            }
+            return try (row["kept_id", as: UUID.self], row["extra_id", as: UUID.self], row["schools", as: [UUID].self], trace)
+        }
+        guard let (keptID, extraID, schools, trace) = found else { throw MergingRefused.tooLate }
         let mine = Set(try SchoolsOf.keeper(by, [.curator], in: transaction))
         guard mine.isSuperset(of: schools) else { throw MergingRefused.elsewhere }
         guard by != keptID, by != extraID else { throw MergingRefused.ownAccount }

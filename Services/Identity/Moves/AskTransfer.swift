@@ -19,11 +19,11 @@ struct AskTransfer: Sendable {
         let pupil = try transaction.first(
             "select school_id, class_id, ended from pupil where person_id = \(childID) for update",
             as: UUID.self, UUID?.self, Bool.self)
-        let from = pupil.flatMap { $0.2 ? nil : TransferRule.Place(schoolID: $0.0, classID: $0.1) }
+        let from = pupil.flatMap { school, schoolClass, hasLeft in hasLeft ? nil : TransferRule.Place(schoolID: school, classID: schoolClass) }
         let target = try transaction.first(
             "select c.school_id, c.id from class c join school s on s.id = c.school_id where c.id = \(classID) and not c.ended and not s.ended",
             as: UUID.self, UUID.self
-        ).map { TransferRule.Place(schoolID: $0.0, classID: $0.1) }
+        ).map { school, schoolClass in TransferRule.Place(schoolID: school, classID: schoolClass) }
         let isUndecided = try transaction.first(
             "select exists (select from transfer where child_id = \(childID) and state = 'asked')", as: Bool.self)
         if let refused = TransferRule.refusal(from: from, to: target, hasOpen: isUndecided ?? false) { throw refused }

@@ -84,17 +84,25 @@ private struct OpenTransfer {
     static func lock(
         _ id: UUID, for step: TransferRule.Step, by: UUID, in transaction: borrowing Transaction
     ) throws -> OpenTransfer {
-        let found = try transaction.first(
+        struct Stored {
+            let childID: UUID
+            let from: TransferRule.Place
+            let toSchool: UUID
+            let toClass: UUID
+            let state: TransferState?
+        }
+        let found = try transaction.record(
             """
             select child_id, from_school_id, from_class_id, to_school_id, to_class_id, state from transfer
             where id = \(id) for update
-            """,
-            as: UUID.self, UUID.self, UUID?.self, UUID.self, UUID.self, String.self)
-        guard let row = found, try TransferSide.isStaff(by, of: row.3, in: transaction) else { throw TransferRefused.notYours }
-        guard let state = TransferState(rawValue: row.5), let next = TransferRule.state(after: step, from: state) else {
-            throw TransferRefused.isDecided
+            """
+        ) { row in
+            try Stored(
+                childID: row["child_id"], from: .init(schoolID: row["from_school_id"], classID: row["from_class_id"]),
+                toSchool: row["to_school_id"], toClass: row["to_class_id"], state: TransferState(rawValue: row["state"]))
         }
-        return OpenTransfer(
-            childID: row.0, from: .init(schoolID: row.1, classID: row.2), toSchool: row.3, toClass: row.4, next: next)
+        guard let found, try TransferSide.isStaff(by, of: found.toSchool, in: transaction) else { throw TransferRefused.notYours }
+        guard let state = found.state, let next = TransferRule.state(after: step, from: state) else { throw TransferRefused.isDecided }
+        return OpenTransfer(childID: found.childID, from: found.from, toSchool: found.toSchool, toClass: found.toClass, next: next)
     }
 }

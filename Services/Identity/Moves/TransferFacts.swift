@@ -15,19 +15,19 @@ enum TransferFacts {
     }
 
     private static func facts(_ which: SQL, limit: Int, in transaction: borrowing Transaction) throws -> [TransferChanged] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, version, child_id, from_school_id, from_class_id, to_school_id, to_class_id, state, moved_on, place_version,
-                coalesce(done_at, decided_at, asked_at)
+                coalesce(done_at, decided_at, asked_at) as changed_at
             from transfer where \(which) order by id limit \(limit)
-            """,
-            as: UUID.self, Int64.self, UUID.self, UUID.self, UUID?.self, UUID.self, UUID.self, String.self, Day?.self,
-            Int64?.self, Date.self
-        ).map { row in
-            TransferChanged(
-                transferID: row.0, version: row.1, personID: row.2, fromSchoolID: row.3, fromClassID: row.4, toSchoolID: row.5,
+            """
+        ) { row in
+            try TransferChanged(
+                transferID: row["id"], version: row["version"], personID: row["child_id"], fromSchoolID: row["from_school_id"],
+                fromClassID: row["from_class_id"], toSchoolID: row["to_school_id"], toClassID: row["to_class_id"],
                 // The table's checks allow only these words.
-                toClassID: row.6, state: TransferState(rawValue: row.7) ?? .asked, movedOn: row.8, placeVersion: row.9, at: row.10)
+                state: TransferState(rawValue: row["state"]) ?? .asked, movedOn: row["moved_on"], placeVersion: row["place_version"],
+                at: row["changed_at"])
         }
     }
 }
@@ -96,57 +96,46 @@ struct TransferRecord: Sendable, Equatable {
     }
 
     private static func read(_ which: SQL, in transaction: borrowing Transaction) throws -> [TransferRecord] {
-        let rows = try transaction.rows(
+        let ids = try transaction.rows(
+            """
+            select t.id from transfer t join person p on p.id = t.child_id
+            where \(which) order by t.asked_at desc, t.id limit 500
+            """, as: UUID.self)
+        guard !ids.isEmpty else { return [] }
+        let answers = try transaction.records(
+            "select transfer_id, service, state, count, balance from transfer_part where transfer_id = any(\(ids))"
+        ) { row -> (transfer: UUID, part: Part)? in
+            guard let partner = try TransferPartner(rawValue: row["service"]) else { return nil }
+            let part = try Part(partner: partner, state: TransferPartState(rawValue: row["state"]), count: row["count"], balance: row["balance"])
+            return (try row["transfer_id", as: UUID.self], part)
+        }
+        var parts: [UUID: [TransferPartner: Part]] = [:]
+        for case let (transfer, part)? in answers { parts[transfer, default: [:]][part.partner] = part }
+        return try transaction.records(
             """
             select t.id, t.child_id, p.surname, p.given_name, p.patronymic, t.state, t.asked_at, t.decided_at, t.reason, t.moved_on,
-                t.from_school_id, t.to_school_id, t.asked_again_at
+                t.asked_again_at, t.from_school_id, f.name as from_school, fc.grade as from_grade, fc.letter as from_letter,
+                t.to_school_id, s.name as to_school, tc.grade as to_grade, tc.letter as to_letter,
+                a.surname as asker_surname, a.given_name as asker_given, a.patronymic as asker_patronymic,
+                d.surname as decider_surname, d.given_name as decider_given, d.patronymic as decider_patronymic
             from transfer t join person p on p.id = t.child_id
-            where \(which) order by t.asked_at desc, t.id limit 500
-            """,
-            as: UUID.self, UUID.self, String.self, String.self, String?.self, String.self, Date.self, Date?.self, String?.self, Day?.self,
-            UUID.self, UUID.self, Date?.self)
-        guard !rows.isEmpty else { return [] }
-        let ids = rows.map(\.0)
-        let places = Dictionary(
-            uniqueKeysWithValues: try transaction.rows(
-                """
-                select t.id, f.name, fc.grade, fc.letter, s.name, tc.grade, tc.letter,
-                    a.surname, a.given_name, a.patronymic, d.surname, d.given_name, d.patronymic
-                from transfer t join school f on f.id = t.from_school_id left join class fc on fc.id = t.from_class_id
-                    join school s on s.id = t.to_school_id join class tc on tc.id = t.to_class_id
-                    join person a on a.id = t.asked_by left join person d on d.id = t.decided_by
-                where t.id = any(\(ids))
-                """,
-                as: UUID.self, String.self, Int?.self, String?.self, String.self, Int.self, String.self, String.self, String.self,
-                String?.self, String?.self, String?.self, String?.self
-            ).map { ($0.0, $0) })
-        var parts: [UUID: [TransferPartner: Part]] = [:]
-        for (id, service, state, count, balance) in try transaction.rows(
-            "select transfer_id, service, state, count, balance from transfer_part where transfer_id = any(\(ids))",
-            as: UUID.self, String.self, String.self, Int?.self, Money?.self)
-        {
-            guard let partner = TransferPartner(rawValue: service) else { continue }
-            parts[id, default: [:]][partner] = Part(
-                partner: partner, state: TransferPartState(rawValue: state), count: count, balance: balance)
-        }
-        return rows.compactMap { row in
-            guard let place = places[row.0] else { return nil }
-            let answered = parts[row.0] ?? [:]
-            return TransferRecord(
-                id: row.0, childID: row.1, childName: PersonName(surname: row.2, given: row.3, patronymic: row.4),
-                from: Place(
-                    schoolID: row.10, school: place.1,
-                    className: place.2.flatMap { grade in place.3.map { ClassName(grade: grade, letter: $0) } }),
-                to: Place(schoolID: row.11, school: place.4, className: ClassName(grade: place.5, letter: place.6)),
-                state: TransferState(rawValue: row.5) ?? .asked, askedAt: row.6,
-                askedBy: PersonName(surname: place.7, given: place.8, patronymic: place.9), decidedAt: row.7,
-                decidedBy: place.10.flatMap { surname in
-                    place.11.map { PersonName(surname: surname, given: $0, patronymic: place.12) }
-                },
-                reason: row.8, movedOn: row.9, askedAgainAt: row.12,
-                parts: TransferPartner.allCases.map {
-                    answered[$0] ?? Part(partner: $0, state: nil, count: nil, balance: nil)
-                })
+            join school f on f.id = t.from_school_id left join class fc on fc.id = t.from_class_id
+            join school s on s.id = t.to_school_id join class tc on tc.id = t.to_class_id
+            join person a on a.id = t.asked_by left join person d on d.id = t.decided_by
+            where t.id = any(\(ids)) order by t.asked_at desc, t.id
+            """
+        ) { row in
+            let id: UUID = try row["id"]
+            let from = try Place(
+                schoolID: row["from_school_id"], school: row["from_school"], className: row.optionalClassName("from_grade", "from_letter"))
+            let to = try Place(schoolID: row["to_school_id"], school: row["to_school"], className: row.className("to_grade", "to_letter"))
+            let all = TransferPartner.allCases.map { parts[id]?[$0] ?? Part(partner: $0, state: nil, count: nil, balance: nil) }
+            return try TransferRecord(
+                id: id, childID: row["child_id"], childName: row.name(), from: from, to: to,
+                state: TransferState(rawValue: row["state"]) ?? .asked, askedAt: row["asked_at"],
+                askedBy: row.name("asker_surname", "asker_given", "asker_patronymic"), decidedAt: row["decided_at"],
+                decidedBy: row.optionalName("decider_surname", "decider_given", "decider_patronymic"), reason: row["reason"],
+                movedOn: row["moved_on"], askedAgainAt: row["asked_again_at"], parts: all)
         }
     }
 }

@@ -49,7 +49,7 @@ struct ChildTransferPage: Page {
             ? Confirmation(
                 id: "withdrawal", button: visit.tr("Withdraw"), heading: visit.tr("Withdraw the request?"),
                 sentence: visit.tr("The child stays where he is. You can ask again at any time."),
-                action: "/identity/children/\(read.child.text)/transfer/withdrawal", decision: visit.tr("Withdraw the request"))
+                action: Routes.address("/identity/children/{child}/transfer/withdrawal", read.child), decision: visit.tr("Withdraw the request"))
             : nil
         let school = read.schools.first { $0.id == read.chosen } ?? read.schools.first
         // An error beside the field is shown even where the form is closed: a second wish was sent from an old page.
@@ -129,7 +129,7 @@ struct TransfersPage: Page {
         func row(_ record: TransferRecord) -> Row {
             let card = TransferCard(record, seesMoney: false, decides: mine.contains(record.to.schoolID), visit)
             return Row(
-                id: record.id, href: mine.contains(record.to.schoolID) ? "/identity/transfers/\(record.id.text)" : nil, name: card.name,
+                id: record.id, href: mine.contains(record.to.schoolID) ? Routes.address("/identity/transfers/{transfer}", record.id) : nil, name: card.name,
                 from: card.from, to: card.to, tag: card.tag, missing: record.state == .confirmed ? card.missing : nil,
                 since: record.state == .confirmed ? card.since : nil)
         }
@@ -169,13 +169,13 @@ struct TransferPage: Page {
         let waits = record.state == .asked
         let last = max(record.waitingSince, record.askedAgainAt ?? .distantPast)
         let silent = TransferRule.refusalToAskAgain(record.state, isMissing: !record.missing.isEmpty, last: last, now: visit.now)
-        reminder = silent == nil ? "/identity/transfers/\(record.id.text)/reminder" : nil
+        reminder = silent == nil ? Routes.address("/identity/transfers/{transfer}/reminder", record.id) : nil
         confirmation =
             waits
             ? Confirmation(
                 id: "confirmation", button: visit.tr("Confirm"), heading: visit.tr("Take the pupil in?"),
                 sentence: visit.tr("%@ learns in %@ from now on. The school he leaves does not see him any more.", record.childName.full, card.to),
-                action: "/identity/transfers/\(record.id.text)/confirmation", decision: visit.tr("Take in"))
+                action: Routes.address("/identity/transfers/{transfer}/confirmation", record.id), decision: visit.tr("Take in"))
             : nil
         refusal = waits || form.errors[TransferInputs.reason] != nil ? form.field(TransferInputs.reason) : nil
     }

@@ -34,7 +34,7 @@ struct TransferRoutes: Sendable {
             } catch let refused as TransferRefused {
                 throw FieldErrors(request.schoolClass, visit.tr(refused.text))
             }
-            return .seeOther("/identity/children/\(id.text)/transfer?done=asked")
+            return .seeOther(Routes.address("/identity/children/{child}/transfer", id, query: ["done": "asked"]))
         }
         book.post("/identity/children/{child}/transfer/withdrawal", .askTransfer, about: child) { visit in
             let (id, outbox) = (try visit.uuid("child"), cabinet.outbox)
@@ -44,7 +44,7 @@ struct TransferRoutes: Sendable {
             } catch let refused as TransferRefused {
                 return .page(try await childPage(visit, done: visit.tr(refused.text)), .conflict)
             }
-            return .seeOther("/identity/children/\(id.text)/transfer?done=withdrawn")
+            return .seeOther(Routes.address("/identity/children/{child}/transfer", id, query: ["done": "withdrawn"]))
         }
         book.page("/identity/transfers", .confirmTransfers, about: .anySchool) { visit in
             let (viewer, since) = (visit.viewer, visit.now.addingTimeInterval(-Self.remembered))
@@ -65,7 +65,7 @@ struct TransferRoutes: Sendable {
             } catch let refused as TransferRefused {
                 return .page(try await transferPage(visit, refused: visit.tr(refused.text)), .conflict)
             }
-            return .seeOther("/identity/transfers/\(id.text)?done=confirmed")
+            return .seeOther(Routes.address("/identity/transfers/{transfer}", id, query: ["done": "confirmed"]))
         }
         book.post("/identity/transfers/{transfer}/reminder", .confirmTransfers, about: Self.receiver) { visit in
             let (id, outbox) = (try visit.uuid("transfer"), cabinet.outbox)
@@ -75,7 +75,7 @@ struct TransferRoutes: Sendable {
             } catch let refused as TransferRefused {
                 return .page(try await transferPage(visit, refused: visit.tr(refused.text)), .conflict)
             }
-            return .seeOther("/identity/transfers/\(id.text)?done=reminded")
+            return .seeOther(Routes.address("/identity/transfers/{transfer}", id, query: ["done": "reminded"]))
         }
         book.form(
             "/identity/transfers/{transfer}/refusal", .confirmTransfers, about: Self.receiver, inputs: TransferInputs.reason,
@@ -91,7 +91,7 @@ struct TransferRoutes: Sendable {
             } catch let refused as TransferRefused {
                 return .page(try await transferPage(visit, refused: visit.tr(refused.text)), .conflict)
             }
-            return .seeOther("/identity/transfers/\(id.text)?done=refused")
+            return .seeOther(Routes.address("/identity/transfers/{transfer}", id, query: ["done": "refused"]))
         }
     }
 

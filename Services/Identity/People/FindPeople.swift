@@ -28,17 +28,17 @@ struct FindPeople: Sendable {
         let key = LoginName.key(text)
         let words = key.split(whereSeparator: \.isWhitespace).map(String.init)
         let className = ClassName(text.trimmed)
-        return try transaction.rows(
+        return try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, k.grade, k.letter,
                 coalesce((select array_agg(distinct r.role order by r.role) from role_held r
-                          where r.person_id = p.id and not r.ended and r.school_id = any(\(schools))), '{}'),
+                          where r.person_id = p.id and not r.ended and r.school_id = any(\(schools))), '{}') as roles,
                 coalesce((select array_agg(c.surname || ' ' || c.given_name
                                 || coalesce(', ' || ck.grade || ' «' || ck.letter || '»', '') order by c.surname, c.given_name)
                           from guardianship g join person c on c.id = g.child_id
                               left join pupil cu on cu.person_id = c.id left join class ck on ck.id = cu.class_id
-                          where g.guardian_id = p.id and not g.ended and cu.school_id = any(\(schools))), '{}'),
-                l.name
+                          where g.guardian_id = p.id and not g.ended and cu.school_id = any(\(schools))), '{}') as children,
+                l.name as login
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
                 left join login l on l.person_id = p.id
             where not p.ended
@@ -54,15 +54,11 @@ struct FindPeople: Sendable {
                 select from guardianship x join pupil y on y.person_id = x.child_id
                 where x.guardian_id = p.id and y.school_id = any(\(schools)) and not x.ended)
             order by p.search_name, p.id limit \(limit)
-            """,
-            as: UUID.self, String.self, String.self, String?.self, String.self, String?.self, Int?.self, String?.self,
-            [String].self, [String].self, String?.self
-        ).map { row in
-            Found(
-                id: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3),
-                kind: InvitationKind(rawValue: row.4) ?? .guardian, rosterNumber: row.5,
-                className: row.6.flatMap { grade in row.7.map { ClassName(grade: grade, letter: $0) } },
-                roles: row.8.compactMap(Role.init(rawValue:)), children: row.9, login: row.10)
+            """
+        ) { row in
+            try Found(
+                id: row["id"], name: row.name(), kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, rosterNumber: row["roster_number"],
+                className: row.optionalClassName(), roles: row.roles(), children: row["children"], login: row["login"])
         }
     }
 
@@ -101,51 +97,45 @@ struct PersonCard: Sendable, Equatable {
     /// - Parameter schools: those of whoever reads it: children who learn elsewhere are not among the relatives.
     ///   When some are given, roles at other schools are left out too.
     static func read(_ id: UUID, at schools: [UUID] = [], in transaction: borrowing Transaction) throws -> PersonCard? {
-        let found = try transaction.first(
-            """
-            select p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, p.birth_on, u.class_id,
-                   coalesce(s.name, (select min(x.name) from role_held r join school x on x.id = r.school_id
-                                     where r.person_id = p.id and not r.ended and (\(schools.isEmpty) or x.id = any(\(schools))))),
-                   u.account_number, u.pupil_code, l.name, coalesce(l.must_change, false),
-                   (select max(x.last_seen_at) from session x where x.person_id = p.id), k.grade, k.letter
-            from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
-                left join school s on s.id = u.school_id left join login l on l.person_id = p.id
-            where p.id = \(id)
-            """,
-            as: String.self, String.self, String?.self, String.self, String?.self, Day?.self, UUID?.self,
-            String?.self, String?.self, String?.self, String?.self, Bool.self, Date?.self, Int?.self, String?.self)
-        guard let row = found else { return nil }
         let roles = try transaction.rows(
             """
             select distinct role from role_held
             where person_id = \(id) and not ended and (\(schools.isEmpty) or school_id = any(\(schools))) order by role
             """, as: String.self)
-        let relatives = try transaction.rows(
+        let relatives = try transaction.records(
             """
             select r.id, r.surname, r.given_name, r.patronymic, g.relation, k.grade, k.letter,
-                   exists (select from login l where l.person_id = r.id)
+                   exists (select from login l where l.person_id = r.id) as is_registered
             from guardianship g
                 join person r on r.id = case when g.guardian_id = \(id) then g.child_id else g.guardian_id end
                 left join pupil u on u.person_id = r.id left join class k on k.id = u.class_id
             where (g.guardian_id = \(id) or g.child_id = \(id)) and not g.ended and not r.ended
                 and (g.child_id = \(id) or u.school_id = any(\(schools)))
             order by r.search_name, r.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self, String?.self, Int?.self, String?.self, Bool.self
-        ).map { relative in
-            Relative(
-                id: relative.0, name: PersonName(surname: relative.1, given: relative.2, patronymic: relative.3),
-                relation: relative.4,
-                className: relative.5.flatMap { grade in relative.6.map { ClassName(grade: grade, letter: $0) } },
-                isRegistered: relative.7)
+            """
+        ) { row in
+            try Relative(
+                id: row["id"], name: row.name(), relation: row["relation"], className: row.optionalClassName(),
+                isRegistered: row["is_registered"])
         }
-        return PersonCard(
-            id: id, name: PersonName(surname: row.0, given: row.1, patronymic: row.2),
-            kind: InvitationKind(rawValue: row.3) ?? .guardian, rosterNumber: row.4, birthDate: row.5, classID: row.6,
-            className: row.13.flatMap { grade in row.14.map { ClassName(grade: grade, letter: $0) } },
-            schoolName: row.7, accountNumber: row.8, pupilCode: row.9,
-            roles: roles.compactMap(Role.init(rawValue:)), relatives: relatives, login: row.10, mustChange: row.11,
-            lastSeenAt: row.12)
+        return try transaction.record(
+            """
+            select p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, p.birth_on, u.class_id,
+                coalesce(s.name, (select min(x.name) from role_held r join school x on x.id = r.school_id
+                    where r.person_id = p.id and not r.ended and (\(schools.isEmpty) or x.id = any(\(schools))))) as school_name,
+                u.account_number, u.pupil_code, l.name as login, coalesce(l.must_change, false) as must_change,
+                (select max(x.last_seen_at) from session x where x.person_id = p.id) as last_seen_at, k.grade, k.letter
+            from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
+            left join school s on s.id = u.school_id left join login l on l.person_id = p.id
+            where p.id = \(id)
+            """
+        ) { row in
+            try PersonCard(
+                id: id, name: row.name(), kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, rosterNumber: row["roster_number"],
+                birthDate: row["birth_on"], classID: row["class_id"], className: row.optionalClassName(), schoolName: row["school_name"],
+                accountNumber: row["account_number"], pupilCode: row["pupil_code"], roles: roles.compactMap(Role.init(rawValue:)),
+                relatives: relatives, login: row["login"], mustChange: row["must_change"], lastSeenAt: row["last_seen_at"])
+        }
     }
 }
 

@@ -16,11 +16,11 @@ struct GuessedAccount: Sendable, Equatable {
     /// Those of the people of some schools, most guessed at first.
     static func read(_ schools: [UUID], now: Date, in transaction: borrowing Transaction) throws -> [GuessedAccount] {
         let (password, code) = (Guessing.Scope.account.limit.attempts, Guessing.Scope.factor.limit.attempts)
-        return try transaction.rows(
+        return try transaction.records(
             """
-            select p.id, p.surname, p.given_name, p.patronymic, l.name, coalesce(a.attempts, 0), coalesce(f.attempts, 0),
+            select p.id, p.surname, p.given_name, p.patronymic, l.name as login, coalesce(a.attempts, 0) as passwords, coalesce(f.attempts, 0) as codes,
                 greatest(case when a.attempts > \(password) then a.window_ends_at end,
-                         case when f.attempts > \(code) then f.window_ends_at end)
+                         case when f.attempts > \(code) then f.window_ends_at end) as waits_until
             from login l join person p on p.id = l.person_id
                 left join guess a on a.scope = 'account' and a.window_ends_at > \(now)
                     and a.subject = sha256(convert_to(l.name_key, 'UTF8'))
@@ -35,12 +35,11 @@ struct GuessedAccount: Sendable, Equatable {
                 select from guardianship x join pupil y on y.person_id = x.child_id
                 where x.guardian_id = p.id and y.school_id = any(\(schools)) and not x.ended)
             order by greatest(coalesce(a.attempts, 0), coalesce(f.attempts, 0)) desc, p.search_name, p.id limit 200
-            """,
-            as: UUID.self, String.self, String.self, String?.self, String.self, Int.self, Int.self, Date?.self
-        ).map { row in
-            GuessedAccount(
-                id: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3), login: row.4, passwords: row.5,
-                codes: row.6, waitsUntil: row.7)
+            """
+        ) { row in
+            try GuessedAccount(
+                id: row["id"], name: row.name(), login: row["login"], passwords: row["passwords"], codes: row["codes"],
+                waitsUntil: row["waits_until"])
         }
     }
 }

@@ -35,7 +35,8 @@ struct GuessesPage: Page {
             ]
             return Account(
                 id: account.id, name: account.name.full,
-                link: visit.sections.contains("people") ? "/identity/people/\(account.id.text)" : nil, login: account.login, attempts: parts.compactMap(\.self).joined(separator: ", "),
+                link: visit.sections.contains("people") ? Routes.address("/identity/people/{person}", account.id) : nil,
+                login: account.login, attempts: parts.compactMap(\.self).joined(separator: ", "),
                 waits: account.waitsUntil.map { visit.tr("comes in only from browsers of his own until %@", visit.format.moment($0, now: visit.now)) })
         }
         isEmpty = accounts.isEmpty
@@ -65,7 +66,7 @@ struct GuessRoutes: Sendable {
             } catch SetOneTimePassword.Refused.notYours {
                 throw Problem(.forbidden, "This account is not yours to look after")
             }
-            return .seeOther("/identity/people/\(command.personID.text)")
+            return .seeOther(Routes.address("/identity/people/{person}", command.personID))
         }
     }
 }

@@ -25,116 +25,112 @@ enum PeopleFacts {
 
     static func schools(_ which: Which, in transaction: borrowing Transaction) throws -> [SchoolChanged] {
         let (ids, isPage, after, limit) = which.bindings
-        return try transaction.rows(
+        return try transaction.records(
             """
             select id, version, name, time_zone, modules, contacts, ended from school
             where (\(isPage) and id > \(after)) or id = any(\(ids)) order by id limit \(limit)
-            """,
-            as: UUID.self, Int64.self, String.self, String.self, [String].self, JSON<[SchoolContact]>.self, Bool.self
-        ).map { id, version, name, zone, modules, contacts, ended in
-            SchoolChanged(
-                schoolID: id, version: version, name: name, timeZone: zone, modules: modules, contacts: contacts.value,
-                ended: ended)
+            """
+        ) { row in
+            try SchoolChanged(
+                schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
+                modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value, ended: row["ended"])
         }
     }
 
     static func classes(_ which: Which, in transaction: borrowing Transaction) throws -> [ClassChanged] {
         let (ids, isPage, after, limit) = which.bindings
-        return try transaction.rows(
+        return try transaction.records(
             """
             select id, school_id, version, grade, letter, ended from class
             where (\(isPage) and id > \(after)) or id = any(\(ids)) order by id limit \(limit)
-            """,
-            as: UUID.self, UUID.self, Int64.self, Int.self, String.self, Bool.self
-        ).map { id, schoolID, version, grade, letter, ended in
-            ClassChanged(
-                classID: id, schoolID: schoolID, version: version, grade: grade, letter: letter, ended: ended)
+            """
+        ) { row in
+            try ClassChanged(
+                classID: row["id"], schoolID: row["school_id"], version: row["version"], grade: row["grade"], letter: row["letter"],
+                ended: row["ended"])
         }
     }
 
     static func people(_ which: Which, in transaction: borrowing Transaction) throws -> [PersonChanged] {
         let (ids, isPage, after, limit) = which.bindings
-        return try transaction.rows(
+        return try transaction.records(
             """
             select p.id, p.version, p.surname, p.given_name, p.patronymic, p.gender, p.accent, p.roster_number,
                    coalesce(u.school_id, (select r.school_id from role_held r where r.person_id = p.id
-                                          order by r.ended, r.id limit 1)),
-                   u.class_id, u.person_id is not null, exists (select from login l where l.person_id = p.id), p.ended
+                                          order by r.ended, r.id limit 1)) as school_id,
+                   u.class_id, u.person_id is not null as is_pupil, exists (select from login l where l.person_id = p.id) as is_registered, p.ended
             from person p left join pupil u on u.person_id = p.id
             where (\(isPage) and p.id > \(after)) or p.id = any(\(ids)) order by p.id limit \(limit)
-            """,
-            as: UUID.self, Int64.self, String.self, String.self, String?.self, String.self, String.self, String?.self,
-            UUID?.self, UUID?.self, Bool.self, Bool.self, Bool.self
-        ).map { id, version, surname, given, patronymic, gender, accent, number, schoolID, classID, isPupil, isRegistered, ended in
-            PersonChanged(
-                personID: id, version: version,
-                name: PersonName(surname: surname, given: given, patronymic: patronymic),
+            """
+        ) { row in
+            try PersonChanged(
+                personID: row["id"], version: row["version"], name: row.name(),
                 // The table's checks allow only these words.
-                gender: Gender(rawValue: gender) ?? .female, accent: Accent(rawValue: accent) ?? .sea,
-                rosterNumber: number, schoolID: schoolID, classID: classID, isPupil: isPupil, isRegistered: isRegistered, ended: ended)
+                gender: Gender(rawValue: row["gender"]) ?? .female, accent: Accent(rawValue: row["accent"]) ?? .sea,
+                rosterNumber: row["roster_number"], schoolID: row["school_id"], classID: row["class_id"], isPupil: row["is_pupil"],
+                isRegistered: row["is_registered"], ended: row["ended"])
         }
     }
 
     static func pupils(_ which: Which, in transaction: borrowing Transaction) throws -> [PupilChanged] {
         let (ids, isPage, after, limit) = which.bindings
-        return try transaction.rows(
+        return try transaction.records(
             """
             select u.person_id, u.version, u.school_id, u.class_id, u.account_number, u.pupil_code, p.roster_number,
                    u.ended
             from pupil u join person p on p.id = u.person_id
             where (\(isPage) and u.person_id > \(after)) or u.person_id = any(\(ids))
             order by u.person_id limit \(limit)
-            """,
-            as: UUID.self, Int64.self, UUID.self, UUID?.self, String.self, String.self, String?.self, Bool.self
-        ).map { id, version, schoolID, classID, account, code, number, ended in
-            PupilChanged(
-                personID: id, version: version, schoolID: schoolID, classID: classID, accountNumber: account,
-                pupilCode: code, rosterNumber: number, ended: ended)
+            """
+        ) { row in
+            try PupilChanged(
+                personID: row["person_id"], version: row["version"], schoolID: row["school_id"], classID: row["class_id"],
+                accountNumber: row["account_number"], pupilCode: row["pupil_code"], rosterNumber: row["roster_number"], ended: row["ended"])
         }
     }
 
     /// The whole truth of what people may do; a guardianship that has ended is simply not in it any more.
     static func rights(_ which: Which, in transaction: borrowing Transaction) throws -> [RightsChanged] {
         let (ids, isPage, after, limit) = which.bindings
-        return try transaction.rows(
+        return try transaction.records(
             """
             select p.id, p.rights_number,
                 coalesce((select jsonb_agg(distinct jsonb_build_object(
                         'schoolID', r.school_id, 'role', r.role, 'classID', r.class_id))
-                    from role_held r where r.person_id = p.id and not r.ended), '[]'::jsonb),
+                    from role_held r where r.person_id = p.id and not r.ended), '[]'::jsonb) as roles,
                 coalesce((select jsonb_agg(jsonb_build_object(
                         'childID', g.child_id, 'topics', array_remove(g.topics, 'remarks'), 'isPrimary', g.is_primary, 'until', g.until_on,
                         'furtherTopics', case when g.source = 'family'
                             then array(select t from unnest(g.topics) t where t = 'remarks') else array['remarks'] end,
                         'isLegal', g.source <> 'family')
                         order by g.child_id)
-                    from guardianship g where g.guardian_id = p.id and not g.ended), '[]'::jsonb),
+                    from guardianship g where g.guardian_id = p.id and not g.ended), '[]'::jsonb) as children,
                 p.ended
             from person p
             where (\(isPage) and p.id > \(after)) or p.id = any(\(ids)) order by p.id limit \(limit)
-            """,
-            as: UUID.self, Int64.self, JSON<[RoleHeld]>.self, JSON<[Guardianship]>.self, Bool.self
-        ).map { id, version, roles, children, ended in
-            RightsChanged(
-                personID: id, version: version, roles: roles.value, children: children.value, ended: ended)
+            """
+        ) { row in
+            try RightsChanged(
+                personID: row["id"], version: row["rights_number"], roles: row["roles", as: JSON<[RoleHeld]>.self].value,
+                children: row["children", as: JSON<[Guardianship]>.self].value, ended: row["ended"])
         }
     }
 
     static func contacts(_ which: Which, in transaction: borrowing Transaction) throws -> [ContactChanged] {
         let (ids, isPage, after, limit) = which.bindings
-        return try transaction.rows(
+        return try transaction.records(
             """
             select c.person_id, c.version, c.email, c.email_confirmed, c.email_from_school, c.new_email, c.phone,
                    c.language, c.signature, p.ended
             from contact c join person p on p.id = c.person_id
             where (\(isPage) and c.person_id > \(after)) or c.person_id = any(\(ids))
             order by c.person_id limit \(limit)
-            """,
-            as: UUID.self, Int64.self, String?.self, Bool.self, Bool.self, String?.self, String?.self, String.self, String?.self, Bool.self
-        ).map { id, version, email, isConfirmed, isFromSchool, new, phone, language, signature, ended in
-            ContactChanged(
-                personID: id, version: version, email: email, emailConfirmed: isConfirmed, emailFromSchool: isFromSchool,
-                newEmail: new, phone: phone, language: language, signature: signature, ended: ended)
+            """
+        ) { row in
+            try ContactChanged(
+                personID: row["person_id"], version: row["version"], email: row["email"], emailConfirmed: row["email_confirmed"],
+                emailFromSchool: row["email_from_school"], newEmail: row["new_email"], phone: row["phone"], language: row["language"],
+                signature: row["signature"], ended: row["ended"])
         }
     }
 }

@@ -125,18 +125,17 @@ struct PersonPage: Page {
         mustChange = card.mustChange
         canSetPassword = mayPassword && card.login != nil
         self.refusal = refusal ?? (card.login == nil ? visit.tr("Has not registered yet: an invitation is needed.") : nil)
-        let own = "/identity/people/\(card.id.text)"
         let isPupil = card.kind == .pupil
         // ID-29: a guardian may turn out to be another one, too.
         let mayMerge = mayPassword && card.kind == .guardian && card.roles.isEmpty
         let places: [(String, String?)] = [
-            (visit.tr("Correct the data"), own + "/data"),
-            (visit.tr("Roles"), safety.mayAppoint ? own + "/roles" : nil),
-            (visit.tr("Contract"), isPupil ? "/identity/children/\(card.id.text)/contract" : nil),
-            (visit.tr("Invitations of the class"), card.classID.map { "/identity/classes/\($0.text)/invitations" }),
-            (visit.tr("Merge with another account of the same person"), mayMerge ? own + "/merging" : nil),
-            (visit.tr("SNILS for Gosuslugi"), hasPortal ? own + "/snils" : nil),
-            (visit.tr("Log of changes"), safety.mayAppoint ? "/identity/audit?person=\(card.id.text)" : nil),
+            (visit.tr("Correct the data"), Routes.address("/identity/people/{person}/data", card.id)),
+            (visit.tr("Roles"), safety.mayAppoint ? Routes.address("/identity/people/{person}/roles", card.id) : nil),
+            (visit.tr("Contract"), isPupil ? Routes.address("/identity/children/{child}/contract", card.id) : nil),
+            (visit.tr("Invitations of the class"), card.classID.map { Routes.address("/identity/classes/{class}/invitations", $0) }),
+            (visit.tr("Merge with another account of the same person"), mayMerge ? Routes.address("/identity/people/{person}/merging", card.id) : nil),
+            (visit.tr("SNILS for Gosuslugi"), hasPortal ? Routes.address("/identity/people/{person}/snils", card.id) : nil),
+            (visit.tr("Log of changes"), safety.mayAppoint ? Routes.address("/identity/audit", query: ["person": card.id]) : nil),
         ]
         links = places.compactMap { title, address in address.map { ProfileSafety.Link(title: title, address: $0) } }
         hasLinks = !links.isEmpty

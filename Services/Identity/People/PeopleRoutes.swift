@@ -25,8 +25,7 @@ struct PeopleRoutes: Sendable {
         book.page("/identity/people", .managePeople, about: .anySchool) { visit in
             let text = String((visit.query("q") ?? "").prefix(100))
             let viewer = visit.viewer
-            typealias Search = (found: [FindPeople.Found], limit: Int, mayConnect: Bool, isCurator: Bool, schools: [PeoplePage.School])
-            let search = try await cabinet.database.read { transaction -> Search in
+            return try await cabinet.database.read { transaction -> PeoplePage in
                 let schools = try SchoolsOf.keeper(viewer.personID, [.curator, .secretary], in: transaction)
                 let search = FindPeople(text: text, schools: schools)
                 let mayConnect = try !Directory.places(of: viewer, .connectModules, in: transaction).isEmpty
@@ -38,11 +37,10 @@ struct PeopleRoutes: Sendable {
                     where id = any(\(schools)) and not ended order by name, id
                     """, as: UUID.self, String.self, Bool.self
                 ).map { PeoplePage.School(id: $0, name: $1, mayEnterStaff: administered.contains($0), isNew: $2) }
-                return (try search.run(in: transaction), search.limit, mayConnect, isCurator, kept)
+                return PeoplePage(
+                    visit, text: text, found: try search.run(in: transaction), limit: search.limit, schools: kept, mayConnect: mayConnect,
+                    isCurator: isCurator)
             }
-            return PeoplePage(
-                visit, text: text, found: search.found, limit: search.limit, schools: search.schools, mayConnect: search.mayConnect,
-                isCurator: search.isCurator)
         }
         book.page("/identity/people/{person}", .managePeople, about: Self.person) { visit in
             try await page(visit)

@@ -53,8 +53,8 @@ struct PersonSafetyPart: Encodable, Sendable {
         }
         factor = safety.factor.isOn
             ? visit.tr("The second step is switched on.") : safety.factor.isRequired ? visit.tr("The second step is required and not set up yet.") : nil
-        endFactor = safety.factor.isOn && mayHelp ? "/identity/people/\(id.text)/second-factor/end" : nil
-        endGuesses = mayHelp ? "/identity/people/\(id.text)/guesses/end" : nil
+        endFactor = safety.factor.isOn && mayHelp ? Routes.address("/identity/people/{person}/second-factor/end", id) : nil
+        endGuesses = mayHelp ? Routes.address("/identity/people/{person}/guesses/end", id) : nil
         consents = safety.consents.map { Consent(purpose: visit.tr($0.purpose.text), state: visit.tr($0.state.text)) }
         deletion = safety.deletionDue.map {
             visit.tr("Asked to be deleted; due %@.", visit.format.date(visit.zone.day(of: $0), thisYear: visit.today.year))

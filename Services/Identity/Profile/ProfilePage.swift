@@ -97,11 +97,13 @@ struct ProfilePage: Page {
         contactPassword = FilledField(value: "", wrong: wrong["contact-password"].map(visit.sentence))
         signature = field("signature", profile.signature)
         children = profile.children.map { child in
-            let base = "/identity/children/\(child.id.text)"
             let links = [
-                child.isLegal ? ProfileSafety.Link(title: visit.tr("To another class or school"), address: base + "/transfer") : nil,
-                child.isLegal && child.topics.contains(.money) ? ProfileSafety.Link(title: visit.tr("PIN of the terminal"), address: base + "/pin") : nil,
-                child.topics.contains(.certificate) ? ProfileSafety.Link(title: visit.tr("Certificate"), address: base + "/certificate") : nil,
+                child.isLegal
+                    ? ProfileSafety.Link(title: visit.tr("To another class or school"), address: Routes.address("/identity/children/{child}/transfer", child.id)) : nil,
+                child.isLegal && child.topics.contains(.money)
+                    ? ProfileSafety.Link(title: visit.tr("PIN of the terminal"), address: Routes.address("/identity/children/{child}/pin", child.id)) : nil,
+                child.topics.contains(.certificate)
+                    ? ProfileSafety.Link(title: visit.tr("Certificate"), address: Routes.address("/identity/children/{child}/certificate", child.id)) : nil,
             ].compactMap(\.self)
             return Child(
                 id: child.id, name: child.name.full, given: child.name.given, accent: child.accent,

@@ -130,27 +130,24 @@ struct ProfileRoutes: Sendable {
         } catch is HashingBusy {
             throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
         }
-        let back = "/identity/profile?done=\(what)"
-        return .seeOther("/identity/session/renewal?to=\(SignInRoutes.encoded(back))")
+        let back = Routes.address("/identity/profile", query: ["done": what])
+        return .seeOther(Routes.address("/identity/session/renewal", query: ["to": ReturnPath(back)]))
     }
 
     private func page(
         _ visit: Visit, done: String? = nil, typed: [String: String] = [:], wrong: [String: FieldMessage] = [:]
     ) async throws -> ProfilePage {
         let (id, now) = (visit.viewer.personID, visit.now)
-        typealias Found = (OwnProfile, PasswordPolicy, SecondFactor, [ConsentLine], [UUID], SnilsBook.Entry?)
-        let found = try await cabinet.database.read { transaction -> Found? in
+        let found = try await cabinet.database.read { transaction -> (OwnProfile, ProfileSafety, PasswordPolicy)? in
             guard let profile = try OwnProfile.read(id, now: now, in: transaction) else { return nil }
-            return (
-                profile, try PasswordPolicy.of(id, in: transaction), try SecondFactor.read(of: id, in: transaction),
-                try ConsentsOf.read(id, in: transaction), try ProfileSafety.answered(by: id, in: transaction),
-                try SnilsBook.entry(of: id, in: transaction)
-            )
+            let answered = try ProfileSafety.answered(by: id, in: transaction)
+            let children = profile.children.filter { answered.contains($0.id) }.map { (id: $0.id, name: $0.name) }
+            let safety = ProfileSafety(
+                visit, try SecondFactor.read(of: id, in: transaction), try ConsentsOf.read(id, in: transaction), children: children,
+                snils: try SnilsBook.entry(of: id, in: transaction))
+            return (profile, safety, try PasswordPolicy.of(id, in: transaction))
         }
-        guard let (profile, policy, factor, consents, answered, snils) = found else { throw Problem.notFound }
-        let children = profile.children.filter { answered.contains($0.id) }.map { (id: $0.id, name: $0.name) }
-        return ProfilePage(
-            visit, profile, ProfileSafety(visit, factor, consents, children: children, snils: snils), allowsSigns: policy.allowsSigns, done: done,
-            typed: typed, wrong: wrong)
+        guard let (profile, safety, policy) = found else { throw Problem.notFound }
+        return ProfilePage(visit, profile, safety, allowsSigns: policy.allowsSigns, done: done, typed: typed, wrong: wrong)
     }
 }

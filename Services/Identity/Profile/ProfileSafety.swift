@@ -49,9 +49,10 @@ struct ProfileSafety: Encodable, Sendable {
             Consent(purpose: visit.tr($0.purpose.text), state: visit.tr($0.state.text), isOpen: $0.state == .open || $0.state == .outdated)
         }
         self.children = children.map { child in
-            let base = "/identity/children/\(child.id.text)"
-            return Child(
-                name: child.name.given, consents: base + "/consents", export: base + "/export", deletion: base + "/deletion")
+            Child(
+                name: child.name.given, consents: Routes.address("/identity/children/{child}/consents", child.id),
+                export: Routes.address("/identity/children/{child}/export", child.id),
+                deletion: Routes.address("/identity/children/{child}/deletion", child.id))
         }
     }
 

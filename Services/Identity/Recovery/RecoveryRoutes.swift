@@ -77,7 +77,7 @@ struct RecoveryRoutes: Sendable {
             return (policy.owner.login, policy.allowsSigns)
         }
         let page = RecoveredPasswordPage(
-            title: visit.tr("A new password"), action: found == nil ? "" : "/identity/recovery/\(token)", login: found?.0 ?? "",
+            title: visit.tr("A new password"), action: found == nil ? "" : Routes.address("/identity/recovery/{token}", token), login: found?.0 ?? "",
             isOver: found == nil, passwordHint: visit.passwordHint(allowsSigns: found?.1 ?? false),
             wrong: wrong["password"].map { visit.tr($0) }, repeatedWrong: wrong["repeated"].map { visit.tr($0) })
         return .page(page, found == nil ? .gone : wrong.isEmpty ? .ok : .unprocessableContent).with(.cacheControl, "no-store")
@@ -91,7 +91,7 @@ struct RecoveryRoutes: Sendable {
         do {
             switch try await command.run(cabinet.database, cabinet.letters, cabinet.bench, cabinet.common) {
             case .changed(let login):
-                return .seeOther("/identity/sign-in?why=recovered&login=\(SignInRoutes.encoded(login))")
+                return .seeOther(Routes.address("/identity/sign-in", query: ["why": "recovered", "login": login]))
             case .refused(let wrong): return try await self.form(visit, token, wrong)
             case .over: return try await self.form(visit, token, [:])
             }

@@ -33,7 +33,9 @@ struct AskedConsents: Sendable, Equatable {
             where purpose = \(ConsentPurpose.personalData.rawValue) and (school_id = \(school) or school_id is null)
             order by school_id is null, version desc limit 1
             """, as: UUID.self, String.self, Int.self, String.self
-        ).map { AskedConsent(textID: $0.0, title: $0.1, version: $0.2, paragraphs: $0.3.split(separator: "\n").map(String.init)) }
+        ).map { id, title, version, body in
+            AskedConsent(textID: id, title: title, version: version, paragraphs: body.split(separator: "\n").map(String.init))
+        }
     }
 
     /// What is wrong with the boxes, by field; English. Nobody agrees to words he was not shown.

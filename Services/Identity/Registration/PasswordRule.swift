@@ -42,7 +42,7 @@ struct PasswordRule: Sendable {
 
     /// Letters and digits alone, small, «ё» as «е»: in this form passwords are compared with what they must not be.
     static func bare(_ text: some StringProtocol) -> String {
-        String(text.lowercased().filter { $0.isLetter || $0.isNumber }.map { $0 == "ё" ? "е" : $0 })
+        text.folded.filter { $0.isLetter || $0.isNumber }
     }
 
     /// A date in the orders in which people write it.

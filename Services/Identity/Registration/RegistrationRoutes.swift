@@ -72,7 +72,7 @@ struct RegistrationRoutes: Sendable {
         do {
             switch try await registration.run(cabinet.database, cabinet.letters, cabinet.bench, cabinet.common) {
             case .registered(_, let login):
-                return .seeOther("/identity/registration/done?login=\(SignInRoutes.encoded(login))")
+                return .seeOther(Routes.address("/identity/registration/done", query: ["login": login]))
             case .refused(let fields):
                 return try await self.form(visit, registration.code, registration, fields).with(.cacheControl, "no-store")
             case .wait(let until):

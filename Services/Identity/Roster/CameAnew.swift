@@ -18,7 +18,7 @@ struct CameAnew: Sendable, Equatable {
             where not u.ended and l.ended and o.roster_number is not null and n.roster_number is not null
             order by n.search_name limit 1000
             """, as: String.self, String.self, String.self
-        ).map { CameAnew(name: $0.0, before: $0.1, now: $0.2) }
+        ).map { name, before, now in CameAnew(name: name, before: before, now: now) }
     }
 
     /// - Returns: nil where there is nobody to warn of.

@@ -22,8 +22,7 @@ enum GiveNumbers {
                             \(people.map(\.name.given))::text[], \(people.map { $0.name.patronymic ?? "" })::text[],
                             \(pupils.map(\.line.birthDate))::date[]) as t (school, number, surname, given, patronymic, born)
                     join person p on p.roster_number like '0-%' and p.kind = 'pupil' and p.birth_on = t.born
-                        and translate(lower((p.surname || ' ' || p.given_name) collate "und-x-icu"), 'ё', 'е')
-                            = translate(lower((t.surname || ' ' || t.given) collate "und-x-icu"), 'ё', 'е')
+                        and \(SQL.folded("p.surname || ' ' || p.given_name")) = \(SQL.folded("t.surname || ' ' || t.given"))
                         and (p.patronymic is null or t.patronymic = ''
                             or lower(p.patronymic collate "und-x-icu") = lower(t.patronymic collate "und-x-icu"))
                     join pupil u on u.person_id = p.id and u.school_id = t.school
@@ -33,7 +32,7 @@ enum GiveNumbers {
             from meant m where p.id = m.id and m.people = 1 and m.lines = 1
             returning p.id
             """, as: UUID.self)
-        // A pupil's place is said with his number.
+        // `PupilChanged` carries the number, so it needs a new version.
         try transaction.execute("update pupil set version = version + 1 where person_id = any(\(found))")
         return found
     }
@@ -47,8 +46,7 @@ enum GiveNumbers {
                         \(guardians.map(\.pupilNumber))::text[]) as t (number, name, child)
                 join person c on c.roster_number = t.child join guardianship g on g.child_id = c.id and not g.ended
             where p.id = g.guardian_id and p.roster_number like '0-%' and t.number not like '0-%'
-              and translate(lower((p.surname || ' ' || p.given_name) collate "und-x-icu"), 'ё', 'е')
-                  = translate(lower(t.name collate "und-x-icu"), 'ё', 'е')
+              and \(SQL.folded("p.surname || ' ' || p.given_name")) = \(SQL.folded("t.name"))
               and not exists (select from person k where k.roster_number = t.number)
             """)
     }
@@ -65,7 +63,7 @@ enum GiveNumbers {
             from unnest(\(staff.map(\.school))::uuid[], \(people.map(\.number))::text[],
                         \(people.map(\.name.full))::text[]) as t (school, number, name)
                 join person p on p.roster_number like '0-%' and p.kind = 'staff'
-                    and p.search_name = translate(lower(t.name collate "und-x-icu"), 'ё', 'е')
+                    and p.search_name = \(SQL.folded("t.name"))
             where t.number not like '0-%' and exists (select from role_held r where r.person_id = p.id and r.school_id = t.school)
               and not exists (select from person k where k.roster_number = t.number)
             """, as: String.self, String.self)

@@ -18,15 +18,16 @@ struct ImportScope: Sendable {
         /// Codes and names of the others.
         let others: Set<String>
         let appointment: Appointment
-        /// By which the lists know whoever brings this one.
+        /// The roster number of the person who uploads the list.
         let ownNumber: String?
     }
 
     func known(in transaction: borrowing Transaction) throws -> Known {
-        let schools = try transaction.rows("select id, code, name from school where not ended", as: UUID.self, String.self, String.self)
-        let own = schools.first { $0.0 == school }
+        let schools: [(id: UUID, code: String, name: String)] = try transaction.rows(
+            "select id, code, name from school where not ended", as: UUID.self, String.self, String.self)
+        let own = schools.first { $0.id == school }
         return Known(
-            code: own?.1 ?? "", name: own?.2 ?? "", others: Set(schools.filter { $0.0 != school }.flatMap { [$0.1, $0.2] }),
+            code: own?.code ?? "", name: own?.name ?? "", others: Set(schools.filter { $0.id != school }.flatMap { [$0.code, $0.name] }),
             appointment: try Appointment.of(by, at: school, about: nil, in: transaction),
             ownNumber: try transaction.first("select roster_number from person where id = \(by)", as: String?.self) ?? nil)
     }

@@ -7,7 +7,7 @@ enum RoleTitle {
     static func read(_ text: String) -> (role: Role, className: ClassName?)? {
         let wanted = bare(text)
         if let role = Role.allCases.first(where: { bare($0.rawValue) == wanted }) { return (role, nil) }
-        let words = text.lowercased().replacing("ё", with: "е").split { !$0.isLetter && !$0.isNumber }.map(String.init)
+        let words = text.foldedWords
         let title = words.joined(separator: " ")
         for (role, beginnings) in titles {
             guard let known = beginnings.first(where: { title == $0 || title.hasPrefix($0 + " ") }) else { continue }

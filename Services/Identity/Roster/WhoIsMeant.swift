@@ -49,7 +49,7 @@ struct WhoIsMeant: Sendable {
 
     func pupils(_ lines: [Roster.Line<PupilLine>], in transaction: borrowing Transaction) throws -> Understood<PupilLine> {
         var understood = try withSchools(lines, \.school, in: transaction)
-        let book = try PupilBook.read(of: Set(understood.lines.map(\.content.school)), in: transaction)
+        let index = try PupilIndex.read(of: Set(understood.lines.map(\.content.school)), in: transaction)
         let strangers = try scope?.strangers(among: understood.lines.map(\.content.person.number), in: transaction) ?? []
         var taken: [String: Int] = [:]
         var renumbered: [String] = []
@@ -60,14 +60,14 @@ struct WhoIsMeant: Sendable {
                 understood.bad.append(line.refused("%@ learns at another school: he comes by a transfer", person.number))
                 continue
             }
-            do throws(NumberBook.Shortened) {
-                line.content.person.number = try book.numbers.full(person)
+            do throws(NumberIndex.Shortened) {
+                line.content.person.number = try index.numbers.full(person)
             } catch {
                 understood.bad.append(line.refused(shortened: error))
                 continue
             }
             if person.number.isEmpty {
-                switch book.number(of: line.content) {
+                switch index.number(of: line.content) {
                 case .known(let number): line.content.person.number = number
                 case .new: line.content.person.number = try MadeNumber.next(in: transaction)
                 case .several:
@@ -76,7 +76,7 @@ struct WhoIsMeant: Sendable {
                     continue
                 }
             }
-            if let scope, let other = book.otherNumber(of: line.content) {
+            if let scope, let other = index.otherNumber(of: line.content) {
                 guard scope.renumbers else {
                     understood.bad.append(line.refused(Self.otherNumber, person.name.listed, other))
                     continue
@@ -98,7 +98,7 @@ struct WhoIsMeant: Sendable {
         return understood
     }
 
-    /// By this sentence a page knows that it may ask.
+    /// The refusal for a changed number. A page that finds it in the report asks whether the pupils are the same.
     static let otherNumber = "%@ is at the school under the number %@"
 
     // MARK: Guardians
@@ -109,10 +109,10 @@ struct WhoIsMeant: Sendable {
         let code = try schools(in: transaction)("") ?? ""
         // Where there are several schools, only a list without numbers needs all their pupils.
         let isNumbered = lines.allSatisfy { $0.content.pupil == nil }
-        let book = try PupilBook.read(of: code.isEmpty && !isNumbered ? nil : [code], in: transaction)
+        let index = try PupilIndex.read(of: code.isEmpty && !isNumbered ? nil : [code], in: transaction)
         let strangers =
             try scope?.strangers(among: lines.flatMap { [$0.content.person.number, $0.content.pupilNumber] }, in: transaction) ?? []
-        var families = try FamilyBook.read(of: code, in: transaction)
+        var families = try FamilyIndex.read(of: code, in: transaction)
         for var line in lines {
             let content = line.content
             if let stranger = [content.pupilNumber, content.person.number].first(where: strangers.contains) {
@@ -120,7 +120,7 @@ struct WhoIsMeant: Sendable {
                 continue
             }
             if let pupil = content.pupil {
-                let found = book.numbers(called: pupil.name, in: pupil.className)
+                let found = index.numbers(called: pupil.name, in: pupil.className)
                 guard found.count == 1, let number = found.first else {
                     understood.bad.append(
                         found.isEmpty
@@ -130,9 +130,9 @@ struct WhoIsMeant: Sendable {
                 }
                 line.content.pupilNumber = number
             } else {
-                line.content.pupilNumber = book.numbers.padded(content.pupilNumber)
+                line.content.pupilNumber = index.numbers.padded(content.pupilNumber)
             }
-            do throws(NumberBook.Shortened) {
+            do throws(NumberIndex.Shortened) {
                 line.content.person.number = try families.numbers.full(content.person)
             } catch {
                 understood.bad.append(line.refused(shortened: error))
@@ -151,7 +151,7 @@ struct WhoIsMeant: Sendable {
 
     func staff(_ lines: [Roster.Line<StaffLine>], in transaction: borrowing Transaction) throws -> Understood<StaffLine> {
         var understood = try withSchools(lines, \.school, in: transaction)
-        let known = try StaffBook.read(of: Set(understood.lines.map(\.content.school)), in: transaction)
+        let known = try StaffIndex.read(of: Set(understood.lines.map(\.content.school)), in: transaction)
         let strangers = try scope?.strangers(among: understood.lines.map(\.content.person.number), in: transaction) ?? []
         let giver = try scope?.known(in: transaction)
         var made: [String: String] = [:]
@@ -163,7 +163,7 @@ struct WhoIsMeant: Sendable {
                     line.refused("%@ is at another school: give the role by number on the page of the staff", person.number))
                 continue
             }
-            do throws(NumberBook.Shortened) {
+            do throws(NumberIndex.Shortened) {
                 line.content.person.number = try known.numbers.full(person)
             } catch {
                 understood.bad.append(line.refused(shortened: error))
@@ -175,7 +175,7 @@ struct WhoIsMeant: Sendable {
                     understood.bad.append(line.refused("several people are called %@: write the number", person.name.full))
                     continue
                 }
-                let key = "\(line.content.school) \(NameKey.of(person.name.full))"
+                let key = "\(line.content.school) \(person.name.full.foldedLine)"
                 line.content.person.number = try found.first ?? made[key] ?? MadeNumber.next(in: transaction)
                 made[key] = line.content.person.number
             }
@@ -195,15 +195,8 @@ struct WhoIsMeant: Sendable {
 }
 
 extension Roster.Line {
-    fileprivate func refused(shortened error: NumberBook.Shortened) -> BadLine {
+    fileprivate func refused(shortened error: NumberIndex.Shortened) -> BadLine {
         refused(
             "%@ may be %@, which is somebody else's: spreadsheets drop zeros in front. Write the number in full.", error.number, error.full)
-    }
-}
-
-/// Names as they are compared: case, ё and blanks do not matter.
-enum NameKey {
-    static func of(_ text: String) -> String {
-        text.lowercased().replacing("ё", with: "е").split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 }

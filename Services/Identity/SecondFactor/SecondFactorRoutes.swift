@@ -44,7 +44,7 @@ struct SecondFactorRoutes: Sendable {
                         visit, refusal: visit.tr("The curator may reset this second step only at another school, or not at all.")),
                     .forbidden)
             }
-            return .seeOther("/identity/people/\(command.personID.text)")
+            return .seeOther(Routes.address("/identity/people/{person}", command.personID))
         }
     }
 

@@ -70,15 +70,18 @@ struct RenewSession: Sendable {
     }
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
-        let found = try transaction.first(
+        let found = try transaction.record(
             """
-            select r.used_at, s.id, s.person_id, s.expires_at, s.ended_at is not null or p.ended
+            select r.used_at, s.id, s.person_id, s.expires_at, s.ended_at is not null or p.ended as is_over
             from renewal r join session s on s.id = r.session_id join person p on p.id = s.person_id
             where r.token_hash = \(RandomToken.hash(token))
             for update of s, r
-            """,
-            as: Date?.self, UUID.self, UUID.self, Date.self, Bool.self)
-        guard let (usedAt, sessionID, personID, expiresAt, isOver) = found, !isOver, now < expiresAt else { return .over }
+            """
+        ) { row in
+            let isOver = try row["is_over", as: Bool.self] || row["expires_at", as: Date.self] <= now
+            return try (row["used_at", as: Date?.self], row["id", as: UUID.self], row["person_id", as: UUID.self], isOver)
+        }
+        guard let (usedAt, sessionID, personID, isOver) = found, !isOver else { return .over }
         if let usedAt, now.timeIntervalSince(usedAt) > Self.grace {
             try EndSessions.one(sessionID, of: personID, because: "reuse", now: now, in: transaction, outbox)
             return .reused
@@ -178,38 +181,40 @@ struct SignedInPerson: Sendable, Equatable {
     let closed: Set<Topic>
 
     static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> SignedInPerson? {
-        let found = try transaction.first(
-            """
-            select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru'), p.kind = 'pupil'
-            from person p left join contact c on c.person_id = p.id where p.id = \(id) and not p.ended
-            """,
-            as: String.self, String.self, String?.self, Int64.self, String.self, Bool.self)
-        guard let (surname, given, patronymic, rights, language, isPupil) = found else { return nil }
-        let children = try transaction.rows(
+        let children = try transaction.records(
             """
             select c.id, c.given_name, c.surname, c.accent,
-                case when g.source = 'family' then g.topics else array_append(g.topics, 'remarks') end
+                case when g.source = 'family' then g.topics else array_append(g.topics, 'remarks') end as topics
             from guardianship g join person c on c.id = g.child_id
                 left join pupil u on u.person_id = c.id left join school s on s.id = u.school_id
             where g.guardian_id = \(id) and not g.ended and not c.ended
               and (g.until_on is null or g.until_on >= (now() at time zone coalesce(s.time_zone, 'Europe/Moscow'))::date)
             order by c.birth_on, c.given_name, c.id
-            """,
-            as: UUID.self, String.self, String.self, String.self, [String].self)
-        let open = Set(children.flatMap(\.4).compactMap(Topic.init(rawValue:)))
-        let names = children.map(\.1)
+            """
+        ) { row in
+            try (
+                id: row["id", as: UUID.self], name: PersonName(surname: row["surname"], given: row["given_name"]),
+                accent: Accent(rawValue: row["accent"]) ?? .sea, topics: row.topics()
+            )
+        }
+        let open = Set(children.flatMap(\.topics))
+        let named = children.map { id, name, accent, _ in
+            // Two Annas in a family are told apart by the surname's letter.
+            let isTwice = children.count { $0.name.given == name.given } > 1
+            return Child(id: id, name: isTwice ? "\(name.given) \(name.surname.prefix(1))." : name.given, accent: accent)
+        }
         let roles = try transaction.rows(
             "select distinct role from role_held where person_id = \(id) and not ended order by role", as: String.self)
-        return SignedInPerson(
-            id: id, name: PersonName(surname: surname, given: given, patronymic: patronymic), rightsNumber: rights,
-            language: language, isPupil: isPupil,
-            children: children.map { child, given, surname, accent, _ in
-                // Two Annas in a family are told apart by the surname's letter.
-                let isTwice = names.count { $0 == given } > 1
-                return Child(
-                    id: child, name: isTwice ? "\(given) \(surname.prefix(1))." : given,
-                    accent: Accent(rawValue: accent) ?? .sea)
-            },
-            roles: roles.compactMap(Role.init(rawValue:)), closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open))
+        return try transaction.record(
+            """
+            select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru') as language, p.kind = 'pupil' as is_pupil
+            from person p left join contact c on c.person_id = p.id where p.id = \(id) and not p.ended
+            """
+        ) { row in
+            try SignedInPerson(
+                id: id, name: row.name(), rightsNumber: row["rights_number"], language: row["language"], isPupil: row["is_pupil"],
+                children: named, roles: roles.compactMap(Role.init(rawValue:)),
+                closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open))
+        }
     }
 }

@@ -82,14 +82,17 @@ struct SignIn: Sendable {
 
     /// Counts the attempt and finds the account.
     private func prepare(_ key: String, in transaction: borrowing Transaction) throws -> First {
-        let row = try transaction.first(
+        let found = try transaction.record(
             """
             select l.person_id, l.name, l.password_hash, l.must_change,
-                   p.ended or coalesce(l.password_until < \(now), false)
+                   p.ended or coalesce(l.password_until < \(now), false) as is_over
             from login l join person p on p.id = l.person_id where l.name_key = \(key)
-            """,
-            as: UUID.self, String.self, String.self, Bool.self, Bool.self)
-        let found = row.map { Found(personID: $0, name: $1, hash: $2, mustChange: $3, isOver: $4) }
+            """
+        ) { row in
+            try Found(
+                personID: row["person_id"], name: row["name"], hash: row["password_hash"], mustChange: row["must_change"],
+                isOver: row["is_over"])
+        }
         let known = try found.flatMap { try KnownBrowser.hash(device, of: $0.personID, in: transaction) }
         switch try Guessing.countSignIn(account: key, address: address, device: known, now: now, in: transaction) {
         case .wait(let until): return .wait(until: until)
@@ -206,24 +209,22 @@ struct PasswordPolicy: Sendable {
 
     /// Signs are allowed when every school the person belongs to allows them.
     static func of(_ personID: UUID, in transaction: borrowing Transaction) throws -> PasswordPolicy {
-        let found = try transaction.first(
+        let found = try transaction.record(
             """
-            select coalesce(l.name, ''), p.birth_on, p.room, c.grade || c.letter,
+            select coalesce(l.name, '') as login, p.birth_on, p.room, c.grade || c.letter as class_name,
                 coalesce((select bool_and(s.password_signs) from school s where s.id in (
                     select u.school_id from pupil u where u.person_id = p.id and not u.ended
                     union select r.school_id from role_held r where r.person_id = p.id and not r.ended
                     union select u.school_id from guardianship g join pupil u on u.person_id = g.child_id
-                        where g.guardian_id = p.id and not g.ended)), true)
+                        where g.guardian_id = p.id and not g.ended)), true) as allows_signs
             from person p left join login l on l.person_id = p.id left join pupil u on u.person_id = p.id
                 left join class c on c.id = u.class_id
             where p.id = \(personID)
-            """,
-            as: String.self, Day?.self, String?.self, String?.self, Bool.self)
-        guard let (login, birth, room, className, signs) = found else {
-            return PasswordPolicy(allowsSigns: false, owner: .init(login: ""))
+            """
+        ) { row in
+            let rooms = try [row["room", as: String?.self], row["class_name", as: String?.self]].compactMap(\.self)
+            return try PasswordPolicy(allowsSigns: row["allows_signs"], owner: .init(login: row["login"], birthDate: row["birth_on"], rooms: rooms))
         }
-        return PasswordPolicy(
-            allowsSigns: signs,
-            owner: .init(login: login, birthDate: birth, rooms: [room, className].compactMap(\.self)))
+        return found ?? PasswordPolicy(allowsSigns: false, owner: .init(login: ""))
     }
 }

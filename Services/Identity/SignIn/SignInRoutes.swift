@@ -71,7 +71,7 @@ struct SignInRoutes: Sendable {
     private func show(_ visit: Visit) async throws -> Answer {
         // A browser that slept has lost the short cookie and kept the long one.
         if !visit.isSignedIn, visit.cookie(SessionToken.cookie) == nil, visit.cookie(SessionToken.renewalCookie) != nil {
-            return .seeOther("/identity/session/renewal?to=\(Self.encoded(Self.local(visit.query("to")) ?? "/"))")
+            return .seeOther(Routes.address("/identity/session/renewal", query: ["to": ReturnPath(Self.local(visit.query("to")) ?? "/")]))
         }
         var notice: String?
         switch visit.query("why") {
@@ -213,7 +213,7 @@ struct SignInRoutes: Sendable {
             return try transaction.execute(
                 "update login set confirms_data = false where person_id = \(personID) and confirms_data") == 1
         }
-        return (person, confirms ? "/identity/profile/confirmation?to=\(Self.encoded(next))" : next)
+        return (person, confirms ? Routes.address("/identity/profile/confirmation", query: ["to": ReturnPath(next)]) : next)
     }
 
     private func cookies(
@@ -237,9 +237,9 @@ struct SignInRoutes: Sendable {
         // A form whose token ran out comes by here with what was typed and is repeated where it was meant for.
         let isForm = visit.method == .post && visit.query("again") != nil
         let isFetch = visit.method == .post && !isForm
-        let gone = "/identity/sign-in?to=\(Self.encoded(to))"
+        func signInPage(why: String? = nil) -> Answer { .seeOther(Routes.address("/identity/sign-in", query: ["to": ReturnPath(to), "why": why])) }
         guard let token = visit.cookie(SessionToken.renewalCookie), !token.isEmpty else {
-            return isFetch ? Self.unauthorized : .seeOther(gone)
+            return isFetch ? Self.unauthorized : signInPage()
         }
         let (outbox, now) = (cabinet.outbox, visit.now)
         let renewed = try await cabinet.database.transaction { transaction -> (RenewSession.Outcome, SignedInPerson?) in
@@ -248,7 +248,7 @@ struct SignInRoutes: Sendable {
             return (outcome, try SignedInPerson.read(session.personID, in: transaction))
         }
         guard case (.renewed(let session), let person?) = renewed else {
-            return cleared(isFetch ? Self.unauthorized : .seeOther(gone + "&why=ended"))
+            return cleared(isFetch ? Self.unauthorized : signInPage(why: "ended"))
         }
         return try await cookies(isFetch ? .noContent : isForm ? .repeated(at: to) : .seeOther(to), person, session, now)
     }
@@ -276,13 +276,6 @@ struct SignInRoutes: Sendable {
             }
         }
         return cleared(.seeOther("/identity/sign-in?why=out"))
-    }
-
-    /// A path as the value of a query.
-    static func encoded(_ path: String) -> String {
-        var allowed = CharacterSet.alphanumerics
-        allowed.insert(charactersIn: "/-._~")
-        return path.addingPercentEncoding(withAllowedCharacters: allowed) ?? "/"
     }
 }
 

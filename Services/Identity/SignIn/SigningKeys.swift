@@ -122,16 +122,16 @@ final class SigningKeys: Sendable {
     static func facts(
         _ ids: [UUID]?, after: UUID?, limit: Int, in transaction: borrowing Transaction
     ) throws -> [SigningKeyChanged] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, version, public_key, signs_from, valid_until, ended from signing_key
             where (\(ids == nil) and id > \(after ?? UUID.least)) or id = any(\(ids ?? [])) order by id limit \(limit)
-            """,
-            as: UUID.self, Int64.self, String.self, Date.self, Date.self, Bool.self
-        ).map { id, version, publicKey, from, until, ended in
-            SigningKeyChanged(
-                keyID: id, version: version, algorithm: "ES256", publicKey: publicKey,
-                validFrom: from.addingTimeInterval(-KeySchedule.clockDifference), validUntil: until, ended: ended)
+            """
+        ) { row in
+            try SigningKeyChanged(
+                keyID: row["id"], version: row["version"], algorithm: "ES256", publicKey: row["public_key"],
+                validFrom: row["signs_from", as: Date.self].addingTimeInterval(-KeySchedule.clockDifference), validUntil: row["valid_until"],
+                ended: row["ended"])
         }
     }
 }

@@ -66,13 +66,15 @@ struct TakeRole: Sendable {
     /// - Returns: whose role it was.
     /// - Throws: ``AppointmentRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> UUID {
-        let found = try transaction.first(
+        let found = try transaction.record(
             """
             select r.person_id, r.school_id, r.role, c.grade, c.letter from role_held r left join class c on c.id = r.class_id
             where r.id = \(roleID) and not r.ended
-            """,
-            as: UUID.self, UUID.self, String.self, Int?.self, String?.self)
-        guard let (personID, school, text, grade, letter) = found, let role = Role(rawValue: text) else {
+            """
+        ) { row in
+            try (row["person_id", as: UUID.self], row["school_id", as: UUID.self], row["role", as: String.self], row.optionalClassName())
+        }
+        guard let (personID, school, text, className) = found, let role = Role(rawValue: text) else {
             throw AppointmentRefused.nobody
         }
         if let refused = try Appointment.of(by, at: school, about: personID, in: transaction).refusal(of: role) { throw refused }
@@ -90,7 +92,7 @@ struct TakeRole: Sendable {
             guard isKept == true else { throw AppointmentRefused.lastOne }
         }
         var detail = ["role": role.rawValue]
-        if let grade, let letter { detail["class"] = ClassName(grade: grade, letter: letter).description }
+        if let className { detail["class"] = className.description }
         try Audit.note(.roleTaken, by: by, about: personID, school: school, detail: detail, at: now, in: transaction)
         try Appointment.publish(personID, to: outbox, in: transaction)
         return personID

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A school begins: with one person, who brings everybody else in the browser.
+/// Founds a school with its first person, who enters everybody else in the browser.
 ///
 /// He is curator, who keeps people and lists, and operator, who may name a director: nobody else is there yet who could.
 struct FoundSchool: Sendable {

@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 import Service
+import Web
 
 /// `identity found-school --name "Школа № 5" --curator "Савина Инна Петровна"`
 struct FoundSchoolCommand: AsyncParsableCommand {
@@ -46,11 +47,11 @@ struct FoundSchoolCommand: AsyncParsableCommand {
             invitations.only = [id]
             print("\(found.name) (\(found.code))")
             guard let issued = try await invitations.run(parts.database, HashingBench()).first else {
-                print("\(found.curator.full) has registered: \(parts.publicAddress)/identity/sign-in")
+                print("\(found.curator.full) has registered: " + parts.publicAddress + "/identity/sign-in")
                 return
             }
             print("\(found.curator.full) comes in by the code \(issued.code.text):")
-            print("\(parts.publicAddress)/identity/registration?code=\(issued.code.text)")
+            print(parts.publicAddress + Routes.address("/identity/registration", query: ["code": issued.code.text]))
         }
     }
 }

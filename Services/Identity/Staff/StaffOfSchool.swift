@@ -20,25 +20,21 @@ struct HeldRole: Sendable, Equatable {
     }
 
     /// Whose roles they are, with each role of a school.
-    fileprivate static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [(UUID, HeldRole)] {
-        try transaction.rows(
+    fileprivate static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [(person: UUID, role: HeldRole)] {
+        try transaction.records(
             """
-            select r.person_id, r.id, s.id, s.name, r.role, c.grade, c.letter, r.subject, r.source = 'appointment'
+            select r.person_id, r.id, r.school_id, s.name as school_name, r.role, c.grade, c.letter, r.subject,
+                r.source = 'appointment' as is_appointed
             from role_held r join school s on s.id = r.school_id left join class c on c.id = r.class_id
             where not r.ended and \(condition) order by s.name, s.id, r.role, c.grade, c.letter, r.id
-            """,
-            as: UUID.self, UUID.self, UUID.self, String.self, String.self, Int?.self, String?.self, String?.self, Bool.self
-        ).compactMap { row in
-            Role(rawValue: row.4).map { role in
-                (
-                    row.0,
-                    HeldRole(
-                        id: row.1, schoolID: row.2, schoolName: row.3, role: role,
-                        className: row.5.flatMap { grade in row.6.map { ClassName(grade: grade, letter: $0) } }, subject: row.7,
-                        isAppointed: row.8)
-                )
-            }
-        }
+            """
+        ) { row -> (person: UUID, role: HeldRole)? in
+            guard let role = try Role(rawValue: row["role"]) else { return nil }
+            let held = try HeldRole(
+                id: row["id"], schoolID: row["school_id"], schoolName: row["school_name"], role: role, className: row.optionalClassName(),
+                subject: row["subject"], isAppointed: row["is_appointed"])
+            return (try row["person_id", as: UUID.self], held)
+        }.compactMap(\.self)
     }
 }
 
@@ -51,21 +47,21 @@ struct StaffMember: Sendable, Equatable {
     let hasSecondFactor: Bool
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> [StaffMember] {
-        let roles = Dictionary(grouping: try HeldRole.rows("r.school_id = \(school)", in: transaction), by: \.0)
-        return try transaction.rows(
+        let roles = Dictionary(grouping: try HeldRole.rows("r.school_id = \(school)", in: transaction), by: \.person)
+        return try transaction.records(
             """
-            select p.id, p.surname, p.given_name, p.patronymic, exists (select from login l where l.person_id = p.id),
-                exists (select from second_factor f where f.person_id = p.id and f.confirmed_at is not null)
+            select p.id, p.surname, p.given_name, p.patronymic, exists (select from login l where l.person_id = p.id) as is_registered,
+                exists (select from second_factor f where f.person_id = p.id and f.confirmed_at is not null) as has_second_factor
             from person p
             where not p.ended
               and exists (select from role_held r where r.person_id = p.id and r.school_id = \(school) and not r.ended)
             order by p.search_name, p.id
-            """,
-            as: UUID.self, String.self, String.self, String?.self, Bool.self, Bool.self
-        ).map { row in
-            StaffMember(
-                id: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3),
-                roles: (roles[row.0] ?? []).map(\.1), isRegistered: row.4, hasSecondFactor: row.5)
+            """
+        ) { row in
+            let id: UUID = try row["id"]
+            return try StaffMember(
+                id: id, name: row.name(), roles: (roles[id] ?? []).map(\.role), isRegistered: row["is_registered"],
+                hasSecondFactor: row["has_second_factor"])
         }
     }
 }

@@ -56,7 +56,7 @@ struct StaffPage: Page {
                         roles: member.roles.map { visit.role($0) }.joined(separator: "; "),
                         state: member.isRegistered ? missing ? visit.tr("no second step yet") : nil : visit.tr("not registered"))
                 },
-                appoint: "/identity/schools/\(rules.id.text)/appointment",
+                appoint: Routes.address("/identity/schools/{school}/appointment", rules.id),
                 number: .text(
                     "number", visit.tr("Number in the lists"), value: typed?.number ?? "",
                     hint: visit.tr("Somebody who already works at another school, or a parent who begins here."),
@@ -129,7 +129,7 @@ struct RolesPage: Page {
                             ? Confirmation(
                                 id: "take-\(role.id.text)", button: visit.tr("Take away"), heading: what,
                                 sentence: visit.tr("What the role opens is closed at once; the next import of the lists does not give it back."),
-                                action: "/identity/roles/\(role.id.text)/end", decision: visit.tr("Take the role away")) : nil)
+                                action: Routes.address("/identity/roles/{role}/end", role.id), decision: visit.tr("Take the role away")) : nil)
                 })
         }
         hasNone = all.isEmpty

@@ -38,7 +38,7 @@ struct StaffRoutes: Sendable {
                 school: try visit.uuid("school"), needsSecondFactor: form["second_factor"] == "yes",
                 allowsPasswordSigns: form["password_signs"] == "yes", by: visit.viewer.personID, now: visit.now)
             try await cabinet.database.transaction { try command.run(in: $0) }
-            return .seeOther("/identity/schools/\(command.school.text)/rules?done=yes")
+            return .seeOther(Routes.address("/identity/schools/{school}/rules", command.school, query: ["done": "yes"]))
         }
     }
 
@@ -91,7 +91,7 @@ struct StaffRoutes: Sendable {
         } catch let refused as AppointmentRefused {
             return try await again(refused == .notYours ? "school" : refused.field == "number" ? "role" : refused.field, visit.tr(refused.text))
         }
-        return .seeOther("/identity/people/\(id.text)/roles")
+        return .seeOther(Routes.address("/identity/people/{person}/roles", id))
     }
 
     private func take(_ visit: Visit) async throws -> Answer {
@@ -99,7 +99,7 @@ struct StaffRoutes: Sendable {
         let outbox = cabinet.outbox
         do {
             let person = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
-            return .seeOther("/identity/people/\(person.text)/roles")
+            return .seeOther(Routes.address("/identity/people/{person}/roles", person))
         } catch AppointmentRefused.nobody {
             throw Problem.notFound
         } catch let refused as AppointmentRefused {
@@ -130,7 +130,7 @@ struct StaffRoutes: Sendable {
                 ).run(in: transaction, outbox)
                 return found
             }
-            return .seeOther("/identity/people/\(person.text)/roles")
+            return .seeOther(Routes.address("/identity/people/{person}/roles", person))
         } catch let refused as AppointmentRefused {
             return try await again(refused.field, visit.tr(refused.text))
         }

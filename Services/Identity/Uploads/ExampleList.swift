@@ -8,6 +8,14 @@ import Web
 enum ExampleList {
     static let kinds: [RosterKind] = [.pupils, .guardians, .staff]
 
+    static func address(of kind: RosterKind, at school: UUID) -> String {
+        switch kind {
+        case .guardians: Routes.address("/identity/schools/{school}/list-examples/guardians", school)
+        case .staff: Routes.address("/identity/schools/{school}/list-examples/staff", school)
+        default: Routes.address("/identity/schools/{school}/list-examples/pupils", school)
+        }
+    }
+
     static func sheet(_ kind: RosterKind, _ visit: Visit) -> Spreadsheet {
         let columns: [(title: String, example: String)] =
             switch kind {

@@ -8,7 +8,7 @@ import Spreadsheet
 import Tables
 import Web
 
-/// Whole lists of people, brought in the browser: dropped, looked at, loaded; what did not fit comes back as a file.
+/// The routes that upload, preview and load lists of people. Refused rows come back as a file.
 struct ListRoutes: Sendable {
     let cabinet: Cabinet
     let pages: Pages
@@ -18,17 +18,17 @@ struct ListRoutes: Sendable {
         book.page("/identity/schools/{school}/lists", .managePeople, about: school) { try await newPage($0) }
         book.form(
             "/identity/schools/{school}/lists", .managePeople, about: school, most: 10 << 20, inputs: UploadInputs.file,
-            again: { try await newPage($0, wrong: $1) }
+            again: { try await newPage($0, errors: $1) }
         ) { try await bring($0) }
         book.page("/identity/schools/{school}/lists/{upload}", .managePeople, about: school) { try await page($0) }
         book.form(
             "/identity/schools/{school}/lists/{upload}", .managePeople, about: school, inputs: UploadInputs.loading,
-            again: { try await page($0, wrong: $1) }
+            again: { try await page($0, errors: $1) }
         ) { try await take($0) }
         let list = "/identity/schools/{school}/lists/{upload}"
         book.page(list + "/columns", .managePeople, about: school, inputs: ColumnQuestion.inputs.kind) { try await columns($0) }
         book.form(
-            list + "/columns", .managePeople, about: school, inputs: ColumnQuestion.inputs, again: { try await columns($0, wrong: $1) }
+            list + "/columns", .managePeople, about: school, inputs: ColumnQuestion.inputs, again: { try await columns($0, errors: $1) }
         ) { try await name($0) }
         book.live(list + "/loading", .managePeople, about: school) { visit in
             let (_, upload) = try await upload(visit)
@@ -46,14 +46,14 @@ struct ListRoutes: Sendable {
         .bytes(content, type: Spreadsheet.type).with(.contentDisposition, "attachment; filename=\"\(name).xlsx\"")
     }
 
-    private func newPage(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> ListsPage {
+    private func newPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ListsPage {
         let id = try visit.uuid("school")
         let name = try await cabinet.database.read { try $0.first("select name from school where id = \(id)", as: String.self) }
         guard let name else { throw Problem.notFound }
-        return ListsPage(visit, school: (id, name), wrong: wrong)
+        return ListsPage(visit, school: (id, name), errors: errors)
     }
 
-    /// A list is read at once, so that one that is none is refused beside its field.
+    /// Stores an upload. It is parsed at once, so that a file that is no list is refused at its field.
     private func bring(_ visit: Visit) async throws -> Answer {
         let input = UploadInputs.file
         let file = try await visit.formReader().read(input)
@@ -72,26 +72,27 @@ struct ListRoutes: Sendable {
             throw FieldErrors(input, visit.tr("Below the names of the columns there is nothing."))
         }
         let id = try await cabinet.database.transaction { try ListUpload.keep(file, at: school, by: viewer, now: now, in: $0) }
-        return .seeOther("/identity/schools/\(school.text)/lists/\(id.text)" + (roster == nil ? "/columns" : ""))
+        if roster == nil { return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}/columns", school, id)) }
+        return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}", school, id))
     }
 
     private static func question(_ school: UUID, _ names: ColumnNames) -> ColumnQuestion {
         ColumnQuestion(school: school, kinds: ListUpload.kinds.map { .init($0.table, $0.title) }, names: names)
     }
 
-    private func columns(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
+    private func columns(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
         let (school, upload) = try await upload(visit)
         let names = try await cabinet.database.read { try ColumnNames.of(school.id, in: $0) }
-        let place = "/identity/schools/\(school.id.text)/lists"
         return try await Self.question(school.id, names).page(
-            visit, about: try await upload.file(), at: "\(place)/\(upload.id.text)", another: place, section: "people", wrong: wrong)
+            visit, about: try await upload.file(), at: Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id),
+            another: Routes.address("/identity/schools/{school}/lists", school.id), section: "people", wrong: errors)
     }
 
     private func name(_ visit: Visit) async throws -> Answer {
         let (school, upload) = try await upload(visit)
         let names = try await cabinet.database.read { try ColumnNames.of(school.id, in: $0) }
         try await Self.question(school.id, names).take(visit, about: try await upload.file(), cabinet.database)
-        return .seeOther("/identity/schools/\(school.id.text)/lists/\(upload.id.text)")
+        return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id))
     }
 
     private func upload(_ visit: Visit) async throws -> (school: (id: UUID, name: String), upload: ListUpload) {
@@ -114,7 +115,7 @@ struct ListRoutes: Sendable {
         }
     }
 
-    private func page(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> ListPage {
+    private func page(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ListPage {
         let (school, upload, roster) = try await read(visit)
         let (loading, failure) = try await cabinet.database.read { tx in
             (try LoadingNow.of(upload.id, for: visit, in: tx), try LoadingNow.failure(of: upload.id, in: tx))
@@ -126,7 +127,7 @@ struct ListRoutes: Sendable {
         }
         return ListPage(
             visit, school: school, upload, roster, tried: tried, loading: upload.report == nil ? loading : nil,
-            alarm: upload.report == nil ? failure : nil, form: try await FormRenderer(for: visit, errors: wrong))
+            alarm: upload.report == nil ? failure : nil, form: try await FormRenderer(for: visit, errors: errors))
     }
 
     private func take(_ visit: Visit) async throws -> Answer {
@@ -151,7 +152,7 @@ struct ListRoutes: Sendable {
                     visit.tr("By this list %@ pupils would leave. Write this number, or say that the list is not complete.", count))
             }
         }
-        return .seeOther("/identity/schools/\(school.id.text)/lists/\(upload.id.text)")
+        return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id))
     }
 
     private func refused(_ visit: Visit) async throws -> Answer {

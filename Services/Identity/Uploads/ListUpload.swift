@@ -5,17 +5,17 @@ import Postgres
 import Tables
 import Web
 
-/// A list that somebody has brought on a page of his school.
+/// A list that somebody has uploaded for his school.
 struct ListUpload: Sendable {
     /// How long one is kept: it names people.
     static let life: TimeInterval = 86_400
-    /// What may be brought so. Schools themselves are founded at the server.
+    /// The kinds of list that may be uploaded. Schools themselves are founded at the server.
     static let kinds: [RosterKind] = [.pupils, .guardians, .staff, .classes, .contacts]
 
     let id: UUID
     let fileName: String
     let content: Data
-    /// What became of it; nil as long as it is only looked at.
+    /// The result of loading it; nil while it is only previewed.
     let report: ImportRoster.Report?
 
     static func keep(_ file: FormFile, at school: UUID, by: UUID, now: Date, in transaction: borrowing Transaction) throws -> UUID {
@@ -33,7 +33,7 @@ struct ListUpload: Sendable {
         try transaction.first(
             "select file_name, content, report from list_upload where id = \(id) and school_id = \(school)",
             as: String.self, Data.self, JSON<ImportRoster.Report>?.self
-        ).map { ListUpload(id: id, fileName: $0.0, content: $0.1, report: $0.2?.value) }
+        ).map { name, content, report in ListUpload(id: id, fileName: name, content: content, report: report?.value) }
     }
 
     static func sweep(now: Date, in transaction: borrowing Transaction) throws {

@@ -4,7 +4,7 @@ import Lists
 import Tables
 import Web
 
-/// Where whole lists are brought: one field, and lists to begin with.
+/// The page on which lists of people are uploaded, with example files to download.
 struct ListsPage: Page {
     static let template = "uploads/new"
 
@@ -28,21 +28,25 @@ struct ListsPage: Page {
     let examples: [Example]
     let steps: [Step]
 
-    init(_ visit: Visit, school: (id: UUID, name: String), wrong: FieldErrors) {
+    init(_ visit: Visit, school: (id: UUID, name: String), errors: FieldErrors) {
         title = visit.tr("Load lists")
         self.school = school.name
-        let place = "/identity/schools/\(school.id.text)"
-        action = place + "/lists"
-        file = FormRenderer(for: visit, typed: nil, errors: wrong).field(UploadInputs.file)
-        examples = ExampleList.kinds.map { Example(title: visit.tr($0.title), address: "\(place)/list-examples/\($0.rawValue)") }
-        let timetable = "/journal/schools/\(school.id.text)"
+        action = Routes.address("/identity/schools/{school}/lists", school.id)
+        file = FormRenderer(for: visit, typed: nil, errors: errors).field(UploadInputs.file)
+        examples = ExampleList.kinds.map { Example(title: visit.tr($0.title), address: ExampleList.address(of: $0, at: school.id)) }
         let all: [(section: String, title: String, address: String, note: String)] = [
-            ("substitutions", visit.tr("Terms and bells"), timetable + "/school-year", visit.tr("when one learns, and when lessons begin")),
             (
-                "substitutions", visit.tr("Timetable"), timetable + "/timetable-files",
+                "substitutions", visit.tr("Terms and bells"), Routes.address("/journal/schools/{school}/school-year", school.id),
+                visit.tr("when one learns, and when lessons begin")
+            ),
+            (
+                "substitutions", visit.tr("Timetable"), Routes.address("/journal/schools/{school}/timetable-files", school.id),
                 visit.tr("from the program in which it was made, or a table")
             ),
-            (section, visit.tr("Cards"), "/access/schools/\(school.id.text)/card-lists", visit.tr("whose card opens the door")),
+            (
+                section, visit.tr("Cards"), Routes.address("/access/schools/{school}/card-lists", school.id),
+                visit.tr("whose card opens the door")
+            ),
             (
                 "invitations", visit.tr("Invitations"), "/identity/invitations",
                 visit.tr("codes by which staff and families come in; the menu is the kitchen's own work")
@@ -140,19 +144,18 @@ struct ListPage: Page {
         alarm: String?, form: FormRenderer
     ) {
         let report = upload.report ?? tried?.report ?? ImportRoster.Report()
-        let place = "/identity/schools/\(school.id.text)/lists"
         isDone = upload.report != nil
         title =
             loading != nil
             ? visit.tr("The list is being loaded") : isDone ? visit.tr("The list is loaded") : visit.tr("What the list would do")
         self.school = school.name
         fileName = upload.fileName
-        action = "\(place)/\(upload.id.text)"
-        another = place
+        action = Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id)
+        another = Routes.address("/identity/schools/{school}/lists", school.id)
         self.alarm = alarm
         self.loading = loading
-        liveAddress = action + "/loading"
-        columns = action + "/columns"
+        liveAddress = Routes.address("/identity/schools/{school}/lists/{upload}/loading", school.id, upload.id)
+        columns = Routes.address("/identity/schools/{school}/lists/{upload}/columns", school.id, upload.id)
         kinds = roster.tables.map { table in
             let title = RosterKind(rawValue: table.kind.name).map { visit.tr($0.title) } ?? table.kind.name
             return "\(title): \(visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows"))"
@@ -185,7 +188,7 @@ struct ListPage: Page {
                 ? visit.trn(lines.count, "%d row was not loaded", "%d rows were not loaded")
                 : visit.trn(lines.count, "%d row cannot be loaded", "%d rows cannot be loaded")
         badMore = lines.count > Self.shownLines ? visit.tr("These are the first %@. All of them are in the file.", Self.shownLines) : nil
-        refused = lines.isEmpty ? nil : "\(place)/\(upload.id.text)/refused"
+        refused = lines.isEmpty ? nil : Routes.address("/identity/schools/{school}/lists/{upload}/refused", school.id, upload.id)
         leaving = tried.flatMap { visit.leaving($0, form) }
         let others = lines.count { $0.why.text == WhoIsMeant.otherNumber }
         renumbers =

@@ -14,29 +14,26 @@ struct ListedPerson: Sendable, Equatable {
     let children: [String]
 
     static func read(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID: ListedPerson] {
-        let rows = try transaction.rows(
+        let people = try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, k.grade, k.letter,
-                coalesce((select array_agg(distinct r.role order by r.role) from role_held r where r.person_id = p.id and not r.ended), '{}'),
+                coalesce((select array_agg(distinct r.role order by r.role) from role_held r where r.person_id = p.id and not r.ended), '{}')
+                    as roles,
                 coalesce((select array_agg(c.surname || ' ' || c.given_name order by c.search_name)
-                    from guardianship g join person c on c.id = g.child_id where g.guardian_id = p.id and not g.ended), '{}')
+                    from guardianship g join person c on c.id = g.child_id where g.guardian_id = p.id and not g.ended), '{}') as children
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id where p.id = any(\(ids))
-            """,
-            as: UUID.self, String.self, String.self, String?.self, Day?.self, Int?.self, String?.self, [String].self, [String].self)
-        return Dictionary(
-            rows.map { row in
-                (
-                    row.0,
-                    ListedPerson(
-                        name: PersonName(surname: row.1, given: row.2, patronymic: row.3), birthDate: row.4,
-                        className: row.5.flatMap { grade in row.6.map { ClassName(grade: grade, letter: $0) } },
-                        roles: row.7.compactMap(Role.init(rawValue:)), children: row.8)
-                )
-            }, uniquingKeysWith: { first, _ in first })
+            """
+        ) { row in
+            let person = try ListedPerson(
+                name: row.name(), birthDate: row["birth_on"], className: row.optionalClassName(), roles: row.roles(),
+                children: row["children"])
+            return (try row["id", as: UUID.self], person)
+        }
+        return Dictionary(people, uniquingKeysWith: { first, _ in first })
     }
 }
 
-/// What a list would do: done in a transaction that is taken back.
+/// The preview of a list: imports it in a transaction that is rolled back.
 struct TriedList: Sendable {
     let report: ImportRoster.Report
     let classes: [ClassName]
@@ -82,7 +79,7 @@ struct TriedList: Sendable {
             pupils: found.pupils)
     }
 
-    /// Thrown to take everything back, with what was seen.
+    /// Thrown to roll the transaction back; it carries the preview.
     private struct Found: Error {
         let report: ImportRoster.Report
         let classes: [ClassName]
@@ -94,7 +91,7 @@ struct TriedList: Sendable {
     }
 }
 
-/// A list is taken, as it was looked at, once.
+/// Imports a previewed list, at most once.
 struct TakeList: Sendable {
     let upload: UUID
     let school: UUID
@@ -108,7 +105,7 @@ struct TakeList: Sendable {
         case confirm(Int)
     }
 
-    /// Of how many pupils the school would have to do without a quarter.
+    /// Whether more than a quarter of the school's pupils would leave.
     static func isMany(_ leaving: Int, of pupils: Int) -> Bool { leaving * 4 > pupils }
 
     /// - Parameter counted: told how many people are done.

@@ -20,24 +20,24 @@ struct ClassAndStaffRoutes: Sendable {
         book.page("/identity/schools/{school}/classes", .managePeople, about: school) { try await classesPage($0) }
         book.form(
             "/identity/schools/{school}/classes", .managePeople, about: school, inputs: Self.newClass,
-            again: { try await classesPage($0, wrong: $1) }
+            again: { try await classesPage($0, errors: $1) }
         ) { try await openClass($0) }
         book.post("/identity/classes/{class}/end", .managePeople, about: .schoolClass(parameter: "class")) { try await closeClass($0) }
         book.page("/identity/schools/{school}/staff/new", .administer, about: school) { try await staffPage($0) }
         book.form(
             "/identity/schools/{school}/staff/new", .administer, about: school, inputs: Self.staff,
-            again: { try await staffPage($0, wrong: $1) }
+            again: { try await staffPage($0, errors: $1) }
         ) { try await enterStaff($0) }
     }
 
-    private func classesPage(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> ClassesPage {
+    private func classesPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ClassesPage {
         let id = try visit.uuid("school")
         let found = try await cabinet.database.read { transaction -> (String, [ListedClass])? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
             return (school, try ListedClass.of(id, in: transaction))
         }
         guard let (school, classes) = found else { throw Problem.notFound }
-        return ClassesPage(visit, school: (id, school), classes, form: try await FormRenderer(for: visit, errors: wrong))
+        return ClassesPage(visit, school: (id, school), classes, form: try await FormRenderer(for: visit, errors: errors))
     }
 
     private func openClass(_ visit: Visit) async throws -> Answer {
@@ -49,7 +49,7 @@ struct ClassAndStaffRoutes: Sendable {
         } catch let refused as EntryRefused {
             throw FieldErrors(refused, visit)
         }
-        return .seeOther("/identity/schools/\(command.schoolID.text)/classes")
+        return .seeOther(Routes.address("/identity/schools/{school}/classes", command.schoolID))
     }
 
     private func closeClass(_ visit: Visit) async throws -> Answer {
@@ -62,7 +62,7 @@ struct ClassAndStaffRoutes: Sendable {
                 try CloseClass(schoolID: school, classID: id, by: viewer, now: now).run(in: transaction, outbox)
                 return school
             }
-            return .seeOther("/identity/schools/\(school.text)/classes")
+            return .seeOther(Routes.address("/identity/schools/{school}/classes", school))
         } catch EntryRefused.noSuchClass {
             throw Problem.notFound
         } catch let refused as EntryRefused {
@@ -70,9 +70,9 @@ struct ClassAndStaffRoutes: Sendable {
         }
     }
 
-    private func staffPage(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> StaffEntryPage {
+    private func staffPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> StaffEntryPage {
         let (id, viewer) = (try visit.uuid("school"), visit.viewer.personID)
-        let form = try await FormRenderer.trimming(for: visit, errors: wrong)
+        let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let name = form.name(askedAbout: Self.staff.namesake)
         let found = try await cabinet.database.read { transaction -> (String, [Role], [ListedClass], [Namesake])? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
@@ -106,7 +106,7 @@ struct ClassAndStaffRoutes: Sendable {
         let outbox = cabinet.outbox
         do {
             let id = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
-            return .seeOther("/identity/people/\(id.text)/roles")
+            return .seeOther(Routes.address("/identity/people/{person}/roles", id))
         } catch let refused as EntryRefused {
             throw FieldErrors(refused, visit)
         } catch let refused as AppointmentRefused {

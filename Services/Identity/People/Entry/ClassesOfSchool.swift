@@ -14,20 +14,20 @@ struct ListedClass: Sendable, Equatable {
     let isIdle: Bool
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> [ListedClass] {
-        try transaction.rows(
+        try transaction.records(
             """
-            select c.id, c.grade, c.letter, (select count(*) from pupil u where u.class_id = c.id and not u.ended),
+            select c.id, c.grade, c.letter, (select count(*) from pupil u where u.class_id = c.id and not u.ended) as pupils,
                 coalesce((select array_agg(p.surname || ' ' || p.given_name || coalesce(' ' || p.patronymic, '') order by p.search_name)
                     from role_held r join person p on p.id = r.person_id
-                    where r.class_id = c.id and r.role = 'classTeacher' and not r.ended and not p.ended), '{}'),
+                    where r.class_id = c.id and r.role = 'classTeacher' and not r.ended and not p.ended), '{}') as teachers,
                 not exists (select from role_held r where r.class_id = c.id and not r.ended)
-                    and not exists (select from transfer t where t.to_class_id = c.id and t.state = 'asked')
+                    and not exists (select from transfer t where t.to_class_id = c.id and t.state = 'asked') as is_free
             from class c where c.school_id = \(school) and not c.ended
-            """, as: UUID.self, Int.self, String.self, Int64.self, [String].self, Bool.self
-        ).map { id, grade, letter, pupils, teachers, isFree in
-            ListedClass(
-                id: id, name: ClassName(grade: grade, letter: letter), pupils: Int(pupils), teachers: teachers,
-                isIdle: isFree && pupils == 0)
+            """
+        ) { row in
+            let (pupils, isFree) = try (row["pupils", as: Int.self], row["is_free", as: Bool.self])
+            return try ListedClass(
+                id: row["id"], name: row.className(), pupils: pupils, teachers: row["teachers"], isIdle: isFree && pupils == 0)
         }.sorted { $0.name < $1.name }
     }
 }
@@ -44,7 +44,7 @@ struct OpenClass: Sendable {
         case known
     }
 
-    /// Without a word to anybody: whoever calls it publishes.
+    /// Publishes no event: the caller does.
     ///
     /// - Throws: ``EntryRefused/gradeUnknown``.
     func run(in transaction: borrowing Transaction) throws -> Outcome {

@@ -28,13 +28,13 @@ struct ClassesPage: Page {
     init(_ visit: Visit, school: (id: UUID, name: String), _ found: [ListedClass], form: FormRenderer) {
         title = visit.tr("Classes")
         self.school = school.name
-        action = "/identity/schools/\(school.id.text)/classes"
+        action = Routes.address("/identity/schools/{school}/classes", school.id)
         classes = found.map { item in
             SchoolClass(
                 id: item.id, name: item.name.description, pupils: visit.trn(item.pupils, "%d pupil", "%d pupils"),
                 teachers: item.teachers.isEmpty ? nil : item.teachers.joined(separator: ", "),
-                people: "/identity/people?q=\(item.name.compact.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")",
-                add: "/identity/schools/\(school.id.text)/pupils/new?class=\(item.id.text)", mayClose: item.isIdle)
+                people: Routes.address("/identity/people", query: ["q": item.name.compact]),
+                add: Routes.address("/identity/schools/{school}/pupils/new", school.id, query: ["class": item.id]), mayClose: item.isIdle)
         }
         isEmpty = found.isEmpty
         empty = .empty(visit.tr("No classes yet"), visit.tr("Open the first one below, or load the school's lists."))
@@ -77,7 +77,7 @@ struct LeaversPage: Page {
             return Person(
                 id: leaver.id, name: leaver.name.listed,
                 what: [leaver.className?.description, left].compactMap(\.self).joined(separator: ", "),
-                action: "/identity/schools/\(school.id.text)/leavers/\(leaver.id.text)/return")
+                action: Routes.address("/identity/schools/{school}/leavers/{person}/return", school.id, leaver.id))
         }
         isEmpty = leavers.isEmpty
         empty = .empty(visit.tr("Nobody has left"), visit.tr("Pupils who leave the school are listed here, and can be taken back."))

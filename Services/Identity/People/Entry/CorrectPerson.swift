@@ -20,18 +20,20 @@ struct CorrectPerson: Sendable {
     let by: UUID
     let now: Date
 
-    /// - Returns: whether anything is another now.
+    /// - Returns: whether anything has changed.
     /// - Throws: ``EntryRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
-        let known = try transaction.first(
-            "select surname, given_name, patronymic, gender, birth_on, roster_number from person where id = \(personID) and not ended for update",
-            as: String.self, String.self, String?.self, String.self, Day?.self, String?.self)
-        guard let known else { throw EntryRefused.notOfThisSchool }
-        var detail: [String: String] = [:]
-        if PersonName(surname: known.0, given: known.1, patronymic: known.2) != name { detail["name"] = "corrected" }
-        if known.3 != gender.rawValue { detail["gender"] = "corrected" }
-        if let birthDate, birthDate != known.4 { detail["birth date"] = "corrected" }
-        if let number, number != known.5 { detail["number"] = "corrected" }
+        let differences = try transaction.record(
+            "select surname, given_name, patronymic, gender, birth_on, roster_number from person where id = \(personID) and not ended for update"
+        ) { row in
+            var detail: [String: String] = [:]
+            if try row.name() != name { detail["name"] = "corrected" }
+            if try row["gender", as: String.self] != gender.rawValue { detail["gender"] = "corrected" }
+            if let birthDate, try birthDate != row["birth_on", as: Day?.self] { detail["birth date"] = "corrected" }
+            if let number, try number != row["roster_number", as: String?.self] { detail["number"] = "corrected" }
+            return detail
+        }
+        guard var detail = differences else { throw EntryRefused.notOfThisSchool }
         if !detail.isEmpty {
             try transaction.execute(
                 """
@@ -77,7 +79,7 @@ struct CorrectPerson: Sendable {
         return ClassName(grade: grade, letter: letter).description
     }
 
-    /// A pupil's place is said with his number.
+    /// `PupilChanged` carries the number, so a new number needs a new version of it.
     private func repeatPlace(in transaction: borrowing Transaction) throws -> [UUID] {
         try transaction.rows("update pupil set version = version + 1 where person_id = \(personID) returning person_id", as: UUID.self)
     }

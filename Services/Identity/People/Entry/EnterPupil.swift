@@ -17,7 +17,7 @@ struct EnterPupil: Sendable {
     let by: UUID
     let now: Date
 
-    /// - Returns: who it is.
+    /// - Returns: the pupil's identifier.
     /// - Throws: ``EntryRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> UUID {
         let place = try transaction.first(

@@ -24,7 +24,7 @@ struct EnterStaff: Sendable {
     let by: UUID
     let now: Date
 
-    /// - Returns: who it is.
+    /// - Returns: the person's identifier.
     /// - Throws: ``EntryRefused`` or ``AppointmentRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> UUID {
         let id = try returning(in: transaction) ?? enter(in: transaction, outbox)

@@ -22,11 +22,11 @@ struct EntryRoutes: Sendable {
         let (newPupil, data) = ("/identity/schools/{school}/pupils/new", "/identity/people/{person}/data")
         book.page(newPupil, .managePeople, about: school, inputs: Self.pupil.schoolClass.and(Self.added)) { try await pupilPage($0) }
         book.form(
-            newPupil, .managePeople, about: school, inputs: Self.pupil, again: { try await pupilPage($0, wrong: $1) }
+            newPupil, .managePeople, about: school, inputs: Self.pupil, again: { try await pupilPage($0, errors: $1) }
         ) { try await enterPupil($0) }
         book.page(data, .managePeople, about: PeopleRoutes.person, inputs: Self.done) { try await dataPage($0) }
         book.form(
-            data, .managePeople, about: PeopleRoutes.person, inputs: Self.correction, again: { try await dataPage($0, wrong: $1) }
+            data, .managePeople, about: PeopleRoutes.person, inputs: Self.correction, again: { try await dataPage($0, errors: $1) }
         ) { try await correct($0) }
         book.post("/identity/people/{person}/leaving", .managePeople, about: PeopleRoutes.person) { visit in
             let command = DismissPupil(personID: try visit.uuid("person"), by: visit.viewer.personID, now: visit.now)
@@ -36,7 +36,7 @@ struct EntryRoutes: Sendable {
                 return try transaction.first("select school_id from pupil where person_id = \(command.personID)", as: UUID.self)
             }
             guard let school else { throw Problem.notFound }
-            return .seeOther("/identity/schools/\(school.text)/leavers")
+            return .seeOther(Routes.address("/identity/schools/{school}/leavers", school))
         }
         book.page("/identity/schools/{school}/leavers", .managePeople, about: school) { try await leaversPage($0) }
         book.post("/identity/schools/{school}/leavers/{person}/return", .managePeople, about: school) { try await takeBack($0) }
@@ -44,9 +44,9 @@ struct EntryRoutes: Sendable {
 
     // MARK: Pupils
 
-    private func pupilPage(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> PupilEntryPage {
+    private func pupilPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> PupilEntryPage {
         let (id, added) = (try visit.uuid("school"), visit.query(Self.added))
-        let form = try await FormRenderer.trimming(for: visit, errors: wrong)
+        let form = try await FormRenderer.trimming(for: visit, errors: errors)
         let name = form.name(askedAbout: Self.pupil.namesake)
         typealias Added = (id: UUID, name: PersonName, classID: UUID, className: ClassName)
         let found = try await cabinet.database.read { transaction -> (String, [ListedClass], [Namesake], Added?)? in
@@ -60,8 +60,10 @@ struct EntryRoutes: Sendable {
                     select p.surname, p.given_name, u.class_id from pupil u join person p on p.id = u.person_id
                     where u.person_id = \(person) and u.school_id = \(id) and not u.ended and u.class_id is not null
                     """, as: String.self, String.self, UUID.self
-                ).flatMap { row in
-                    classes.first { $0.id == row.2 }.map { (person, PersonName(surname: row.0, given: row.1), row.2, $0.name) as Added }
+                ).flatMap { surname, given, classID in
+                    classes.first { $0.id == classID }.map {
+                        (person, PersonName(surname: surname, given: given), classID, $0.name) as Added
+                    }
                 }
             }
             return (school, classes, namesakes, last)
@@ -82,12 +84,12 @@ struct EntryRoutes: Sendable {
             schoolID: try visit.uuid("school"), classID: classID, name: name, gender: gender, birthDate: birthDate, number: number,
             namesake: Namesake.Answer(reader[inputs.namesake]), by: visit.viewer.personID, now: visit.now)
         let id = try await take(visit) { try command.run(in: $0, $1) }
-        return .seeOther("/identity/schools/\(command.schoolID.text)/pupils/new?class=\(classID.text)&added=\(id.text)")
+        return .seeOther(Routes.address("/identity/schools/{school}/pupils/new", command.schoolID, query: ["class": classID, "added": id]))
     }
 
     // MARK: Somebody who is known
 
-    private func dataPage(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> PersonDataPage {
+    private func dataPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> PersonDataPage {
         let id = try visit.uuid("person")
         let found = try await cabinet.database.read { transaction -> (PersonCard, String, [ListedClass])? in
             guard let card = try PersonCard.read(id, in: transaction),
@@ -98,7 +100,7 @@ struct EntryRoutes: Sendable {
             return (card, gender, try school.map { try ListedClass.of($0, in: transaction) } ?? [])
         }
         guard let (card, gender, classes) = found else { throw Problem.notFound }
-        let form = try await FormRenderer.trimming(for: visit, errors: wrong)
+        let form = try await FormRenderer.trimming(for: visit, errors: errors)
         return PersonDataPage(visit, card, gender: Gender(rawValue: gender) ?? .female, classes: classes, form: form)
     }
 
@@ -113,7 +115,7 @@ struct EntryRoutes: Sendable {
             personID: try visit.uuid("person"), name: name, gender: gender, birthDate: birthDate, classID: reader[inputs.schoolClass],
             number: number, by: visit.viewer.personID, now: visit.now)
         _ = try await take(visit) { try command.run(in: $0, $1) }
-        return .seeOther("/identity/people/\(command.personID.text)/data?done=yes")
+        return .seeOther(Routes.address("/identity/people/{person}/data", command.personID, query: ["done": "yes"]))
     }
 
     // MARK: Who has left
@@ -122,17 +124,17 @@ struct EntryRoutes: Sendable {
         let id = try visit.uuid("school")
         let found = try await cabinet.database.read { transaction -> (String, [LeaversPage.Leaver])? in
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
-            let leavers = try transaction.rows(
+            let leavers = try transaction.records(
                 """
                 select p.id, p.surname, p.given_name, c.grade, c.letter, p.ended_at
                 from pupil u join person p on p.id = u.person_id left join class c on c.id = u.class_id
                 where u.school_id = \(id) and u.ended and p.roster_number is not null
                 order by p.ended_at desc nulls last, p.search_name, p.id limit 300
-                """, as: UUID.self, String.self, String.self, Int?.self, String?.self, Date?.self
-            ).map { row in
-                LeaversPage.Leaver(
-                    id: row.0, name: PersonName(surname: row.1, given: row.2),
-                    className: row.3.flatMap { grade in row.4.map { ClassName(grade: grade, letter: $0) } }, leftAt: row.5)
+                """
+            ) { row in
+                try LeaversPage.Leaver(
+                    id: row["id"], name: PersonName(surname: row["surname"], given: row["given_name"]), className: row.optionalClassName(),
+                    leftAt: row["ended_at"])
             }
             return (school, leavers)
         }
@@ -146,7 +148,7 @@ struct EntryRoutes: Sendable {
         let outbox = cabinet.outbox
         do {
             try await cabinet.database.transaction { try command.run(in: $0, outbox) }
-            return .seeOther("/identity/people/\(command.personID.text)")
+            return .seeOther(Routes.address("/identity/people/{person}", command.personID))
         } catch EntryRefused.noSuchClass {
             let words = visit.tr("The class is closed. Enter the pupil anew and choose another: the account comes back with him.")
             return .page(try await leaversPage(visit, refusal: words), .conflict)

@@ -31,25 +31,21 @@ struct Namesake: Sendable, Equatable {
     /// Pupils of the school, or people with a role there, who have this surname and name, whatever their patronymic.
     static func find(_ name: PersonName, kind: String, at school: UUID, in transaction: borrowing Transaction) throws -> [Namesake] {
         let key = "\(name.surname) \(name.given)"
-        return try transaction.rows(
+        let (whole, beginning) = (SQL.folded("\(key)::text"), SQL.folded("\(FindPeople.literal(key) + " %")::text"))
+        return try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, k.grade, k.letter,
                    p.ended or u.person_id is null
                        and not exists (select from role_held r where r.person_id = p.id and r.school_id = \(school) and not r.ended) as gone
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
             where p.kind = \(kind) and p.merged_into is null
-              and (p.search_name = \(Self.searched(key)) or p.search_name like \(Self.searched(FindPeople.literal(key) + " %")))
+              and (p.search_name = \(whole) or p.search_name like \(beginning))
               and (u.school_id = \(school) or exists (select from role_held r where r.person_id = p.id and r.school_id = \(school)))
             order by gone, p.search_name, p.id limit 12
-            """,
-            as: UUID.self, String.self, String.self, String?.self, Day?.self, Int?.self, String?.self, Bool.self
-        ).map { row in
-            Namesake(
-                id: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3), birthDate: row.4,
-                className: row.5.flatMap { grade in row.6.map { ClassName(grade: grade, letter: $0) } }, hasLeft: row.7)
+            """
+        ) { row in
+            try Namesake(
+                id: row["id"], name: row.name(), birthDate: row["birth_on"], className: row.optionalClassName(), hasLeft: row["gone"])
         }
     }
-
-    /// As `person.search_name` writes names.
-    private static func searched(_ text: String) -> SQL { "translate(lower(\(text)::text collate \"und-x-icu\"), 'ё', 'е')" }
 }

@@ -18,7 +18,9 @@ struct NamesakeQuestion: Encodable, Sendable {
     let candidates: [Candidate]
 
     /// Nil when nothing is asked.
-    init?(_ visit: Visit, _ question: String?, _ found: [Namesake], page: String) {
+    ///
+    /// - Parameter page: the address that a namesake's link leads to.
+    init?(_ visit: Visit, _ question: String?, _ found: [Namesake], page: (UUID) -> String) {
         guard let question, !found.isEmpty else { return nil }
         wrong = question
         candidates = found.map { person in
@@ -28,7 +30,7 @@ struct NamesakeQuestion: Encodable, Sendable {
             ]
             return Candidate(
                 id: person.id, name: person.name.full, what: parts.compactMap(\.self).joined(separator: ", "), mayReturn: person.hasLeft,
-                address: person.hasLeft ? nil : "/identity/people/\(person.id.text)\(page)")
+                address: person.hasLeft ? nil : page(person.id))
         }
     }
 }
@@ -37,7 +39,7 @@ struct NamesakeQuestion: Encodable, Sendable {
 struct PupilEntryPage: Page {
     static let template = "entry/pupil"
 
-    /// Whom the form before this one has brought.
+    /// The pupil who was entered just before.
     struct Done: Encodable, Sendable {
         let sentence: String
         let person: String
@@ -63,16 +65,19 @@ struct PupilEntryPage: Page {
     ) {
         title = visit.tr("New pupil")
         self.school = school.name
-        action = "/identity/schools/\(school.id.text)/pupils/new"
-        self.classes = "/identity/schools/\(school.id.text)/classes"
+        action = Routes.address("/identity/schools/{school}/pupils/new", school.id)
+        self.classes = Routes.address("/identity/schools/{school}/classes", school.id)
         hasClasses = !classes.isEmpty
         done = added.map { person in
             Done(
                 sentence: visit.tr("%@ is in %@ now.", person.name.listed, person.className.description),
-                person: "/identity/people/\(person.id.text)", invitations: "/identity/classes/\(person.classID.text)/invitations")
+                person: Routes.address("/identity/people/{person}", person.id),
+                invitations: Routes.address("/identity/classes/{class}/invitations", person.classID))
         }
         let inputs = EntryRoutes.pupil
-        self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes, page: "")
+        self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes) {
+            Routes.address("/identity/people/{person}", $0)
+        }
         classField = form.field(
             inputs.schoolClass, visit.query(inputs.schoolClass), among: classes.map { (value: $0.id, title: $0.name.description) })
         birth = form.field(inputs.birth)
@@ -118,6 +123,6 @@ struct PersonDataPage: Page {
                 id: "leaving", button: visit.tr("Has left the school"), heading: visit.tr("%@ leaves the school", card.name.listed),
                 sentence: visit.tr(
                     "The pupil signs in no more and is in no list from today on. The family goes on reading what was and can take back what is left on the account."
-                ), action: "/identity/people/\(card.id.text)/leaving", decision: visit.tr("Leaves the school")) : nil
+                ), action: Routes.address("/identity/people/{person}/leaving", card.id), decision: visit.tr("Leaves the school")) : nil
     }
 }

@@ -34,7 +34,7 @@ struct PupilsLeave: Sendable {
     }
 }
 
-/// One pupil leaves, by a word on his page.
+/// Dismisses one pupil from his page.
 struct DismissPupil: Sendable {
     let personID: UUID
     let by: UUID

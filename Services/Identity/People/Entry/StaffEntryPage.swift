@@ -32,7 +32,7 @@ struct StaffEntryPage: Page {
     ) {
         title = visit.tr("New member of staff")
         self.school = school.name
-        action = "/identity/schools/\(school.id.text)/staff/new"
+        action = Routes.address("/identity/schools/{school}/staff/new", school.id)
         let inputs = ClassAndStaffRoutes.staff
         person = PersonFields(form, numberHint: visit.tr("May stay empty: the next list of the school brings it."))
         phone = form.field(inputs.phone)
@@ -42,6 +42,8 @@ struct StaffEntryPage: Page {
         rolesWrong = form.errors[inputs.roles]
         classField = form.field(inputs.className, among: classes.map { (value: $0.name.compact, title: $0.name.description) }, blank: "—")
         subjectField = form.field(inputs.subjects)
-        self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes, page: "/roles")
+        self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes) {
+            Routes.address("/identity/people/{person}/roles", $0)
+        }
     }
 }

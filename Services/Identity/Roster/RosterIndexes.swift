@@ -4,14 +4,14 @@ import Kernel
 import Postgres
 
 /// The numbers by which a school's lists know people, and how long they are.
-struct NumberBook: Sendable {
-    /// Who has a number, as ``NameKey`` writes him.
+struct NumberIndex: Sendable {
+    /// The folded name of each number's owner.
     private let owners: [String: String]
     /// How many digits every number has, where some begin with zeros.
     private let width: Int?
 
     init(_ people: [(number: String, name: PersonName)]) {
-        owners = Dictionary(people.map { ($0.number, NameKey.of($0.name.listed)) }, uniquingKeysWith: { first, _ in first })
+        owners = Dictionary(people.map { ($0.number, $0.name.listed.foldedLine) }, uniquingKeysWith: { first, _ in first })
         let digits = people.map(\.number).filter { $0.utf8.allSatisfy { (48...57).contains($0) } }
         let widths = Set(digits.map(\.count))
         width = widths.count == 1 && digits.contains { $0.hasPrefix("0") } ? widths.first : nil
@@ -33,7 +33,7 @@ struct NumberBook: Sendable {
     /// - Throws: ``Shortened`` when the full number is somebody else's.
     func full(_ person: RosterPerson) throws(Shortened) -> String {
         let full = padded(person.number)
-        guard full != person.number, let owner = owners[full], owner != NameKey.of(person.name.listed) else { return full }
+        guard full != person.number, let owner = owners[full], owner != person.name.listed.foldedLine else { return full }
         throw Shortened(number: person.number, full: full)
     }
 
@@ -45,7 +45,7 @@ struct NumberBook: Sendable {
 }
 
 /// The pupils of some schools, found by what lists say of them.
-struct PupilBook: Sendable {
+struct PupilIndex: Sendable {
     private struct Entry: Sendable {
         let number: String
         let name: PersonName
@@ -60,28 +60,28 @@ struct PupilBook: Sendable {
         case several
     }
 
-    let numbers: NumberBook
+    let numbers: NumberIndex
     private let byName: [String: [Entry]]
 
     /// - Parameter schools: their codes; all when nil.
-    static func read(of schools: Set<String>?, in transaction: borrowing Transaction) throws -> PupilBook {
-        PupilBook(
-            try transaction.rows(
+    static func read(of schools: Set<String>?, in transaction: borrowing Transaction) throws -> PupilIndex {
+        PupilIndex(
+            try transaction.records(
                 """
                 select p.roster_number, p.surname, p.given_name, p.patronymic, p.birth_on, c.grade, c.letter, u.ended
                 from pupil u join person p on p.id = u.person_id join school s on s.id = u.school_id left join class c on c.id = u.class_id
                 where p.roster_number is not null and (\(schools == nil) or s.code = any(\(Array(schools ?? []))))
-                """, as: String.self, String.self, String.self, String?.self, Day?.self, Int?.self, String?.self, Bool.self
-            ).map { row in
-                Entry(
-                    number: row.0, name: PersonName(surname: row.1, given: row.2, patronymic: row.3), birthDate: row.4,
-                    className: row.5.flatMap { grade in row.6.map { ClassName(grade: grade, letter: $0) } }, hasLeft: row.7)
+                """
+            ) { row in
+                try Entry(
+                    number: row["roster_number"], name: row.name(), birthDate: row["birth_on"], className: row.optionalClassName(),
+                    hasLeft: row["ended"])
             })
     }
 
     private init(_ entries: [Entry]) {
-        numbers = NumberBook(entries.map { ($0.number, $0.name) })
-        byName = Dictionary(grouping: entries) { NameKey.of($0.name.listed) }
+        numbers = NumberIndex(entries.map { ($0.number, $0.name) })
+        byName = Dictionary(grouping: entries) { $0.name.listed.foldedLine }
     }
 
     /// The number under which the pupil of a line is known, where the line has another that nobody has.
@@ -95,10 +95,10 @@ struct PupilBook: Sendable {
     /// Whom a line means by name and birth date.
     func number(of line: PupilLine) -> Meant {
         let person = line.person
-        let alike = (byName[NameKey.of(person.name.listed)] ?? []).filter { entry in
+        let alike = (byName[person.name.listed.foldedLine] ?? []).filter { entry in
             let isSame =
                 entry.name.patronymic == nil || person.name.patronymic == nil
-                || NameKey.of(entry.name.patronymic ?? "") == NameKey.of(person.name.patronymic ?? "")
+                || (entry.name.patronymic ?? "").foldedLine == (person.name.patronymic ?? "").foldedLine
             return isSame && entry.birthDate == line.birthDate
         }
         let present = alike.filter { !$0.hasLeft }
@@ -108,50 +108,63 @@ struct PupilBook: Sendable {
 
     /// The numbers of pupils who are called so, and are in this class where one is given.
     func numbers(called name: PersonName, in className: ClassName?) -> [String] {
-        (byName[NameKey.of(name.listed)] ?? []).filter { entry in
+        (byName[name.listed.foldedLine] ?? []).filter { entry in
             !entry.hasLeft && (className == nil || entry.className == className)
                 && (entry.name.patronymic == nil || name.patronymic == nil
-                    || NameKey.of(entry.name.patronymic ?? "") == NameKey.of(name.patronymic ?? ""))
+                    || (entry.name.patronymic ?? "").foldedLine == (name.patronymic ?? "").foldedLine)
         }.map(\.number)
     }
 }
 
 /// Guardians of a school for lists that give them no numbers: one is known by his child, or by a telephone or address that is his.
-struct FamilyBook {
-    private(set) var numbers = NumberBook([])
+struct FamilyIndex {
+    private(set) var numbers = NumberIndex([])
     private var byChild: [String: String] = [:]
     private var byContact: [String: String] = [:]
     /// Guardians who came by a code and have no number yet.
     private var unnumbered: [String: UUID] = [:]
     private var given: [(id: UUID, number: String)] = []
 
-    static func read(of school: String, in transaction: borrowing Transaction) throws -> FamilyBook {
-        var book = FamilyBook()
+    static func read(of school: String, in transaction: borrowing Transaction) throws -> FamilyIndex {
+        var index = FamilyIndex()
         var people: [(number: String, name: PersonName)] = []
-        for (id, number, surname, name, child, phone, email) in try transaction.rows(
+        struct Guardian {
+            let id: UUID
+            let number: String?
+            let name: PersonName
+            let childNumber: String
+            let contacts: [String]
+        }
+        let guardians = try transaction.records(
             """
-            select g.id, g.roster_number, g.surname, g.given_name, c.roster_number, k.phone, k.email
+            select g.id, g.roster_number, g.surname, g.given_name, c.roster_number as child_number, k.phone, k.email
             from guardianship x join person g on g.id = x.guardian_id join person c on c.id = x.child_id
-                join pupil u on u.person_id = c.id join school s on s.id = u.school_id left join contact k on k.person_id = g.id
+            join pupil u on u.person_id = c.id join school s on s.id = u.school_id left join contact k on k.person_id = g.id
             where s.code = \(school) and not x.ended and x.source <> 'family' and not g.ended and c.roster_number is not null
-            """, as: UUID.self, String?.self, String.self, String.self, String.self, String?.self, String?.self)
-        {
-            let key = NameKey.of("\(surname) \(name)")
-            guard let number else {
-                book.unnumbered["\(child) \(key)"] = id
+            """
+        ) { row in
+            try Guardian(
+                id: row["id"], number: row["roster_number"], name: PersonName(surname: row["surname"], given: row["given_name"]),
+                childNumber: row["child_number"],
+                contacts: [row["phone", as: String?.self], row["email", as: String?.self]].compactMap(\.self))
+        }
+        for guardian in guardians {
+            let key = "\(guardian.name.surname) \(guardian.name.given)".foldedLine
+            guard let number = guardian.number else {
+                index.unnumbered["\(guardian.childNumber) \(key)"] = guardian.id
                 continue
             }
-            people.append((number, PersonName(surname: surname, given: name)))
-            book.byChild["\(child) \(key)"] = number
-            for way in [phone, email].compactMap(\.self) { book.byContact["\(way) \(key)"] = number }
+            people.append((number, guardian.name))
+            index.byChild["\(guardian.childNumber) \(key)"] = number
+            for contact in guardian.contacts { index.byContact["\(contact) \(key)"] = number }
         }
-        book.numbers = NumberBook(people)
-        return book
+        index.numbers = NumberIndex(people)
+        return index
     }
 
     /// - Parameter make: a number for somebody who is new.
     mutating func number(of line: GuardianLine, make: () throws -> String) throws -> String {
-        let key = NameKey.of(line.person.name.listed)
+        let key = line.person.name.listed.foldedLine
         let child = "\(line.pupilNumber) \(key)"
         let ways = [line.contact.phone, line.contact.email].compactMap(\.self).map { "\($0) \(key)" }
         let number = try byChild[child] ?? ways.compactMap { byContact[$0] }.first ?? make()
@@ -173,31 +186,36 @@ struct FamilyBook {
 }
 
 /// The staff of some schools, for lists without numbers.
-struct StaffBook: Sendable {
-    private(set) var numbers = NumberBook([])
+struct StaffIndex: Sendable {
+    private(set) var numbers = NumberIndex([])
     private var byName: [String: Set<String>] = [:]
     private var held: Set<String> = []
 
-    static func read(of schools: Set<String>, in transaction: borrowing Transaction) throws -> StaffBook {
-        var book = StaffBook()
+    static func read(of schools: Set<String>, in transaction: borrowing Transaction) throws -> StaffIndex {
+        var index = StaffIndex()
         var people: [(number: String, name: PersonName)] = []
-        for (number, surname, given, patronymic, school, role, ended) in try transaction.rows(
+        let roles = try transaction.records(
             """
             select p.roster_number, p.surname, p.given_name, p.patronymic, s.code, r.role, r.ended
             from role_held r join person p on p.id = r.person_id join school s on s.id = r.school_id
             where s.code = any(\(Array(schools))) and p.roster_number is not null and p.kind = 'staff' and not p.ended
-            """, as: String.self, String.self, String.self, String?.self, String.self, String.self, Bool.self)
-        {
-            let name = PersonName(surname: surname, given: given, patronymic: patronymic)
-            book.byName["\(school) \(NameKey.of(name.full))", default: []].insert(number)
-            people.append((number, name))
-            if !ended { book.held.insert("\(school) \(number) \(role)") }
+            """
+        ) { row in
+            try (
+                number: row["roster_number", as: String.self], name: row.name(), school: row["code", as: String.self],
+                heldRole: row["ended", as: Bool.self] ? nil : row["role", as: String.self] as String?
+            )
         }
-        book.numbers = NumberBook(people)
-        return book
+        for (number, name, school, heldRole) in roles {
+            index.byName["\(school) \(name.full.foldedLine)", default: []].insert(number)
+            people.append((number, name))
+            if let heldRole { index.held.insert("\(school) \(number) \(heldRole)") }
+        }
+        index.numbers = NumberIndex(people)
+        return index
     }
 
-    func numbers(called name: PersonName, at school: String) -> Set<String> { byName["\(school) \(NameKey.of(name.full))"] ?? [] }
+    func numbers(called name: PersonName, at school: String) -> Set<String> { byName["\(school) \(name.full.foldedLine)"] ?? [] }
 
     func holds(_ number: String, _ role: Role, at school: String) -> Bool { held.contains("\(school) \(number) \(role.rawValue)") }
 }
