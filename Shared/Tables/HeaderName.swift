@@ -1,4 +1,4 @@
-import Foundation
+import Kernel
 
 /// The name of a column, however it was written: case, blanks, ё, hyphens, points and the order of words do not matter.
 struct HeaderName: Hashable, Sendable {
@@ -6,13 +6,10 @@ struct HeaderName: Hashable, Sendable {
     private let key: [UInt8]
 
     init(_ text: String) {
-        let hasSigns = text.unicodeScalars.contains { (0x300...0x36F).contains($0.value) }
-        let text = hasSigns ? text.precomposedStringWithCanonicalMapping : text
         var words: [String] = []
         var word = ""
-        for character in text.lowercased() {
+        for character in text.folded {
             switch character {
-            case "ё": word.append("е")
             // «№» alone counts the rows and names nobody.
             case "№": words.append("№")
             case _ where character.isLetter || character.isNumber: word.append(character)

@@ -29,8 +29,8 @@ struct SeparatedText {
     var candidates: [UInt8] {
         if let named { return [named] }
         let beginning = text.prefix(20_000)
-        let counts = Self.separators.map { separator in (separator, beginning.count { $0 == separator }) }
-        let found = counts.filter { $0.1 > 0 }.sorted { $0.1 > $1.1 }.map(\.0)
+        let counts = Self.separators.map { separator in (separator: separator, count: beginning.count { $0 == separator }) }
+        let found = counts.filter { $0.count > 0 }.sorted { $0.count > $1.count }.map(\.separator)
         return found.isEmpty ? [UInt8(ascii: ",")] : found
     }
 

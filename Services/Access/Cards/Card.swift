@@ -35,20 +35,20 @@ struct Card: Sendable, Equatable {
         for numbers: [CardNumber], in transaction: borrowing Transaction
     ) throws -> [Int: [Card]] {
         guard !numbers.isEmpty else { return [:] }
-        let cards = try found(
-            "\(columns) where status <> 'ended' and low16 = any(\(Array(Set(numbers.map(\.low16)))))", in: transaction)
+        let cards = try transaction.records(
+            "\(columns) where status <> 'ended' and low16 = any(\(Array(Set(numbers.map(\.low16)))))", as: Card.self)
         return Dictionary(grouping: cards, by: \.number.low16)
     }
 
     /// A person's cards, newest first.
     static func all(of person: UUID, in transaction: borrowing Transaction) throws -> [Card] {
-        try found("\(columns) where person_id = \(person) order by changed_at desc", in: transaction)
+        try transaction.records("\(columns) where person_id = \(person) order by changed_at desc", as: Card.self)
     }
 
     /// The cards of several people that have not ended, the newest last.
     static func open(of people: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Card]] {
         guard !people.isEmpty else { return [:] }
-        let cards = try found("\(columns) where person_id = any(\(people)) and status <> 'ended' order by changed_at, id", in: transaction)
+        let cards = try transaction.records("\(columns) where person_id = any(\(people)) and status <> 'ended' order by changed_at, id", as: Card.self)
         return Dictionary(grouping: cards, by: \.personID)
     }
 
@@ -63,19 +63,19 @@ struct Card: Sendable, Equatable {
     }
 
     static func card(_ id: UUID, in transaction: borrowing Transaction) throws -> Card? {
-        try found("\(columns) where id = \(id) for update", in: transaction).first
+        try transaction.records("\(columns) where id = \(id) for update", as: Card.self).first
     }
 
     /// These cards, ended ones too.
     static func these(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [Card] {
         guard !ids.isEmpty else { return [] }
-        return try found("\(columns) where id = any(\(ids)) order by id", in: transaction)
+        return try transaction.records("\(columns) where id = any(\(ids)) order by id", as: Card.self)
     }
 
     /// A page of all cards, for republishing.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [Card] {
-        try found(
-            "\(columns) where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", in: transaction)
+        try transaction.records(
+            "\(columns) where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", as: Card.self)
     }
 
     /// The card as everyone else hears of it.
@@ -88,17 +88,15 @@ struct Card: Sendable, Equatable {
     private static let columns: SQL = """
         select id, person_id, written, value, mask, kind, status, valid_until, version, is_lost from card
         """
+}
 
-    private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [Card] {
-        try transaction.rows(
-            sql, as: UUID.self, UUID.self, String?.self, Int64.self, Int64.self, String.self, String.self, Day?.self, Int64.self,
-            Bool.self
-        ).map {
-            Card(
-                id: $0.0, personID: $0.1,
-                number: CardNumber(value: UInt64(bitPattern: $0.3), mask: UInt64(bitPattern: $0.4)), written: $0.2,
-                kind: Carrier(rawValue: $0.5) ?? .serviceCard, status: CardStatus(rawValue: $0.6) ?? .ended,
-                validUntil: $0.7, version: $0.8, isLost: $0.9)
-        }
+extension Card: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], personID: row["person_id"],
+            number: CardNumber(value: UInt64(bitPattern: row["value", as: Int64.self]), mask: UInt64(bitPattern: row["mask", as: Int64.self])),
+            written: row["written"], kind: Carrier(rawValue: row["kind"]) ?? .serviceCard,
+            status: CardStatus(rawValue: row["status"]) ?? .ended, validUntil: row["valid_until"], version: row["version"],
+            isLost: row["is_lost"])
     }
 }

@@ -31,7 +31,7 @@ struct CardHolders: Sendable {
         let staff = try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: transaction).map {
             Person(id: $0.id, name: $0.name, className: nil)
         }
-        names = Dictionary(grouping: pupils + staff) { Self.key($0.name.listed) }
+        names = Dictionary(grouping: pupils + staff) { $0.name.listed.folded }
     }
 
     func find(_ whose: ImportCards.Whose) -> Found {
@@ -39,17 +39,15 @@ struct CardHolders: Sendable {
         case .number(let number): return LostZeros.find(number, in: numbers).map(Found.one) ?? .nobody
         case .name(let written, let className):
             guard let name = PersonName(written: written) else { return .nobody }
-            let patronymic = name.patronymic.map(Self.key)
-            let alike = (names[Self.key(name.listed)] ?? []).filter { person in
+            let patronymic = name.patronymic?.folded
+            let alike = (names[name.listed.folded] ?? []).filter { person in
                 // What is not said contradicts nothing.
                 (className == nil || person.className == className)
-                    && (patronymic == nil || person.name.patronymic.map { Self.key($0) == patronymic } ?? true)
+                    && (patronymic == nil || person.name.patronymic.map { $0.folded == patronymic } ?? true)
             }
             return alike.count > 1 ? .several : alike.first.map { Found.one($0.id) } ?? .nobody
         }
     }
-
-    private static func key(_ name: String) -> String { name.lowercased().replacing("ё", with: "е") }
 }
 
 extension CardNumberRefused {

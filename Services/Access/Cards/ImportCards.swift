@@ -137,18 +137,21 @@ struct ImportCards {
     /// Gives the cards that waited for people of these numbers.
     static func applyWaiting(for numbers: [String], in transaction: borrowing Transaction, outbox: Outbox) throws {
         guard !numbers.isEmpty else { return }
-        let waiting = try transaction.rows(
+        let waiting = try transaction.records(
             """
             delete from waiting_card where person_number = any(\(numbers))
-            returning school_id, person_number, kind, number, coalesce(written, number)
-            """, as: UUID.self, String.self, String.self, String.self, String.self)
-        for (school, rows) in Dictionary(grouping: waiting, by: { $0.0 }) {
-            let lines = rows.compactMap { row in
-                (try? CardNumber(row.3, as: .hex)).map {
-                    Line(row: 0, whose: .number(row.1), kind: Carrier(rawValue: row.2) ?? .serviceCard, number: $0, written: row.4)
-                }
+            returning school_id, person_number, kind, number, coalesce(written, number) as written
+            """
+        ) { row -> (school: UUID, line: Line?) in
+            let (school, whose): (UUID, Whose) = try (row["school_id"], .number(row["person_number"]))
+            let (kind, number, written): (String, String, String) = try (row["kind"], row["number"], row["written"])
+            let line = (try? CardNumber(number, as: .hex)).map {
+                Line(row: 0, whose: whose, kind: Carrier(rawValue: kind) ?? .serviceCard, number: $0, written: written)
             }
-            _ = try ImportCards(lines: lines, unreadable: [], school: school).run(in: transaction, outbox: outbox)
+            return (school, line)
+        }
+        for (school, rows) in Dictionary(grouping: waiting, by: \.school) {
+            _ = try ImportCards(lines: rows.compactMap(\.line), unreadable: [], school: school).run(in: transaction, outbox: outbox)
         }
     }
 

@@ -20,42 +20,31 @@ struct Device: Sendable, Equatable {
     let isEnded: Bool
 
     private static let columns: SQL = """
-        select id, school_id, name, coalesce(broker_user, name), place, direction, password_hash, version, last_seen_at,
+        select id, school_id, name, coalesce(broker_user, name) as broker_user, place, direction, password_hash, version, last_seen_at,
             clock_ahead_seconds, ended
         from device
         """
 
-    private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [Device] {
-        try transaction.rows(
-            sql, as: UUID.self, UUID.self, String.self, String.self, String.self, String?.self, String.self, Int64.self, Date?.self,
-            Int64?.self, Bool.self
-        ).map {
-            Device(
-                id: $0.0, schoolID: $0.1, name: $0.2, brokerUser: $0.3, place: $0.4, direction: $0.5.flatMap(Direction.init(rawValue:)),
-                passwordHash: $0.6, version: $0.7, lastSeenAt: $0.8, clockAheadSeconds: $0.9, isEnded: $0.10)
-        }
-    }
-
     /// The devices of these names, ended ones too.
     static func named(_ names: Set<String>, in transaction: borrowing Transaction) throws -> [String: Device] {
-        let devices = try found("\(columns) where name = any(\(Array(names)))", in: transaction)
+        let devices = try transaction.records("\(columns) where name = any(\(Array(names)))", as: Device.self)
         return Dictionary(devices.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
     }
 
     /// A school's devices, by place.
     static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [Device] {
-        try found("\(columns) where school_id = \(school) order by ended, place, name", in: transaction)
+        try transaction.records("\(columns) where school_id = \(school) order by ended, place, name", as: Device.self)
     }
 
     /// Every device of every school, also those that may speak no more.
     static func all(in transaction: borrowing Transaction) throws -> [Device] {
-        try found("\(columns) order by name", in: transaction)
+        try transaction.records("\(columns) order by name", as: Device.self)
     }
 
     /// A page of all devices, for republishing.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [Device] {
-        try found(
-            "\(columns) where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", in: transaction)
+        try transaction.records(
+            "\(columns) where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", as: Device.self)
     }
 
     /// The school of a device; nil when there is no such device.
@@ -68,17 +57,26 @@ struct Device: Sendable, Equatable {
     /// Devices are few and readings many: each device's row is written once per batch, and only when it would say
     /// something new within a quarter of a minute.
     static func noteSeen(_ heard: [(UUID, Date, Int64?)], in transaction: borrowing Transaction) throws {
-        var latest: [UUID: (Date, Int64?)] = [:]
-        for (device, at, ahead) in heard where latest[device].map({ $0.0 <= at }) ?? true { latest[device] = (at, ahead) }
+        var latest: [UUID: (at: Date, ahead: Int64?)] = [:]
+        for (device, at, ahead) in heard where latest[device].map({ $0.at <= at }) ?? true { latest[device] = (at, ahead) }
         let devices = latest.sorted { $0.key.uuidString < $1.key.uuidString }
         try transaction.execute(
             """
             update device set last_seen_at = heard.at, clock_ahead_seconds = heard.ahead
-            from unnest(\(devices.map(\.key)), \(devices.map(\.value.0)), \(devices.map(\.value.1)))
+            from unnest(\(devices.map(\.key)), \(devices.map(\.value.at)), \(devices.map(\.value.ahead)))
                 as heard (id, at, ahead)
             where device.id = heard.id
                 and (last_seen_at is null or last_seen_at < heard.at - interval '15 seconds'
                     or clock_ahead_seconds is distinct from heard.ahead)
             """)
+    }
+}
+
+extension Device: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], name: row["name"], brokerUser: row["broker_user"], place: row["place"],
+            direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), passwordHash: row["password_hash"],
+            version: row["version"], lastSeenAt: row["last_seen_at"], clockAheadSeconds: row["clock_ahead_seconds"], isEnded: row["ended"])
     }
 }

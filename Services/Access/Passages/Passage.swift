@@ -30,17 +30,17 @@ struct Passage: Sendable, Equatable {
 
     /// The passages of people within days, oldest first.
     static func of(_ people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> [Passage] {
-        try transaction.rows(
+        try transaction.records(
             """
             select passage.id, person_id, passage.direction, occurred_at, day, place, repaired
             from passage join device on device.id = device_id
             where person_id = any(\(people)) and day between \(from) and \(to)
             order by occurred_at, passage.id
-            """, as: UUID.self, UUID.self, String.self, Date.self, Day.self, String.self, Bool.self
-        ).map {
-            Passage(
-                id: $0.0, personID: $0.1, direction: Direction(rawValue: $0.2), occurredAt: $0.3, day: $0.4, place: $0.5,
-                isRepaired: $0.6)
+            """
+        ) { row in
+            try Passage(
+                id: row["id"], personID: row["person_id"], direction: Direction(rawValue: row["direction", as: String.self]),
+                occurredAt: row["occurred_at"], day: row["day"], place: row["place"], isRepaired: row["repaired"])
         }
     }
 }

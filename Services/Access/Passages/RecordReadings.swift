@@ -117,13 +117,9 @@ struct RecordReadings {
 
     /// Drops what a device said before, in this batch or an earlier one.
     private func unrepeated(_ dated: [Dated], in transaction: borrowing Transaction) throws -> [Dated] {
-        struct Key: Hashable {
-            let device: UUID
-            let key: String
-        }
-        var seen: Set<Key> = []
-        let once = dated.filter { seen.insert(Key(device: $0.device.id, key: $0.reading.key)).inserted }
-        let fresh = try transaction.rows(
+        var seen: Set<ReadingKey> = []
+        let once = dated.filter { seen.insert(ReadingKey(device: $0.device.id, key: $0.reading.key)).inserted }
+        let fresh = try transaction.records(
             """
             insert into reading (device_id, key, card, person_id, occurred_at, received_at, outcome)
             select device_id, key, card, null, occurred_at, received_at, 'arrived'
@@ -132,10 +128,10 @@ struct RecordReadings {
                 as arrived (device_id, key, card, occurred_at, received_at)
             on conflict do nothing
             returning device_id, key
-            """, as: UUID.self, String.self)
+            """, as: ReadingKey.self)
         let swept = try SweptReadings.removeRepeats(among: fresh, in: transaction)
-        let new = Set(fresh.map { Key(device: $0.0, key: $0.1) }).subtracting(swept.map { Key(device: $0.0, key: $0.1) })
-        return once.filter { new.contains(Key(device: $0.device.id, key: $0.reading.key)) }
+        let new = Set(fresh).subtracting(swept)
+        return once.filter { new.contains(ReadingKey(device: $0.device.id, key: $0.reading.key)) }
     }
 
     private func whose(_ dated: [Dated], in transaction: borrowing Transaction) throws -> [UUID?] {

@@ -98,9 +98,9 @@ extension InsideList {
         count = visit.trn(inside, "%d pupil is inside", "%d pupils are inside")
         asOf = visit.format.moment(Date(), now: Date())
         oddities =
-            read.unknown.map { Oddity(time: visit.format.time($0.0), text: visit.tr("unknown card %@, %@", $0.1, $0.2)) }
-            + read.odd.map {
-                Oddity(time: visit.format.time($0.0), text: visit.tr("device %@ sent what cannot be understood: %@", $0.1, $0.2))
+            read.unknown.map { at, card, place in Oddity(time: visit.format.time(at), text: visit.tr("unknown card %@, %@", card, place)) }
+            + read.odd.map { at, device, outcome in
+                Oddity(time: visit.format.time(at), text: visit.tr("device %@ sent what cannot be understood: %@", device, outcome))
             }
         hasOddities = !oddities.isEmpty
     }

@@ -7,15 +7,17 @@ enum Presence {
     /// What is known of these people; their rows stay locked, in one order, until the transaction ends.
     static func locked(of people: Set<UUID>, in transaction: borrowing Transaction) throws -> [UUID: LastSeen] {
         guard !people.isEmpty else { return [:] }
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
             select person_id, is_inside, since, day, last_reading_at, last_device_id from presence
             where person_id = any(\(Array(people))) order by person_id for update
-            """, as: UUID.self, Bool.self, Date.self, Day.self, Date.self, UUID.self)
-        return Dictionary(
-            rows.map {
-                ($0.0, LastSeen(isInside: $0.1, since: $0.2, day: $0.3, readingAt: $0.4, device: $0.5))
-            }, uniquingKeysWith: { first, _ in first })
+            """
+        ) { row -> (UUID, LastSeen) in
+            let seen = try LastSeen(
+                isInside: row["is_inside"], since: row["since"], day: row["day"], readingAt: row["last_reading_at"], device: row["last_device_id"])
+            return (try row["person_id"], seen)
+        }
+        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
     }
 
     /// Writes what is known now.
@@ -45,7 +47,7 @@ enum Presence {
                 select person_id, since from presence
                 where school_id = \(school) and day = \(day) and is_inside
                 """, as: UUID.self, Date.self
-            ).map { ($0.0, $0.1) }, uniquingKeysWith: { first, _ in first })
+            ), uniquingKeysWith: { first, _ in first })
     }
 
     /// Who of them was let in by the guard, without a card.

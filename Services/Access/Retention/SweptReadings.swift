@@ -35,18 +35,18 @@ enum SweptReadings {
     /// It must be a statement of its own after the insert: an insert that waited for a sweep does not see what the sweep committed.
     ///
     /// - Returns: device and key of each repeat.
-    static func removeRepeats(among inserted: [(UUID, String)], in transaction: borrowing Transaction) throws -> [(UUID, String)] {
+    static func removeRepeats(among inserted: [ReadingKey], in transaction: borrowing Transaction) throws -> [ReadingKey] {
         guard !inserted.isEmpty else { return [] }
-        return try transaction.rows(
+        return try transaction.records(
             """
             delete from reading where (device_id, key) in (
                 select arrived.device_id, arrived.key
                 from (
                     select device_id, key, \(fingerprint) as fingerprint
-                    from unnest(\(inserted.map(\.0)), \(inserted.map(\.1))) as sent (device_id, key)) arrived
+                    from unnest(\(inserted.map(\.device)), \(inserted.map(\.key))) as sent (device_id, key)) arrived
                 join swept_reading swept on swept.device_id = arrived.device_id and swept.bucket = arrived.fingerprint & 1023
                 where arrived.fingerprint = any(swept.fingerprints))
             returning device_id, key
-            """, as: UUID.self, String.self)
+            """, as: ReadingKey.self)
     }
 }

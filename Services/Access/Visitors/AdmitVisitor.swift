@@ -85,16 +85,18 @@ extension Visitor {
     }
 
     private static func visits(_ condition: SQL, limit: Int, in tx: borrowing Transaction) throws -> [VisitChanged] {
-        try tx.rows(
+        try tx.records(
             """
-            select visit.id, version, visit.school_id, host_person_id, full_name, entered_at, day, left_at is not null or is_forgotten
+            select visit.id, version, visit.school_id, host_person_id, full_name, entered_at, day,
+                left_at is not null or is_forgotten as ended
             from visit join visitor on visitor.id = visitor_id
             where host_person_id is not null and (\(condition)) order by visit.id limit \(limit)
-            """, as: UUID.self, Int64.self, UUID.self, UUID.self, String.self, Date.self, Day.self, Bool.self
-        ).map { row -> VisitChanged in
-            let name = row.7 ? "" : row.4
-            return VisitChanged(
-                visitID: row.0, version: row.1, schoolID: row.2, hostID: row.3, visitor: name, at: row.5, day: row.6, ended: row.7)
+            """
+        ) { row -> VisitChanged in
+            let ended: Bool = try row["ended"]
+            return try VisitChanged(
+                visitID: row["id"], version: row["version"], schoolID: row["school_id"], hostID: row["host_person_id"],
+                visitor: ended ? "" : row["full_name"], at: row["entered_at"], day: row["day"], ended: ended)
         }
     }
 }

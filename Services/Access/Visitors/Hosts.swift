@@ -22,12 +22,12 @@ struct Hosts: Sendable {
     subscript(person: UUID) -> PersonName? { staff.first { $0.id == person }?.name }
 
     func find(_ typed: String) -> Found {
-        let words = BookFacts.plain(typed).split(separator: " ")
+        let words = typed.foldedWords
         let alike = staff.filter { person in
-            let parts = BookFacts.plain(person.name.full).split(separator: " ")
+            let parts = person.name.full.foldedWords
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
         }
-        let exact = alike.filter { BookFacts.plain($0.name.full) == words.joined(separator: " ") }
+        let exact = alike.filter { $0.name.full.foldedWords == words }
         let meant = exact.isEmpty ? alike : exact
         return meant.count > 1 ? .several : meant.first.map { Found.one($0.id) } ?? .nobody
     }

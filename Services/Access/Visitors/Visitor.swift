@@ -54,24 +54,16 @@ struct Visitor: Sendable, Equatable {
     // MARK: - Kept
 
     private static func found(_ condition: SQL, on day: Day, in tx: borrowing Transaction) throws -> [Visitor] {
-        try tx.rows(
+        try tx.records(
             """
             select v.id, v.school_id, v.number, v.full_name, v.purpose, v.document, v.host_person_id, v.from_on, v.until_on, v.begins,
-                v.ends, v.announced_by, v.cancelled_at is not null, came.entered_at, came.left_at
+                v.ends, v.announced_by, v.cancelled_at is not null as is_cancelled, came.entered_at, came.left_at
             from visitor v left join lateral (
                 select entered_at, left_at from visit where visitor_id = v.id and day = \(day) order by entered_at desc limit 1
             ) came on true
             where \(condition)
             order by v.from_on, v.begins nulls last, v.full_name, v.id
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, String.self, UUID?.self, Day.self, Day.self,
-            TimeOfDay?.self, TimeOfDay?.self, UUID.self, Bool.self, Date?.self, Date?.self
-        ).map { row -> Visitor in
-            let facts = Facts(
-                name: row.3, purpose: row.4, document: row.5, host: row.6, from: row.7, until: row.8, begins: row.9, ends: row.10)
-            return Visitor(
-                id: row.0, schoolID: row.1, number: row.2, facts: facts, announcedBy: row.11, isCancelled: row.12, enteredAt: row.13,
-                leftAt: row.14)
-        }
+            """, as: Visitor.self)
     }
 
     /// Everybody whom a school expects on a day, and everybody who came.
@@ -103,5 +95,16 @@ struct Visitor: Sendable, Equatable {
     /// The school of a visitor; nil when there is no such one.
     static func school(of id: UUID, in tx: borrowing Transaction) throws -> UUID? {
         try tx.first("select school_id from visitor where id = \(id)", as: UUID.self)
+    }
+}
+
+extension Visitor: Record {
+    init(row: DatabaseRow) throws {
+        let facts = try Facts(
+            name: row["full_name"], purpose: row["purpose"], document: row["document"], host: row["host_person_id"], from: row["from_on"],
+            until: row["until_on"], begins: row["begins"], ends: row["ends"])
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], number: row["number"], facts: facts, announcedBy: row["announced_by"],
+            isCancelled: row["is_cancelled"], enteredAt: row["entered_at"], leftAt: row["left_at"])
     }
 }

@@ -48,10 +48,10 @@ struct VisitorDeskForm {
     static func find(_ typed: String, among visitors: [Visitor]) -> [Visitor] {
         let digits = typed.groupedDigits
         if let one = visitors.first(where: { $0.number == digits }) { return [one] }
-        let words = BookFacts.plain(typed).split(separator: " ")
+        let words = typed.foldedWords
         guard !words.isEmpty else { return [] }
         return visitors.filter { visitor in
-            let parts = BookFacts.plain(visitor.facts.name).split(separator: " ")
+            let parts = visitor.facts.name.foldedWords
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
         }
     }

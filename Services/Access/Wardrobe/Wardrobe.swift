@@ -35,7 +35,7 @@ struct Wardrobe: Sendable {
         if let (hook, changedAt) = known, now.timeIntervalSince(changedAt) < Self.sameTouch {
             return hook.map(Touched.hung) ?? .gone(nil)
         }
-        if let hook = known?.0 {
+        if case (let hook?, _)? = known {
             try write(nil, of: person, at: now, in: tx)
             return .gone(hook)
         }
@@ -59,11 +59,9 @@ struct Wardrobe: Sendable {
 
     /// What hangs there, by hook.
     func coats(in tx: borrowing Transaction) throws -> [Coat] {
-        try tx.rows(
-            "select hook, person_id, changed_at from wardrobe_coat where school_id = \(school) and hook is not null order by hook",
-            as: Int.self,
-            UUID.self, Date.self
-        ).map { Coat(hook: $0.0, person: $0.1, since: $0.2) }
+        try tx.records(
+            "select hook, person_id, changed_at from wardrobe_coat where school_id = \(school) and hook is not null order by hook"
+        ) { try Coat(hook: $0["hook"], person: $0["person_id"], since: $0["changed_at"]) }
     }
 
     func hooks(in tx: borrowing Transaction) throws -> Int {

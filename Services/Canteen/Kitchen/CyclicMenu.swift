@@ -14,7 +14,7 @@ struct CyclicMenu: Sendable {
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> CyclicMenu {
         let rows = try transaction.rows(
             "select number, meals from cycle_day where school_id = \(school) order by number, ration", as: Int.self, JSON<[DraftMeal]>.self)
-        return CyclicMenu(days: Dictionary(grouping: rows, by: \.0).mapValues { $0.flatMap(\.1.value) })
+        return CyclicMenu(days: Dictionary(rows.map { number, meals in (number, meals.value) }, uniquingKeysWith: +))
     }
 
     var weeks: Int { ((days.keys.max() ?? 0) + 4) / 5 }

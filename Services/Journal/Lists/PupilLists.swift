@@ -152,9 +152,9 @@ enum WaitingLines {
                 pupils[number] = ListedPupil(id: child.id, school: school, schoolClass: schoolClass)
             }
         }
-        let found = rows.compactMap { row -> (id: Int64, line: PupilLine)? in
-            guard let pupil = pupils[row.1], let list = PupilList(rawValue: row.2) else { return nil }
-            return (row.0, PupilLine(list: list, fields: row.3.value, pupil: pupil))
+        let found = rows.compactMap { id, number, list, fields -> (id: Int64, line: PupilLine)? in
+            guard let pupil = pupils[number], let list = PupilList(rawValue: list) else { return nil }
+            return (id, PupilLine(list: list, fields: fields.value, pupil: pupil))
         }
         guard !found.isEmpty else { return 0 }
         let refused = try PupilLine.take(found.map(\.line), school: school, at: now, in: transaction, outbox: outbox)

@@ -49,9 +49,9 @@ extension ListDoor {
         ) { table, bringing, tx, outbox in
             let school = bringing.school
             let today = try Directory.zone(of: school, in: tx).day(of: bringing.now)
-            let before = (try SchoolCalendar.of(school: school, in: tx), try SchoolBells.of(school: school, in: tx))
-            let report = try run(NamedRows(table), before.0.firstDay(ofYearWith: today), school, tx)
-            let after = (try SchoolCalendar.of(school: school, in: tx), try SchoolBells.of(school: school, in: tx))
+            let before = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
+            let report = try run(NamedRows(table), before.calendar.firstDay(ofYearWith: today), school, tx)
+            let after = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
             let isWhole = report.bad.isEmpty
             if isWhole, !bringing.isLook { try AnnounceClassDays(school: school).run(at: bringing.now, in: tx, outbox: outbox) }
             bringing.done.add(table.rows.count)

@@ -148,7 +148,7 @@ struct RegisterDifference: Equatable, Sendable {
 extension Transaction {
     /// Differences of all days whose register is here, newest first; of these schools, and of accounts that nobody has.
     func registerDifferences(schools: [UUID]) throws -> [RegisterDifference] {
-        try rows(
+        try records(
             """
             with ours as (
                 select p.partner_id, p.number, p.partner_day, p.account_number, p.amount
@@ -170,8 +170,8 @@ extension Transaction {
                 union all
                 select o.partner_id, o.number, o.partner_day, o.amount, o.account_number, null, null from ours o
             )
-            select partner.title, partner.name, d.number, d.day, m.school_id, coalesce(m.is_open, false),
-                exists (select from partner_cancel c where c.partner_id = d.partner_id and c.number = d.number),
+            select partner.title, partner.name, d.number, d.day, m.school_id, coalesce(m.is_open, false) as is_open,
+                exists (select from partner_cancel c where c.partner_id = d.partner_id and c.number = d.number) as is_cancelled,
                 d.our_amount, d.our_account, d.amount, d.account_number
             from differing d
             join partner on partner.id = d.partner_id
@@ -179,13 +179,12 @@ extension Transaction {
             where m.school_id is null or m.school_id = any(\(schools))
             order by d.day desc, partner.name, d.number
             limit 500
-            """,
-            as: String.self, String.self, String.self, Day.self, UUID?.self, Bool.self, Bool.self, Money?.self, String?.self, Money?.self,
-            String?.self
-        ).map {
-            RegisterDifference(
-                partner: $0.0, name: $0.1, number: $0.2, day: $0.3, schoolID: $0.4, isOpen: $0.5, isCancelled: $0.6, ours: $0.7,
-                ourAccount: $0.8, theirs: $0.9, theirAccount: $0.10)
+            """
+        ) { row in
+            try RegisterDifference(
+                partner: row["title"], name: row["name"], number: row["number"], day: row["day"], schoolID: row["school_id"],
+                isOpen: row["is_open"], isCancelled: row["is_cancelled"], ours: row["our_amount"], ourAccount: row["our_account"],
+                theirs: row["amount"], theirAccount: row["account_number"])
         }
     }
 }

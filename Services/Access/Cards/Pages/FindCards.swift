@@ -50,13 +50,13 @@ struct FindCards {
                 holders.insert(person)
             }
         }
-        let words = BookFacts.plain(typed).split(separator: " ")
+        let words = typed.foldedWords
         guard !words.isEmpty else { return [] }
         let className = ClassName(typed)
         let found = pupils.filter { pupil in
             if holders.contains(pupil.id) || (className != nil && pupil.className == className) { return true }
             if let number = pupil.rosterNumber, number.lowercased() == typed.lowercased() { return true }
-            let parts = BookFacts.plain(pupil.name).split(separator: " ")
+            let parts = pupil.name.foldedWords
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
         }
         let others = Array(holders.subtracting(found.map(\.id)))

@@ -22,32 +22,22 @@ struct SpareCard: Sendable, Equatable {
 
     private static let columns: SQL = """
         select s.id, s.school_id, s.label, s.written, s.person_id, s.card_id, s.given_on, c.valid_until,
-            coalesce(c.status = 'active', false)
+            coalesce(c.status = 'active', false) as is_open
         from spare_card s left join card c on c.id = s.card_id
         """
 
-    private static func found(_ sql: SQL, in tx: borrowing Transaction) throws -> [SpareCard] {
-        try tx.rows(
-            sql, as: UUID.self, UUID.self, Int.self, String.self, UUID?.self, UUID?.self, Day?.self, Day?.self, Bool.self
-        ).map {
-            SpareCard(
-                id: $0.0, schoolID: $0.1, label: $0.2, written: $0.3, personID: $0.4, cardID: $0.5, givenOn: $0.6, validUntil: $0.7,
-                isOpen: $0.8)
-        }
-    }
-
     /// Those of a school, by what is written on them.
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [SpareCard] {
-        try found("\(columns) where s.school_id = \(school) and not s.ended order by s.label", in: tx)
+        try tx.records("\(columns) where s.school_id = \(school) and not s.ended order by s.label", as: SpareCard.self)
     }
 
     /// Those that somebody has with him.
     static func held(by person: UUID, in tx: borrowing Transaction) throws -> [SpareCard] {
-        try found("\(columns) where s.person_id = \(person) and not s.ended order by s.label", in: tx)
+        try tx.records("\(columns) where s.person_id = \(person) and not s.ended order by s.label", as: SpareCard.self)
     }
 
     static func spare(_ id: UUID, in tx: borrowing Transaction) throws -> SpareCard? {
-        try found("\(columns) where s.id = \(id) and not s.ended", in: tx).first
+        try tx.records("\(columns) where s.id = \(id) and not s.ended", as: SpareCard.self).first
     }
 
     static func school(of id: UUID, in tx: borrowing Transaction) throws -> UUID? {
@@ -58,13 +48,21 @@ struct SpareCard: Sendable, Equatable {
     static func alike(_ number: CardNumber, in tx: borrowing Transaction) throws -> UUID? {
         try tx.rows(
             "select id, value, mask from spare_card where low16 = \(number.low16) and not ended", as: UUID.self, Int64.self, Int64.self
-        ).first {
-            CardNumber(value: UInt64(bitPattern: $0.1), mask: UInt64(bitPattern: $0.2)).matches(number)
-        }?.0
+        ).first { _, value, mask in
+            CardNumber(value: UInt64(bitPattern: value), mask: UInt64(bitPattern: mask)).matches(number)
+        }.map { id, _, _ in id }
     }
 
     /// It lies at the school again, as what somebody had it is over.
     static func layBack(card: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("update spare_card set person_id = null, card_id = null, given_on = null where card_id = \(card)")
+    }
+}
+
+extension SpareCard: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], label: row["label"], written: row["written"], personID: row["person_id"],
+            cardID: row["card_id"], givenOn: row["given_on"], validUntil: row["valid_until"], isOpen: row["is_open"])
     }
 }

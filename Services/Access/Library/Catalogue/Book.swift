@@ -34,7 +34,7 @@ struct Book: Sendable, Equatable {
     static func search(
         _ text: String, at school: UUID, kind: BookFacts.Kind? = nil, limit: Int = 60, in tx: borrowing Transaction
     ) throws -> [Book] {
-        let patterns = BookFacts.plain(text).split(separator: " ").map { "%\($0)%" }
+        let patterns = text.foldedWords.map { "%\($0)%" }
         return try found(
             """
             where b.school_id = \(school) and b.words like all(\(patterns))
@@ -58,23 +58,21 @@ struct Book: Sendable, Equatable {
     }
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [Book] {
-        try tx.rows(
+        try tx.records(
             """
             select b.id, b.school_id, b.kind, b.title, b.author, b.year, b.isbn, b.subject, b.from_grade, b.to_grade,
-                (select count(*) from library_copy c where c.book_id = b.id and c.ended_on is null),
+                (select count(*) from library_copy c where c.book_id = b.id and c.ended_on is null) as copies,
                 (select count(*) from library_copy c where c.book_id = b.id and c.ended_on is null
-                    and not exists (select from library_loan l where l.copy_id = c.id and l.returned_on is null))
+                    and not exists (select from library_loan l where l.copy_id = c.id and l.returned_on is null)) as free
             from library_book b \(condition)
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, Int?.self, String?.self, String?.self, Int?.self,
-            Int?.self,
-            Int.self, Int.self
-        ).map { row in
-            Book(
-                id: row.0, schoolID: row.1,
+            """
+        ) { row in
+            try Book(
+                id: row["id"], schoolID: row["school_id"],
                 facts: BookFacts(
-                    kind: BookFacts.Kind(rawValue: row.2) ?? .other, title: row.3, author: row.4, year: row.5, isbn: row.6, subject: row.7,
-                    grades: row.8.flatMap { first in Grades(first, row.9 ?? first) }),
-                copies: row.10, free: row.11)
+                    kind: BookFacts.Kind(rawValue: row["kind"]) ?? .other, title: row["title"], author: row["author"], year: row["year"],
+                    isbn: row["isbn"], subject: row["subject"], grades: Grades.stored(in: row)),
+                copies: row["copies"], free: row["free"])
         }
     }
 }
@@ -90,18 +88,26 @@ struct Copy: Sendable, Equatable {
 
     /// What there is of a book, by number.
     static func all(of book: UUID, in tx: borrowing Transaction) throws -> [Copy] {
-        try tx.rows(
+        try tx.records(
             """
             select c.id, c.book_id, c.number, l.person_id, l.due_on from library_copy c
             left join library_loan l on l.copy_id = c.id and l.returned_on is null
             where c.book_id = \(book) and c.ended_on is null
             order by l.due_on nulls last, length(c.number), c.number, c.id
-            """, as: UUID.self, UUID.self, String?.self, UUID?.self, Day?.self
-        ).map { Copy(id: $0.0, bookID: $0.1, number: $0.2, reader: $0.3, dueOn: $0.4) }
+            """
+        ) { try Copy(id: $0["id"], bookID: $0["book_id"], number: $0["number"], reader: $0["person_id"], dueOn: $0["due_on"]) }
     }
 
     /// To which school a copy belongs; nil when there is no such copy.
     static func school(of id: UUID, in tx: borrowing Transaction) throws -> UUID? {
         try tx.first("select school_id from library_copy where id = \(id)", as: UUID.self)
+    }
+}
+
+extension Grades {
+    /// The grades of a row of `library_book`; nil for a book that is for none.
+    static func stored(in row: DatabaseRow) throws -> Grades? {
+        let (first, last) = try (row["from_grade", as: Int?.self], row["to_grade", as: Int?.self])
+        return first.flatMap { Grades($0, last ?? $0) }
     }
 }

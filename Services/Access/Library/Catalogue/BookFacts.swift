@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 
 /// The classes for which a textbook is made: one, or several years in a row.
 struct Grades: Sendable, Equatable {
@@ -45,10 +46,8 @@ struct BookFacts: Sendable, Equatable {
     /// What a search looks through.
     var words: String { Self.plain([title, author, subject ?? "", isbn ?? ""].filter { !$0.isEmpty }.joined(separator: " ")) }
 
-    /// Small letters, one blank between words, and «ё» as most people type it.
-    static func plain(_ text: String) -> String {
-        text.lowercased().replacing("ё", with: "е").split { !$0.isLetter && !$0.isNumber }.joined(separator: " ")
-    }
+    /// A text as the column `words` stores it: its folded words with one blank between them.
+    static func plain(_ text: String) -> String { text.foldedWords.joined(separator: " ") }
 
     /// `978-5-09-102534-7` as a scanner reads it; nil for what is no such number.
     static func isbn(_ written: String) -> String? {
@@ -60,8 +59,8 @@ struct BookFacts: Sendable, Equatable {
 
 /// Inventory numbers as people write them: `1001, 1002`, and `1001-1030` for all of them.
 enum InventoryNumbers {
-    /// The most that are taken from one field.
-    static let most = 2000
+    /// How many are taken from one field.
+    static let maximumCount = 2000
 
     /// Nil where a number has more than 200 letters, or where more than 20,000 are named: a short text can name millions.
     static func read(_ written: String) -> [String]? {
@@ -83,12 +82,12 @@ enum InventoryNumbers {
 
     /// A row of numbers where both ends are equally long; `2024-15` is one number.
     private static func all(_ part: String) -> [String] {
-        guard let ends = part.wholeMatch(of: /(\d+)\s*[-–]\s*(\d+)/)?.output, ends.1.count == ends.2.count, let first = Int(ends.1),
-            let last = Int(ends.2), first < last, last - first < most
+        guard let (_, from, to) = part.wholeMatch(of: /(\d+)\s*[-–]\s*(\d+)/)?.output, from.count == to.count, let first = Int(from),
+            let last = Int(to), first < last, last - first < maximumCount
         else { return [part] }
         return (first...last).map { number in
             let digits = String(number)
-            return String(repeating: "0", count: max(0, ends.1.count - digits.count)) + digits
+            return String(repeating: "0", count: max(0, from.count - digits.count)) + digits
         }
     }
 }

@@ -42,7 +42,9 @@ struct CopyInputs: Inputs {
         .tr("These inventory numbers are too long or too many."), read: { InventoryNumbers.read($0) },
         written: { $0.joined(separator: ", ") }
     )
-    .checked(.tr("Not more than 2000 at once.")) { numbers, _ in numbers.count <= InventoryNumbers.most }.or([])
-    let count = Input.whole("copies", .tr("Or how many copies"), in: 0...InventoryNumbers.most, hint: .tr("Where they have no numbers."))
-        .optional
+    .checked(.tr("Not more than 2000 at once.")) { numbers, _ in numbers.count <= InventoryNumbers.maximumCount }.or([])
+    let count = Input.whole(
+        "copies", .tr("Or how many copies"), in: 0...InventoryNumbers.maximumCount, hint: .tr("Where they have no numbers.")
+    )
+    .optional
 }

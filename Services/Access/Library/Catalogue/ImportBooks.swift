@@ -104,7 +104,7 @@ struct ImportBooks {
             throw Refused(why: Sentence("These are no classes: write them like 7 or 7-9."))
         }
         let copies = Int(row["copies"])
-        guard row["copies"].isEmpty || (0...InventoryNumbers.most).contains(copies ?? -1) else {
+        guard row["copies"].isEmpty || (0...InventoryNumbers.maximumCount).contains(copies ?? -1) else {
             throw Refused(why: Sentence("«%@» is no number of copies.", row["copies"]))
         }
         let year = Int(row["year"])

@@ -51,17 +51,17 @@ struct KeepBook {
     ///
     /// - Parameter title: with which they begin; all, when none is given.
     static func known(at school: UUID, titled title: String = "", in tx: borrowing Transaction) throws -> [Key: UUID] {
-        let rows = try tx.rows(
+        let books = try tx.records(
             """
             select id, title, author, year, from_grade, to_grade from library_book
             where school_id = \(school) and words like \(BookFacts.plain(title) + "%") order by id
-            """, as: UUID.self, String.self, String.self, Int?.self, Int?.self, Int?.self)
-        return Dictionary(
-            rows.map { row in
-                var facts = BookFacts(kind: .other, title: row.1, author: row.2, year: row.3)
-                facts.grades = row.4.flatMap { first in Grades(first, row.5 ?? first) }
-                return (Key(facts), row.0)
-            }, uniquingKeysWith: { first, _ in first })
+            """
+        ) { row -> (Key, UUID) in
+            var facts = try BookFacts(kind: .other, title: row["title"], author: row["author"], year: row["year"])
+            facts.grades = try Grades.stored(in: row)
+            return (Key(facts), try row["id"])
+        }
+        return Dictionary(books, uniquingKeysWith: { first, _ in first })
     }
 }
 

@@ -93,18 +93,22 @@ struct Loan: Sendable, Equatable {
     }
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [Loan] {
-        try tx.rows(
+        try tx.records(
             """
             select l.id, l.book_id, l.school_id, l.person_id, b.kind, b.title, b.author, c.number, l.lent_on, l.due_on, l.is_prolonged,
                 l.reminder, l.told_at, l.told_on, l.returned_on, l.version
             from library_loan l join library_book b on b.id = l.book_id join library_copy c on c.id = l.copy_id \(condition)
-            """, as: UUID.self, UUID.self, UUID.self, UUID.self, String.self, String.self, String.self, String?.self, Day.self, Day.self,
-            Bool.self, String?.self, Date.self, Day.self, Day?.self, Int64.self
-        ).map { row in
-            Loan(
-                id: row.0, bookID: row.1, schoolID: row.2, personID: row.3, kind: BookFacts.Kind(rawValue: row.4) ?? .other, title: row.5,
-                author: row.6, number: row.7, lentOn: row.8, dueOn: row.9, isProlonged: row.10,
-                reminder: row.11.flatMap(LoanReminder.init(rawValue:)), toldAt: row.12, toldOn: row.13, returnedOn: row.14, version: row.15)
-        }
+            """, as: Loan.self)
+    }
+}
+
+extension Loan: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], bookID: row["book_id"], schoolID: row["school_id"], personID: row["person_id"],
+            kind: BookFacts.Kind(rawValue: row["kind"]) ?? .other, title: row["title"], author: row["author"], number: row["number"],
+            lentOn: row["lent_on"], dueOn: row["due_on"], isProlonged: row["is_prolonged"],
+            reminder: row["reminder", as: String?.self].flatMap(LoanReminder.init(rawValue:)), toldAt: row["told_at"],
+            toldOn: row["told_on"], returnedOn: row["returned_on"], version: row["version"])
     }
 }

@@ -46,8 +46,8 @@ struct LoanRules: Sendable, Equatable {
     }
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> LoanRules? {
-        try tx.first(
-            "select days, year_ends_month, year_ends_day from library_rules \(condition)", as: Int.self, Int.self, Int.self
-        ).map { LoanRules(days: $0.0, yearEndsMonth: $0.1, yearEndsDay: $0.2) }
+        try tx.record("select days, year_ends_month, year_ends_day from library_rules \(condition)") {
+            try LoanRules(days: $0["days"], yearEndsMonth: $0["year_ends_month"], yearEndsDay: $0["year_ends_day"])
+        }
     }
 }

@@ -87,10 +87,10 @@ struct Reader: Sendable, Equatable {
             return .reader(reader)
         }
         // Held against every name of the school; nobody has a longer one.
-        let words = BookFacts.plain(String(typed.prefix(200))).split(separator: " ")
+        let words = typed.prefix(200).foldedWords
         guard !words.isEmpty else { return .nobody }
         func isCalledSo(_ name: PersonName?) -> Bool {
-            let parts = BookFacts.plain(name?.full ?? "").split(separator: " ")
+            let parts = (name?.full ?? "").foldedWords
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
         }
         let pupils = try Directory.pupils(ofSchool: school, in: tx).filter { isCalledSo($0.name) }.map { Reader($0, at: school) }
@@ -115,7 +115,7 @@ enum WantedBook: Sendable, Equatable {
             "select id from library_copy where school_id = \(school) and number = \(typed) and ended_on is null", as: UUID.self)
         if let copy { return .one(.copy(copy)) }
         var books = try BookFacts.isbn(typed).map { try Book.books(isbn: $0, at: school, in: tx) } ?? []
-        if books.isEmpty, !BookFacts.plain(typed).isEmpty { books = try Book.search(typed, at: school, limit: 30, in: tx) }
+        if books.isEmpty, !typed.foldedWords.isEmpty { books = try Book.search(typed, at: school, limit: 30, in: tx) }
         let free = books.filter { $0.free > 0 }
         let meant = free.isEmpty ? books : free
         return meant.count == 1 ? .one(.book(meant[0].id)) : meant.isEmpty ? .nothing : .several(meant)

@@ -114,8 +114,8 @@ enum LessonList {
 
     /// Numbers as they are; hours by the clock are counted from the first of the day.
     private static func hours(of texts: [String]) -> [String: Int] {
-        let times = Set(texts).compactMap { text in TimeOfDay(text).map { (text, $0) } }.sorted { $0.1 < $1.1 }
-        let counted = Dictionary(times.enumerated().map { ($1.0, $0 + 1) }, uniquingKeysWith: { $1 })
+        let times = Set(texts).compactMap { text in TimeOfDay(text).map { (text: text, time: $0) } }.sorted { $0.time < $1.time }
+        let counted = Dictionary(times.enumerated().map { ($1.text, $0 + 1) }, uniquingKeysWith: { $1 })
         return counted.merging(
             Set(texts).compactMap { text in
                 Int(text.prefix(while: \.isNumber)).flatMap { (0...14).contains($0) && TimeOfDay(text) == nil ? (text, $0) : nil }
