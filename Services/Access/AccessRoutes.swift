@@ -27,7 +27,7 @@ struct AccessRoutes {
         book.get("/access/inside", .watchGate, about: .anySchool) { visit in
             let schools = try await database.read { try Directory.schools(of: visit.viewer, .watchGate, in: $0) }
             guard let school = schools.first else { throw Problem.notFound }
-            return .seeOther("/access/schools/\(school.id.text)/inside")
+            return .seeOther(Routes.address("/access/schools/{school}/inside", school.id))
         }
         book.page("/access/schools/{school}/inside", .watchGate, about: .school(parameter: "school")) {
             try await InsidePage(for: $0, database)
@@ -39,7 +39,7 @@ struct AccessRoutes {
         book.get("/access/devices", .manageDevices, about: .anySchool) { visit in
             let schools = try await database.read { try Directory.schools(of: visit.viewer, .manageDevices, in: $0) }
             guard let school = schools.first else { throw Problem.notFound }
-            return .seeOther("/access/schools/\(school.id.text)/devices")
+            return .seeOther(Routes.address("/access/schools/{school}/devices", school.id))
         }
         book.page("/access/schools/{school}/devices", .manageDevices, about: .school(parameter: "school")) {
             try await DevicesPage(for: $0, database)

@@ -33,8 +33,8 @@ struct HeaderSearch {
         let isText = sheets.allSatisfy(\.name.isEmpty)
         guard let first = candidates.map(\.sheet).min() else { throw refusal(fits) }
         let ofSheet = isText ? candidates : candidates.filter { $0.sheet == first }
-        let most = ofSheet.map(\.places.count).max() ?? 0
-        let best = ofSheet.filter { $0.places.count == most }
+        let maximumPlaces = ofSheet.map(\.places.count).max() ?? 0
+        let best = ofSheet.filter { $0.places.count == maximumPlaces }
         guard let found = best.first else { throw refusal(fits) }
         // Two kinds explain it alike: the one that asks for more is meant.
         let sameRow = best.filter { $0.row == found.row && $0.sheet == found.sheet }

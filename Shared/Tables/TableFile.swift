@@ -29,17 +29,17 @@ public struct TableFile: Sendable {
             guard let archive = Archive(data) else { throw Archive.damaged }
             if archive.contains("xl/workbook.xml") {
                 form = .xlsx
-                sheets = try XLSXBook.sheets(archive)
+                sheets = try XLSXWorkbook.sheets(archive)
             } else if archive.contains("content.xml") {
                 form = .ods
-                sheets = try ODSBook.sheets(archive)
+                sheets = try ODSWorkbook.sheets(archive)
             } else {
                 throw FileRefused(Sentence("This is an archive or a document and no table: unpack it, or save the list as XLSX or CSV."))
             }
             (text, separators) = (nil, [])
         case Data([0xD0, 0xCF, 0x11, 0xE0]):
             form = .xls
-            sheets = try XLSBook.sheets(data)
+            sheets = try XLSWorkbook.sheets(data)
             (text, separators) = (nil, [])
         default:
             if let foreign = Self.foreign(data) { throw foreign }

@@ -34,7 +34,7 @@ struct CardRoutes {
         book.get("/access/cards", .manageCards, about: .anySchool) { visit in
             let schools = try await database.read { try Directory.schools(of: visit.viewer, .manageCards, in: $0) }
             guard let school = schools.first else { throw Problem.notFound }
-            return .seeOther("/access/schools/\(school.id.text)/cards")
+            return .seeOther(Routes.address("/access/schools/{school}/cards", school.id))
         }
         book.page("/access/schools/{school}/cards", .manageCards, about: .school(parameter: "school"), inputs: SchoolCardsPage.query) {
             try await SchoolCardsPage(for: $0, database)

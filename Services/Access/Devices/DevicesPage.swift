@@ -51,7 +51,7 @@ extension DevicesPage {
         }
         let devices = all.filter { !$0.isEnded }
         title = visit.tr("Devices")
-        address = "/access/schools/\(school.text)/devices"
+        address = Routes.address("/access/schools/{school}/devices", school)
         self.devices = devices.map { device in
             Row(
                 name: device.name, place: device.place,
@@ -65,7 +65,7 @@ extension DevicesPage {
                     id: "end-\(device.id.text)", button: visit.tr("Take out of service"),
                     heading: visit.tr("Take %@ out of service?", device.name),
                     sentence: visit.tr("What it sends will be refused. To come back it is registered anew."),
-                    action: "/access/devices/\(device.id.text)/end", decision: visit.tr("Take out of service")))
+                    action: Routes.address("/access/devices/{device}/end", device.id), decision: visit.tr("Take out of service")))
         }
         isEmpty = devices.isEmpty
         nothing = .empty(visit.tr("No device yet."), visit.tr("Register one, and it gets a password of its own."))
@@ -85,7 +85,7 @@ extension DevicesPage {
         cards = mayLoadCards ? ListDoor.cards.address(of: school) : nil
         logs = ListDoor.terminalLogs.address(of: school)
         users = ListDoor.terminalUsers.address(of: school)
-        visitorTerm = "/access/schools/\(school.text)/visitor-term"
+        visitorTerm = Routes.address("/access/schools/{school}/visitor-term", school)
         self.credentials = credentials
     }
 }
@@ -140,6 +140,6 @@ struct DeviceForm {
         // Where the broker is away its user goes at the next comparison; what it says is refused from now on.
         if isRetired { _ = try? await users?.reconcile() }
         guard let school else { throw Problem.notFound }
-        return .seeOther("/access/schools/\(school.text)/devices")
+        return .seeOther(Routes.address("/access/schools/{school}/devices", school))
     }
 }

@@ -69,7 +69,7 @@ struct LibraryRoutes {
         book.get("/access/library-counter", .keepLibrary, about: .anySchool) { visit in
             let schools = try await database.read { try Directory.schools(of: visit.viewer, .keepLibrary, in: $0) }
             guard let school = schools.first else { throw Problem.notFound }
-            return .seeOther("/access/schools/\(school.id.text)/library")
+            return .seeOther(Routes.address("/access/schools/{school}/library", school.id))
         }
         book.page("/access/schools/{school}/library", .keepLibrary, about: school, inputs: CounterPage.query) {
             try await CounterPage(for: $0, database)
@@ -112,7 +112,7 @@ struct LibraryRoutes {
         book.get("/access/class-books", .seeClassBooks, about: .anySchool) { visit in
             let places = try await database.read { try Directory.places(of: visit.viewer, .seeClassBooks, in: $0) }
             guard let own = places.compactMap(\.classID).first else { throw Problem.notFound }
-            return .seeOther("/access/classes/\(own.text)/books")
+            return .seeOther(Routes.address("/access/classes/{class}/books", own))
         }
         book.page("/access/classes/{class}/books", .seeClassBooks, about: ofClass) { try await OverduePage(forClass: $0, database) }
     }

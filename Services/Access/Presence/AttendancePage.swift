@@ -63,7 +63,7 @@ extension ChildToday {
                 repaired: $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
         }
         hasPassages = !passages.isEmpty
-        liveAddress = "/access/children/\(child.id.text)/attendance/live"
+        liveAddress = Routes.address("/access/children/{child}/attendance/live", child.id)
     }
 }
 
@@ -112,11 +112,14 @@ extension AttendancePage {
             if !(monday...(monday + 6)).contains(today) { passages += try Passage.of(ids, from: today, to: today, in: tx) }
             return (records, passages)
         }
-        let path = children == nil ? "/access/attendance" : visit.path
+        func week(_ monday: Day) -> String {
+            guard let child = children?.first else { return Routes.address("/access/attendance", query: ["week": monday]) }
+            return Routes.address("/access/children/{child}/attendance", child, query: ["week": monday])
+        }
         title = visit.tr("Attendance")
         weeks = Pager(
-            visit.tr("Week"), visit.format.days(monday, monday + 6), before: "\(path)?week=\(monday - 7)", visit.tr("The week before"),
-            after: monday + 7 <= today ? "\(path)?week=\(monday + 7)" : nil, visit.tr("The week after"))
+            visit.tr("Week"), visit.format.days(monday, monday + 6), before: week(monday - 7), visit.tr("The week before"),
+            after: monday + 7 <= today ? week(monday + 7) : nil, visit.tr("The week after"))
         kids = records.map { child in
             let own = passages.filter { $0.personID == child.id }
             let days = (0..<7).compactMap { offset -> DayRow? in

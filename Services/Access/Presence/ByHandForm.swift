@@ -35,7 +35,7 @@ struct ByHandForm {
             return try entry.run(at: time, writtenAt: now, in: tx, outbox: outbox)
         }
         await AccessService.passagesHeard.tellAll(database)
-        return .seeOther("/access/schools/\(school.text)/by-hand?done=\(outcome.rawValue)&person=\(person.text)")
+        return .seeOther(Routes.address("/access/schools/{school}/by-hand", school, query: ["done": outcome.rawValue, "person": person]))
     }
 
     func add(to book: inout RouteBook) {

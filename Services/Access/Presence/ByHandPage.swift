@@ -69,7 +69,7 @@ extension ByHandPage {
         let earlier: TimeOfDay? = visit.queryReader.read(Self.query.at, noting: &errors)
         title = visit.tr("Without a card")
         self.school = school.text
-        inside = "/access/schools/\(school.text)/inside"
+        inside = Routes.address("/access/schools/{school}/inside", school)
         done = Self.done(visit, read.last)
         who = search.field(nothingFound: here.isEmpty && !asked.isEmpty ? visit.tr("Nobody at the school is called so.") : nil)
         time = FormRenderer(for: visit, typed: visit.queryReader.form, errors: errors).field(Self.query.at)
@@ -83,7 +83,7 @@ extension ByHandPage {
             return Somebody(
                 id: person.id.text, name: visit.name(person),
                 state: since.map { visit.tr("at school since %@", visit.format.time($0)) }, ways: ways,
-                cards: person.isPupil ? "/access/children/\(person.id.text)/cards" : nil)
+                cards: person.isPupil ? Routes.address("/access/children/{child}/cards", person.id) : nil)
         }
         hasFound = !found.isEmpty
     }

@@ -73,7 +73,7 @@ extension InsideList {
                 read.inside[pupil.id].map {
                     Somebody(
                         name: pupil.name?.listed ?? pupil.pupilCode, since: since($0, pupil.id),
-                        address: "/access/children/\(pupil.id.text)/cards")
+                        address: Routes.address("/access/children/{child}/cards", pupil.id))
                 }
             }
             return Group(
@@ -125,10 +125,10 @@ extension InsidePage {
         title = visit.tr("Who is inside now")
         list = try await InsideList(for: visit, database)
         let school = try visit.uuid("school")
-        liveAddress = "/access/schools/\(school.text)/inside/live"
-        visitors = "/access/schools/\(school.text)/visitors"
-        byHand = "/access/schools/\(school.text)/by-hand"
+        liveAddress = Routes.address("/access/schools/{school}/inside/live", school)
+        visitors = Routes.address("/access/schools/{school}/visitors", school)
+        byHand = Routes.address("/access/schools/{school}/by-hand", school)
         let modules = try await database.read { try Directory.school(school, in: $0)?.modules ?? [] }
-        wardrobe = modules.isEmpty || modules.contains("wardrobe") ? "/access/schools/\(school.text)/wardrobe" : nil
+        wardrobe = modules.isEmpty || modules.contains("wardrobe") ? Routes.address("/access/schools/{school}/wardrobe", school) : nil
     }
 }

@@ -29,7 +29,7 @@ struct AnnounceForm {
         }
         // The guard's page has him at once.
         await AccessService.passagesHeard.tellAll(database)
-        return .seeOther("\(OwnVisitorsPage.address)/\(id.text)/pass")
+        return .seeOther(Routes.address("/access/visitors/{visitor}/pass", id))
     }
 
     /// Somebody else's visitor is none.
@@ -42,6 +42,6 @@ struct AnnounceForm {
             try AnnounceVisitor.cancel(id, at: now, in: tx)
         }
         await AccessService.passagesHeard.tellAll(database)
-        return .seeOther("\(OwnVisitorsPage.address)?done=cancelled")
+        return .seeOther("/access/visitors?done=cancelled")
     }
 }

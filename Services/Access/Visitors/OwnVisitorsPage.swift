@@ -59,12 +59,12 @@ extension OwnVisitorsPage {
         title = visit.tr("My visitors")
         done = visit.isAsked(Self.done) ? visit.tr("He is not expected any more.") : nil
         visitors = read.visitors.map { visitor -> Row in
-            let address = "\(Self.address)/\(visitor.id.text)"
             var host: PersonName?
             if let person = visitor.facts.host, person != viewer.personID { host = read.hosts.compactMap { $0[person] }.first }
             return Row(
-                name: visitor.facts.name, about: visit.about(visitor, host: host), state: visit.state(of: visitor), pass: "\(address)/pass",
-                cancel: visitor.enteredAt == nil ? "\(address)/cancellation" : nil)
+                name: visitor.facts.name, about: visit.about(visitor, host: host), state: visit.state(of: visitor),
+                pass: Routes.address("/access/visitors/{visitor}/pass", visitor.id),
+                cancel: visitor.enteredAt == nil ? Routes.address("/access/visitors/{visitor}/cancellation", visitor.id) : nil)
         }
         hasVisitors = !visitors.isEmpty
         nothing = .empty(

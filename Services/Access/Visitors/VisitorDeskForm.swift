@@ -75,6 +75,7 @@ struct VisitorDeskForm {
     private func there(_ school: UUID, _ visitor: UUID, _ outcome: AdmitVisitor.Outcome) async -> Answer {
         // The list of who is inside has him too.
         await AccessService.passagesHeard.tellAll(database)
-        return .seeOther("/access/schools/\(school.text)/visitors?done=\(outcome.rawValue)&visitor=\(visitor.text)")
+        return .seeOther(
+            Routes.address("/access/schools/{school}/visitors", school, query: ["done": outcome.rawValue, "visitor": visitor]))
     }
 }

@@ -29,17 +29,17 @@ extension VisitorLists {
     }
 
     init(_ visitors: [Visitor], _ staff: Hosts, _ visit: Visit) {
-        func rows(_ some: [Visitor], _ act: String) -> [Row] {
+        func rows(_ some: [Visitor], action: (UUID) -> String) -> [Row] {
             some.map { visitor -> Row in
                 let host = visitor.facts.host.flatMap { staff[$0] }
                 return Row(
                     name: visitor.facts.name, about: visit.about(visitor, host: host), state: visit.state(of: visitor),
-                    address: "/access/visitors/\(visitor.id.text)/\(act)")
+                    address: action(visitor.id))
             }
         }
-        inside = rows(visitors.filter(\.isInside), "exit")
+        inside = rows(visitors.filter(\.isInside)) { Routes.address("/access/visitors/{visitor}/exit", $0) }
         hasInside = !inside.isEmpty
-        expected = rows(visitors.filter(\.isAwaited), "entry")
+        expected = rows(visitors.filter(\.isAwaited)) { Routes.address("/access/visitors/{visitor}/entry", $0) }
         hasExpected = !expected.isEmpty
     }
 }
@@ -79,12 +79,12 @@ extension VisitorDeskPage {
         }
         title = visit.tr("Visitors")
         self.school = school.text
-        everybody = "/access/schools/\(school.text)/inside"
+        everybody = Routes.address("/access/schools/{school}/inside", school)
         let last = visit.query(Self.query.visitor)
         done = Self.done(visit, visitors.first { $0.id == last }, staff)
         pass = form.field(VisitorDeskForm.pass, isFocused: form.typed == nil || wrong[VisitorDeskForm.pass] != nil)
         lists = VisitorLists(visitors, staff, visit)
-        liveAddress = "/access/schools/\(school.text)/visitors/live"
+        liveAddress = Routes.address("/access/schools/{school}/visitors/live", school)
         name = form.field(inputs.name)
         host = form.field(inputs.host, hint: visit.tr("The beginning of the surname is enough. He is told at once."))
         purpose = form.field(inputs.purpose)

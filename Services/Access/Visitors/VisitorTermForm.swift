@@ -17,6 +17,6 @@ struct VisitorTermForm {
     func save(_ visit: Visit) async throws -> Answer {
         let (school, days) = (try visit.uuid("school"), try await visit.formReader().read(Self.days))
         try await database.transaction { try VisitorTerm.set(days, for: school, in: $0) }
-        return .seeOther("/access/schools/\(school.text)/visitor-term?done=1")
+        return .seeOther(Routes.address("/access/schools/{school}/visitor-term", school, query: ["done": "1"]))
     }
 }

@@ -23,7 +23,7 @@ extension VisitorTermPage {
         let kept = try await database.read { try VisitorTerm.days(of: school, in: $0) }
         title = visit.tr("What is kept of visitors")
         self.school = school.text
-        back = "/access/schools/\(school.text)/devices"
+        back = Routes.address("/access/schools/{school}/devices", school)
         done = visit.isAsked(Self.done) ? visit.tr("Saved.") : nil
         days = form.field(VisitorTermForm.days, kept)
     }

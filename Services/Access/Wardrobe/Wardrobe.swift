@@ -6,7 +6,7 @@ import Postgres
 struct Wardrobe: Sendable {
     /// So long the same card again is the same wish.
     static let sameTouch: TimeInterval = 10
-    static let mostHooks = 5000
+    static let maximumHooks = 5000
 
     enum Touched: Sendable, Equatable {
         /// The coat hangs there now.

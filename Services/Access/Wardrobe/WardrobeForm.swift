@@ -7,7 +7,7 @@ import Web
 /// The attendant takes a coat or gives it back, and says how many hooks there are.
 struct WardrobeForm {
     static let who = Input.lookup("who", .tr("Card or name"), hint: .tr("The first time it gives a hook, the next time it frees it."))
-    static let hooks = Input.whole("hooks", .tr("How many hooks there are"), in: 1...Wardrobe.mostHooks)
+    static let hooks = Input.whole("hooks", .tr("How many hooks there are"), in: 1...Wardrobe.maximumHooks)
 
     let database: Database
 
@@ -28,10 +28,13 @@ struct WardrobeForm {
                 return (gone, try wardrobe.touch(gone, at: now, in: tx))
             }
         }
-        let there = "/access/schools/\(school.text)/wardrobe?who=\(person.text)"
         switch touched {
-        case .hung(let hook): return .seeOther("\(there)&done=hung&hook=\(hook)")
-        case .gone(let hook): return .seeOther("\(there)&done=gone" + (hook.map { "&hook=\($0)" } ?? ""))
+        case .hung(let hook):
+            return .seeOther(
+                Routes.address("/access/schools/{school}/wardrobe", school, query: ["who": person, "done": "hung", "hook": hook]))
+        case .gone(let hook):
+            return .seeOther(
+                Routes.address("/access/schools/{school}/wardrobe", school, query: ["who": person, "done": "gone", "hook": hook]))
         case .full: throw full
         }
     }
@@ -39,7 +42,7 @@ struct WardrobeForm {
     func set(_ visit: Visit) async throws -> Answer {
         let (school, hooks) = (try visit.uuid("school"), try await visit.formReader().read(Self.hooks))
         try await database.transaction { tx in try Wardrobe(school: school).set(hooks: hooks, in: tx) }
-        return .seeOther("/access/schools/\(school.text)/wardrobe")
+        return .seeOther(Routes.address("/access/schools/{school}/wardrobe", school))
     }
 
     func add(to book: inout RouteBook) {

@@ -34,7 +34,7 @@ extension WardrobePage {
     /// Whose coat has just come or gone.
     struct Query: Inputs {
         let who = Input.identifier("who")
-        let hook = Input.whole("hook", in: 1...Wardrobe.mostHooks)
+        let hook = Input.whole("hook", in: 1...Wardrobe.maximumHooks)
         let isGone = Input.choice("done", among: [("hung", false, nil), ("gone", true, nil)])
     }
 
@@ -53,7 +53,7 @@ extension WardrobePage {
             return (coats: coats, hooks: try wardrobe.hooks(in: tx), people: people)
         }
         title = visit.tr("Wardrobe")
-        address = "/access/schools/\(school.text)/wardrobe"
+        address = Routes.address("/access/schools/{school}/wardrobe", school)
         let name = last.flatMap { read.people[$0] }.map(visit.name)
         hook = name == nil ? nil : visit.query(Self.query.hook).map { "\($0)" }
         said = name.map { visit.query(Self.query.isGone) == true ? visit.tr("The coat goes: %@", $0) : visit.tr("Hangs here: %@", $0) }
@@ -65,7 +65,7 @@ extension WardrobePage {
                 since: visit.format.moment(coat.since, now: visit.now), isForgotten: visit.zone.day(of: coat.since) < visit.today)
         }
         hasCoats = !read.coats.isEmpty
-        hooksAddress = "\(address)/hooks"
+        hooksAddress = Routes.address("/access/schools/{school}/wardrobe/hooks", school)
         hooks = form.field(WardrobeForm.hooks, read.hooks)
     }
 }

@@ -47,7 +47,7 @@ struct DraftForm {
             guard let meals = cycle.days[number], !meals.isEmpty else { throw none }
             try MenuDraft(meals: meals).save(school.id, on: day, by: visit.viewer.personID, in: tx, at: visit.now)
         }
-        return .seeOther("\(DraftPage.path)?day=\(day)")
+        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day]))
     }
 
     /// Saves one meal in the draft; the first change of a published day makes one.
@@ -78,7 +78,7 @@ struct DraftForm {
             }
             try draft.save(school.id, on: day, by: visit.viewer.personID, in: tx, at: visit.now)
         }
-        return .seeOther("\(DraftPage.path)?day=\(day)&saved=1")
+        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "saved": "1"]))
     }
 
     func publish(_ visit: Visit) async throws -> Answer {
@@ -90,19 +90,19 @@ struct DraftForm {
         } catch let refused as PublishMenu.Refused {
             switch refused {
             // Pressed twice: it is published.
-            case .noDraft: return .seeOther("\(DraftPage.path)?day=\(day)")
+            case .noDraft: return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day]))
             case .isOver: throw FieldErrors(["form": visit.tr("The day is over; its menu stays as it was.")])
             case .unfinished: throw FieldErrors(["form": visit.tr("Not published: a dish has no price yet. A day is published whole.")])
             }
         }
         await CanteenService.ordersChanged.tell(database)
-        return .seeOther("\(DraftPage.path)?day=\(day)&published=1")
+        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "published": "1"]))
     }
 
     func drop(_ visit: Visit) async throws -> Answer {
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
         try await database.transaction { tx in try MenuDraft.drop(self.school(visit, in: tx).id, on: day, in: tx) }
-        return .seeOther("\(DraftPage.path)?day=\(day)")
+        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day]))
     }
 
     /// A ration's cyclic menu, as a list.
@@ -150,7 +150,7 @@ struct DraftForm {
                     .save(school.id, on: target, by: visit.viewer.personID, in: tx, at: visit.now)
             }
         }
-        return .seeOther("\(DraftPage.path)?day=\(target)&saved=1")
+        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": target, "saved": "1"]))
     }
 
     private func school(_ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord {

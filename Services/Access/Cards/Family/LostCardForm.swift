@@ -18,6 +18,6 @@ struct LostCardForm {
         guard let changed else { throw Problem.notFound }
         if changed.isBlockedBySchool { return .seeOther("/access/security?done=school") }
         let done = status == .blocked ? "blocked" : changed.status == .active ? "opened" : "later"
-        return .seeOther("/access/security?done=\(done)")
+        return .seeOther(Routes.address("/access/security", query: ["done": done]))
     }
 }

@@ -80,7 +80,9 @@ extension SecurityPage.Row {
         kind = visit.tr(card.kind.english)
         state = card.isBlockedBySchool ? .alarm(visit.tr("blocked by the school")) : card.tag(visit) ?? .plain(visit.tr("opens doors"))
         let isBlocked = card.status == .blocked
-        address = mayBlock && !card.isBlockedBySchool ? "/access/cards/\(card.id.text)/\(isBlocked ? "found" : "lost")" : nil
+        let action =
+            isBlocked ? Routes.address("/access/cards/{card}/found", card.id) : Routes.address("/access/cards/{card}/lost", card.id)
+        address = mayBlock && !card.isBlockedBySchool ? action : nil
         button = isBlocked ? visit.tr("It was found: open again") : visit.tr("Lost: block it")
     }
 }

@@ -16,7 +16,7 @@ struct CardForm {
 
     struct TemporaryFields: Inputs {
         let spare = Input.identifier("spare", .tr("Temporary card")).explained(.tr("Which card does he get?"))
-        let until = Input.day("until", .tr("Good until")).within(days: 0...GiveTemporaryCard.mostDays)
+        let until = Input.day("until", .tr("Good until")).within(days: 0...GiveTemporaryCard.maximumDays)
             .explained(.tr("Write a day from today on, within two months."))
     }
 
@@ -34,13 +34,12 @@ struct CardForm {
             return .page(try await CardsPage(for: visit, database, wrong: errors), .unprocessableContent)
         }
         let kind = reader[Self.inputs.kind] ?? .serviceCard
-        let here = "/access/children/\(child.text)/cards"
         let words: String
         do {
             try await database.transaction { [outbox] tx in
                 _ = try AssignCard(person: child, number: number, written: written, kind: kind).run(in: tx, outbox: outbox)
             }
-            return .seeOther(here)
+            return .seeOther(Routes.address("/access/children/{child}/cards", child))
         } catch AssignCard.Refused.hasLeft {
             throw Problem.notFound
         } catch AssignCard.Refused.belongsToSomebodyElse {
@@ -49,7 +48,7 @@ struct CardForm {
             // One out of the drawer, held to the reader: he has forgotten his own.
             do {
                 try await give(spare, to: child, until: visit.today, visit)
-                return .seeOther("\(here)?done=temporary")
+                return .seeOther(Routes.address("/access/children/{child}/cards", child, query: ["done": "temporary"]))
             } catch GiveTemporaryCard.Refused.isAway {
                 words = visit.tr("Somebody else has this temporary card: take it back first.")
             }
@@ -66,7 +65,7 @@ struct CardForm {
         } catch GiveTemporaryCard.Refused.isAway {
             throw FieldErrors(Self.temporary.spare, visit.tr("Somebody has just got this card: take another one."))
         }
-        return .seeOther("/access/children/\(child.text)/cards?done=temporary")
+        return .seeOther(Routes.address("/access/children/{child}/cards", child, query: ["done": "temporary"]))
     }
 
     private func give(_ spare: UUID, to child: UUID, until: Day, _ visit: Visit) async throws {
@@ -85,6 +84,6 @@ struct CardForm {
             try ChangeCard(card: card, status: status).run(in: $0, outbox: outbox)
         }
         guard let changed else { throw Problem.notFound }
-        return .seeOther("/access/children/\(changed.personID.text)/cards")
+        return .seeOther(Routes.address("/access/children/{child}/cards", changed.personID))
     }
 }

@@ -82,10 +82,9 @@ extension CardsPage {
         name = record.name?.listed ?? record.pupilCode
         className = record.className?.description ?? ""
         accent = record.accent.rawValue
-        let address = "/access/children/\(child.text)/cards"
+        let address = Routes.address("/access/children/{child}/cards", child)
         self.address = address
-        let ofSchool = "/access/schools/\(record.schoolID.text)/cards"
-        back = record.classID.map { "\(ofSchool)?class=\($0.text)" } ?? ofSchool
+        back = Routes.address("/access/schools/{school}/cards", record.schoolID, query: ["class": record.classID])
         let own = read.held.first(where: \.isOpen)
         let day = { (day: Day) in visit.format.date(day, thisYear: visit.today.year) }
         done =
@@ -97,7 +96,7 @@ extension CardsPage {
         late = read.held.filter { !$0.isOpen }.map {
             Late(
                 text: visit.tr("Temporary card № %@ has not come back since %@", $0.label, day($0.validUntil ?? $0.givenOn ?? visit.today)),
-                address: "/access/temporary-cards/\($0.id.text)/return")
+                address: Routes.address("/access/temporary-cards/{spare}/return", $0.id))
         }
         hasLate = !late.isEmpty
         mayGet = !record.hasLeft
@@ -108,7 +107,7 @@ extension CardsPage {
             child: child.text, spare: form.field(temporary.spare, among: free), until: form.field(temporary.until, visit.today))
         offer = lacks && !free.isEmpty ? offered : nil
         alarm = offer == nil ? wrong[temporary.spare] ?? wrong[temporary.until] : nil
-        spares = lacks && read.free.isEmpty ? "/access/schools/\(record.schoolID.text)/temporary-cards" : nil
+        spares = lacks && read.free.isEmpty ? Routes.address("/access/schools/{school}/temporary-cards", record.schoolID) : nil
         let kinds = Carrier.own.map { (value: $0, title: visit.tr($0.english)) }
         fields = [CardForm.inputs.number.field(in: form), form.field(CardForm.inputs.kind, among: kinds)]
     }
@@ -127,7 +126,7 @@ extension CardsPage.Row {
             }
         isActive = card.status == .active
         isEnded = card.status == .ended
-        statusAddress = "/access/cards/\(card.id.text)/status"
+        statusAddress = Routes.address("/access/cards/{card}/status", card.id)
         let isBlocked = card.status == .blocked
         // A temporary card only comes back.
         next = isEnded || card.kind == .temporary ? nil : isBlocked ? "active" : "blocked"

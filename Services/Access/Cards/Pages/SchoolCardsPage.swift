@@ -47,7 +47,7 @@ extension SchoolCardsPage {
 
     static let query = Query()
     /// So many rows are read at once: a school that has just begun has nobody with a card.
-    private static let most = 200
+    private static let maximumRows = 200
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
@@ -61,7 +61,7 @@ extension SchoolCardsPage {
             return (pupils: pupils, found: found, classes: try Directory.classes(ofSchool: school, in: tx))
         }
         let without = read.pupils.filter(\.hasNone)
-        let here = "/access/schools/\(school.text)/cards"
+        let here = Routes.address("/access/schools/{school}/cards", school)
         address = here
         title = visit.tr("Cards")
         let found: [FindCards.Holder]
@@ -87,15 +87,16 @@ extension SchoolCardsPage {
             visit.tr("Without a card"), here, isCurrent: wanted == .without, note: without.isEmpty ? nil : "\(without.count)")
         let classes = read.classes.map { one in
             LinkRow.Link(
-                one.name.text, "\(here)?class=\(one.id.text)", isCurrent: wanted == .ofClass(one.id),
+                one.name.text, Routes.address("/access/schools/{school}/cards", school, query: ["class": one.id]),
+                isCurrent: wanted == .ofClass(one.id),
                 note: missing[one.name].map { "−\($0)" })
         }
         filters = LinkRow(visit.tr("Classes"), [all] + classes)
-        rows = found.prefix(Self.most).map { Row($0, visit) }
+        rows = found.prefix(Self.maximumRows).map { Row($0, visit) }
         hasRows = !rows.isEmpty
-        more = found.count > Self.most ? visit.tr("These are the first %@ of %@.", Self.most, found.count) : nil
-        temporary = "/access/schools/\(school.text)/temporary-cards"
-        lists = "/access/schools/\(school.text)/card-lists"
+        more = found.count > Self.maximumRows ? visit.tr("These are the first %@ of %@.", Self.maximumRows, found.count) : nil
+        temporary = Routes.address("/access/schools/{school}/temporary-cards", school)
+        lists = Routes.address("/access/schools/{school}/card-lists", school)
     }
 }
 
@@ -104,7 +105,7 @@ extension SchoolCardsPage.Row {
         name = holder.name
         className = holder.isPupil ? holder.className?.description ?? "" : visit.tr("staff")
         number = holder.rosterNumber
-        address = holder.isPupil ? "/access/children/\(holder.id.text)/cards" : nil
+        address = holder.isPupil ? Routes.address("/access/children/{child}/cards", holder.id) : nil
         cards = holder.cards.map { card in
             SchoolCardsPage.Line(text: "\(card.written ?? card.number.text), \(visit.tr(card.kind.english))", state: card.tag(visit))
         }

@@ -8,7 +8,7 @@ import Postgres
 /// suspended meanwhile.
 struct GiveTemporaryCard {
     /// Longer than this a card is no temporary one.
-    static let mostDays = 60
+    static let maximumDays = 60
 
     enum Refused: Error, Equatable {
         /// Somebody else has it, or the school has it no more.

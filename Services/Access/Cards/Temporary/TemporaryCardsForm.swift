@@ -18,7 +18,7 @@ struct TemporaryCardsForm {
         let add = AddSpareCard(school: school, number: card.number, written: card.written)
         do {
             let label = try await database.transaction { try add.run(in: $0) }
-            return .seeOther("/access/schools/\(school.text)/temporary-cards?label=\(label)")
+            return .seeOther(Routes.address("/access/schools/{school}/temporary-cards", school, query: ["label": label]))
         } catch AddSpareCard.Refused.isKnown {
             throw FieldErrors(Self.number.line, visit.tr("This card is one of the temporary ones already."))
         } catch AddSpareCard.Refused.belongsToSomebody {
@@ -34,6 +34,6 @@ struct TemporaryCardsForm {
             try TakeBackSpareCard(spare: id, isLost: isLost).run(in: tx, outbox: outbox)
             return school
         }
-        return .seeOther("/access/schools/\(school.text)/temporary-cards")
+        return .seeOther(Routes.address("/access/schools/{school}/temporary-cards", school))
     }
 }

@@ -42,8 +42,8 @@ extension TemporaryCardsPage {
             return (cards: cards, holders: try Reader.these(cards.compactMap(\.personID), at: school, in: tx))
         }
         title = visit.tr("Temporary cards")
-        address = "/access/schools/\(school.text)/temporary-cards"
-        back = "/access/schools/\(school.text)/cards"
+        address = Routes.address("/access/schools/{school}/temporary-cards", school)
+        back = Routes.address("/access/schools/{school}/cards", school)
         done = visit.query(Self.label).map { visit.tr("Added. Write on the card: № %@", $0) }
         let free = read.cards.count { $0.personID == nil }
         count = visit.tr("%@ of %@ lie at the school", free, read.cards.count)
@@ -69,11 +69,12 @@ extension TemporaryCardsPage.Row {
             state = .wait(visit.tr("not back since %@", day ?? ""))
         }
         holder = card.personID == nil ? nil : reader.map(visit.name) ?? visit.tr("without a name")
-        holderAddress = reader.flatMap { $0.isPupil && !$0.hasLeft ? "/access/children/\($0.id.text)/cards" : nil }
-        backAddress = card.personID == nil ? nil : "/access/temporary-cards/\(card.id.text)/return"
+        holderAddress = reader.flatMap { $0.isPupil && !$0.hasLeft ? Routes.address("/access/children/{child}/cards", $0.id) : nil }
+        backAddress = card.personID == nil ? nil : Routes.address("/access/temporary-cards/{spare}/return", card.id)
         end = Confirmation(
             id: "end-\(card.id.text)", button: visit.tr("Write off"), heading: "№ \(card.label)",
-            sentence: visit.tr("It opens no door any more and is given to nobody."), action: "/access/temporary-cards/\(card.id.text)/end",
+            sentence: visit.tr("It opens no door any more and is given to nobody."),
+            action: Routes.address("/access/temporary-cards/{spare}/end", card.id),
             decision: visit.tr("Write off"))
     }
 }

@@ -24,7 +24,7 @@ struct BookForm {
             try keep.add(book, in: tx, at: now)
             try Self.add(numbers, count ?? 0, to: book, of: school, taken, in: tx)
         }
-        return .seeOther("/access/library-books/\(book.text)")
+        return .seeOther(Routes.address("/access/library-books/{book}", book))
     }
 
     func change(_ visit: Visit) async throws -> Answer {
@@ -37,7 +37,7 @@ struct BookForm {
             if let same = try keep.same(in: tx), same != id { throw known }
             try keep.change(id, in: tx)
         }
-        return .seeOther("/access/library-books/\(id.text)?done=saved")
+        return .seeOther(Routes.address("/access/library-books/{book}", id, query: ["done": "saved"]))
     }
 
     func addCopies(_ visit: Visit) async throws -> Answer {
@@ -49,7 +49,7 @@ struct BookForm {
             _ = try LoanRules.lock(school, in: tx)
             try Self.add(numbers, count ?? 0, to: id, of: school, taken, in: tx)
         }
-        return .seeOther("/access/library-books/\(id.text)?done=saved")
+        return .seeOther(Routes.address("/access/library-books/{book}", id, query: ["done": "saved"]))
     }
 
     private static func add(
@@ -72,6 +72,6 @@ struct BookForm {
             return try tx.first("select book_id from library_copy where id = \(copy)", as: UUID.self)
         }
         guard let book else { throw Problem.notFound }
-        return .seeOther("/access/library-books/\(book.text)?done=ended")
+        return .seeOther(Routes.address("/access/library-books/{book}", book, query: ["done": "ended"]))
     }
 }

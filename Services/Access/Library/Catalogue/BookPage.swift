@@ -36,7 +36,7 @@ extension BookPage {
 
     static let done = Input.choice("done", of: Done.allCases)
     /// So many copies are shown, those that are lent first.
-    private static let most = 200
+    private static let maximumRows = 200
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("book")
@@ -50,31 +50,30 @@ extension BookPage {
         title = book.facts.title
         author = [book.facts.author, visit.detail(of: book.facts)].filter { !$0.isEmpty }.joined(separator: ", ")
         counts = visit.tr("%@ of %@ are free", book.free, book.copies)
-        catalogue = "/access/schools/\(book.schoolID.text)/books"
+        catalogue = Routes.address("/access/schools/{school}/books", book.schoolID)
         done =
             switch visit.query(Self.done) {
             case .saved: visit.tr("Saved.")
             case .ended: visit.tr("Written off.")
             case nil: nil
             }
-        let counter = "/access/schools/\(book.schoolID.text)/library"
-        self.copies = copies.prefix(Self.most).map { copy in
+        self.copies = copies.prefix(Self.maximumRows).map { copy in
             let number = copy.number ?? visit.tr("without a number")
             let reader = copy.reader.flatMap { readers[$0] }
             let until = copy.dueOn.map { visit.tr("until %@", visit.format.date($0, thisYear: visit.today.year)) }
             return Row(
                 number: number,
                 reader: copy.reader == nil ? nil : [reader.map(visit.name), until].compactMap(\.self).joined(separator: ", "),
-                readerAddress: copy.reader.map { "\(counter)?reader=\($0.text)" },
+                readerAddress: copy.reader.map { Routes.address("/access/schools/{school}/library", book.schoolID, query: ["reader": $0]) },
                 end: copy.reader == nil
                     ? Confirmation(
                         id: "end-\(copy.id.text)", button: visit.tr("Write off"), heading: "\(book.facts.title), \(number)",
                         sentence: visit.tr("It is lent to nobody any more, and its number stays used."),
-                        action: "/access/library-copies/\(copy.id.text)/end", decision: visit.tr("Write off")) : nil)
+                        action: Routes.address("/access/library-copies/{copy}/end", copy.id), decision: visit.tr("Write off")) : nil)
         }
         hasCopies = !copies.isEmpty
-        more = copies.count > Self.most ? visit.tr("These are the first %@ of %@.", Self.most, copies.count) : nil
-        address = "/access/library-books/\(id.text)"
+        more = copies.count > Self.maximumRows ? visit.tr("These are the first %@ of %@.", Self.maximumRows, copies.count) : nil
+        address = Routes.address("/access/library-books/{book}", id)
         fields = BookForm.inputs.fields(in: form, book.facts)
         (numbersField, copiesField) = (form.field(BookForm.copies.numbers), form.field(BookForm.copies.count))
     }

@@ -20,7 +20,7 @@ struct CataloguePage: Page {
 
     static let template = "library/catalogue"
     /// So many are shown at once.
-    static let most = 60
+    static let maximumRows = 60
 
     let title: String
     let section: String
@@ -54,25 +54,25 @@ extension CataloguePage {
         let search = Search(Self.query.search, for: visit)
         let (books, mayKeep) = try await database.read { tx in
             (
-                try search.text.map { try Book.search($0, at: school, limit: Self.most + 1, in: tx) } ?? [],
+                try search.text.map { try Book.search($0, at: school, limit: Self.maximumRows + 1, in: tx) } ?? [],
                 try Directory.decide(visit.viewer, .keepLibrary, about: .school(school), on: visit.today, in: tx) == .allowed
             )
         }
         let isFamily = visit.viewer.isPupil || (!visit.viewer.children.isEmpty && !visit.closed.contains(.diary))
         title = visit.tr("Catalogue of the library")
         section = mayKeep ? "library-desk" : isFamily ? "library" : "my-books"
-        address = "/access/schools/\(school.text)/books"
+        address = Routes.address("/access/schools/{school}/books", school)
         qField = search.field(isFocused: form.typed == nil)
-        back = mayKeep ? "/access/schools/\(school.text)/library" : isFamily ? "/access/library" : "/access/my-books"
+        back = mayKeep ? Routes.address("/access/schools/{school}/library", school) : isFamily ? "/access/library" : "/access/my-books"
         backTitle = mayKeep ? visit.tr("Library counter") : isFamily ? visit.tr("Library") : visit.tr("My books")
-        count = visit.trn(min(books.count, Self.most), "%d book", "%d books")
-        more = books.count > Self.most ? visit.tr("These are the first ones: say more of what you look for.") : nil
-        self.books = books.prefix(Self.most).map { book in
+        count = visit.trn(min(books.count, Self.maximumRows), "%d book", "%d books")
+        more = books.count > Self.maximumRows ? visit.tr("These are the first ones: say more of what you look for.") : nil
+        self.books = books.prefix(Self.maximumRows).map { book in
             Row(
                 title: book.facts.title, author: book.facts.author, detail: visit.detail(of: book.facts),
                 free: book.free == 0 ? visit.tr("all are lent") : visit.tr("%@ of %@ are free", book.free, book.copies),
                 isFree: book.free > 0,
-                address: mayKeep ? "/access/library-books/\(book.id.text)" : nil)
+                address: mayKeep ? Routes.address("/access/library-books/{book}", book.id) : nil)
         }
         hasBooks = !books.isEmpty
         nothing =
@@ -81,8 +81,8 @@ extension CataloguePage {
             : .empty(visit.tr("There is no such book"), visit.tr("Try one word of the title, or the author's surname."))
         done = visit.isAsked(Self.query.done) ? visit.tr("Written off.") : nil
         self.mayKeep = mayKeep
-        lists = "/access/schools/\(school.text)/book-lists"
-        loans = "/access/schools/\(school.text)/loan-lists"
+        lists = Routes.address("/access/schools/{school}/book-lists", school)
+        loans = Routes.address("/access/schools/{school}/loan-lists", school)
         let copies = [form.field(BookForm.copies.numbers), form.field(BookForm.copies.count)]
         fields = mayKeep ? BookForm.inputs.fields(in: form, nil) + copies : []
     }

@@ -33,7 +33,7 @@ struct ClassTextbooksForm {
         let (books, until) = try await visit.formReader().read(Self.inputs.books, Self.inputs.until)
         let counter = counter(record, visit)
         let count = try await database.transaction { tx in try counter.lend(books, toClass: record.id, until: until, in: tx) }
-        return .seeOther("/access/classes/\(record.id.text)/textbooks?done=lent&count=\(count)")
+        return .seeOther(Routes.address("/access/classes/{class}/textbooks", record.id, query: ["done": "lent", "count": count]))
     }
 
     func takeBack(_ visit: Visit) async throws -> Answer {
@@ -45,6 +45,6 @@ struct ClassTextbooksForm {
             let own = Set(try Loan.open(of: pupils, at: record.schoolID, in: tx).map(\.id))
             return try counter.takeBack(loans.filter(own.contains), in: tx)
         }
-        return .seeOther("/access/classes/\(record.id.text)/textbooks?done=back&count=\(count)")
+        return .seeOther(Routes.address("/access/classes/{class}/textbooks", record.id, query: ["done": "back", "count": count]))
     }
 }

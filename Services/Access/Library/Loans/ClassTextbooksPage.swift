@@ -80,8 +80,8 @@ extension ClassTextbooksPage {
         guard let read else { throw Problem.notFound }
         let have = Dictionary(grouping: read.loans, by: \.bookID).mapValues { Set($0.map(\.personID)) }
         title = visit.tr("Textbooks of %@", read.record.name.text)
-        counter = "/access/schools/\(read.record.schoolID.text)/library"
-        catalogue = "/access/schools/\(read.record.schoolID.text)/books"
+        counter = Routes.address("/access/schools/{school}/library", read.record.schoolID)
+        catalogue = Routes.address("/access/schools/{school}/books", read.record.schoolID)
         let ticked: [UUID]? = form.reader.map { $0[inputs.books] ?? [] }
         offers = read.books.compactMap { book in
             let need = read.pupils.count - (have[book.id]?.count ?? 0)
@@ -100,8 +100,8 @@ extension ClassTextbooksPage {
             : .empty(visit.tr("Everybody has all textbooks"), visit.tr("Nobody of the class needs one more."))
         until = form.field(inputs.until, read.rules.due(.textbook, from: visit.today))
         alarm = wrong[inputs.books] ?? (hasOffers ? nil : wrong[inputs.until])
-        lendAddress = "/access/classes/\(id.text)/textbooks"
-        returnAddress = "/access/classes/\(id.text)/textbooks/return"
+        lendAddress = Routes.address("/access/classes/{class}/textbooks", id)
+        returnAddress = Routes.address("/access/classes/{class}/textbooks/return", id)
         let byPupil = Dictionary(grouping: read.loans, by: \.personID)
         pupils = read.pupils.compactMap { pupil in
             byPupil[pupil.id].map { loans in

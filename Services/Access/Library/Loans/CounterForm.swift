@@ -58,7 +58,7 @@ struct CounterForm {
         }
         return switch outcome {
         case .lent(let loan): there(loan, .lent)
-        case .next(let person): .seeOther("/access/schools/\(school.text)/library?reader=\(person.text)")
+        case .next(let person): .seeOther(Routes.address("/access/schools/{school}/library", school, query: ["reader": person]))
         }
     }
 
@@ -96,7 +96,10 @@ struct CounterForm {
     }
 
     private func there(_ loan: Loan, _ done: CounterPage.Done) -> Answer {
-        .seeOther("/access/schools/\(loan.schoolID.text)/library?reader=\(loan.personID.text)&done=\(done.rawValue)&loan=\(loan.id.text)")
+        .seeOther(
+            Routes.address(
+                "/access/schools/{school}/library", loan.schoolID, query: ["reader": loan.personID, "done": done.rawValue, "loan": loan.id])
+        )
     }
 }
 

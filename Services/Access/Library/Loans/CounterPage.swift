@@ -83,18 +83,25 @@ extension CounterPage {
             read.leavers = try Leavers.going(from: school, in: tx)
             return read
         }
-        let address = "/access/schools/\(school.text)/library"
+        let address = Routes.address("/access/schools/{school}/library", school)
         self.address = address
         title = visit.tr("Library counter")
         var (reader, found): (Reader?, [Somebody]) = (nil, [])
         switch read.found {
         case nil: break
         case .reader(let one): reader = one
-        case .several(let all): found = all.map { Somebody(name: visit.name($0), address: "\(address)?reader=\($0.id.text)") }
+        case .several(let all):
+            found = all.map {
+                Somebody(
+                    name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
+            }
         case .schoolClass(let id, let pupils):
             found =
-                [Somebody(name: visit.tr("Textbooks of the whole class"), address: "/access/classes/\(id.text)/textbooks")]
-                + pupils.map { Somebody(name: visit.name($0), address: "\(address)?reader=\($0.id.text)") }
+                [Somebody(name: visit.tr("Textbooks of the whole class"), address: Routes.address("/access/classes/{class}/textbooks", id))]
+                + pupils.map {
+                    Somebody(
+                        name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
+                }
         // Whoever has left and has just brought his last book is no reader any more.
         case .nobody: errors[search] = read.last == nil ? visit.tr("Nobody here has this card, name or book.") : nil
         }
@@ -106,13 +113,15 @@ extension CounterPage {
         self.found = found
         hasFound = !found.isEmpty
         done = Self.done(visit, read.last)
-        leavers = read.leavers.map { Somebody(name: visit.name($0), address: "\(address)?reader=\($0.id.text)") }
+        leavers = read.leavers.map {
+            Somebody(name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
+        }
         hasLeavers = !leavers.isEmpty
         copy = form.field(CounterForm.copy, isFocused: isRefusedReturn)
-        catalogue = "/access/schools/\(school.text)/books"
-        overdue = "\(address)/overdue"
-        rules = "\(address)/rules"
-        classes = read.classes.map { Somebody(name: $0.name.text, address: "/access/classes/\($0.id.text)/textbooks") }
+        catalogue = Routes.address("/access/schools/{school}/books", school)
+        overdue = Routes.address("/access/schools/{school}/library/overdue", school)
+        rules = Routes.address("/access/schools/{school}/library/rules", school)
+        classes = read.classes.map { Somebody(name: $0.name.text, address: Routes.address("/access/classes/{class}/textbooks", $0.id)) }
     }
 
     private static func done(_ visit: Visit, _ loan: Loan?) -> String? {

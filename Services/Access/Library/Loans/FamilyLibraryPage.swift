@@ -23,7 +23,7 @@ struct FamilyLibraryPage: Page {
 
         init(_ record: SchoolRecord, isOne: Bool) {
             id = "q-\(record.id.text)"
-            address = "/access/schools/\(record.id.text)/books"
+            address = Routes.address("/access/schools/{school}/books", record.id)
             school = isOne ? nil : record.name
         }
     }

@@ -27,11 +27,14 @@ struct LoanRow: Encodable, Sendable, Equatable {
         number = loan.number
         isOverdue = loan.isOverdue(on: visit.today)
         state = isOverdue ? .alarm(visit.tr("should be back since %@", day)) : .plain(visit.tr("until %@", day))
-        returnAddress = side == .librarian ? "/access/library-loans/\(loan.id.text)/return" : nil
-        extendAddress = side == .librarian ? "/access/library-loans/\(loan.id.text)/extension" : nil
+        returnAddress = side == .librarian ? Routes.address("/access/library-loans/{loan}/return", loan.id) : nil
+        extendAddress = side == .librarian ? Routes.address("/access/library-loans/{loan}/extension", loan.id) : nil
         let isAtHome = side == .family || side == .reader
-        let place = side == .reader ? "/access/my-books" : "/access/library-loans"
-        prolongAddress = isAtHome && loan.mayFamilyProlong ? "\(place)/\(loan.id.text)/prolongation" : nil
+        let prolongation =
+            side == .reader
+            ? Routes.address("/access/my-books/{loan}/prolongation", loan.id)
+            : Routes.address("/access/library-loans/{loan}/prolongation", loan.id)
+        prolongAddress = isAtHome && loan.mayFamilyProlong ? prolongation : nil
         note = isAtHome && loan.isProlonged ? visit.tr("prolonged") : nil
     }
 }

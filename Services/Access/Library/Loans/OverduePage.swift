@@ -45,15 +45,15 @@ extension OverduePage {
                 theirs: try Loan.open(of: leavers.map(\.id), at: school, in: tx)
             )
         }
-        let counter = "/access/schools/\(school.text)/library"
         let gone = Set(read.leavers.map(\.id))
         self.init(
             visit, visit.tr("What should be back"), section: "library-desk",
-            lede: visit.trn(read.loans.count, "%d book is overdue", "%d books are overdue"), counter: counter,
+            lede: visit.trn(read.loans.count, "%d book is overdue", "%d books are overdue"), counterOf: school,
             read.loans.filter { !gone.contains($0.personID) }, read.readers,
             leavers: read.leavers.map { reader in
                 Person(
-                    name: visit.name(reader), address: "\(counter)?reader=\(reader.id.text)",
+                    name: visit.name(reader),
+                    address: Routes.address("/access/schools/{school}/library", school, query: ["reader": reader.id]),
                     books: read.theirs.filter { $0.personID == reader.id }.map { LoanRow($0, for: .teacher, visit) })
             })
     }
@@ -70,11 +70,12 @@ extension OverduePage {
         guard let (record, loans, readers) = read else { throw Problem.notFound }
         self.init(
             visit, visit.tr("Library books of %@", record.name.text), section: "class-books",
-            lede: visit.trn(loans.count, "%d book is overdue", "%d books are overdue"), counter: nil, loans, readers, leavers: [])
+            lede: visit.trn(loans.count, "%d book is overdue", "%d books are overdue"), counterOf: nil, loans, readers, leavers: [])
     }
 
+    /// - Parameter school: whose counter the page links to; nil for somebody who has no counter.
     private init(
-        _ visit: Visit, _ title: String, section: String, lede: String, counter: String?, _ loans: [Loan], _ readers: [UUID: Reader],
+        _ visit: Visit, _ title: String, section: String, lede: String, counterOf school: UUID?, _ loans: [Loan], _ readers: [UUID: Reader],
         leavers: [Person]
     ) {
         let byReader = Dictionary(grouping: loans, by: \.personID)
@@ -85,7 +86,7 @@ extension OverduePage {
         self.title = title
         self.section = section
         self.lede = lede
-        back = counter
+        back = school.map { Routes.address("/access/schools/{school}/library", $0) }
         backTitle = visit.tr("Library counter")
         self.leavers = leavers
         hasLeavers = !leavers.isEmpty
@@ -95,7 +96,8 @@ extension OverduePage {
                 name: name?.text ?? visit.tr("Staff"), count: "\(people.reduce(0) { $0 + (byReader[$1.id]?.count ?? 0) })",
                 people: sorted.map { reader in
                     Person(
-                        name: reader.name?.listed ?? visit.tr("without a name"), address: counter.map { "\($0)?reader=\(reader.id.text)" },
+                        name: reader.name?.listed ?? visit.tr("without a name"),
+                        address: school.map { Routes.address("/access/schools/{school}/library", $0, query: ["reader": reader.id]) },
                         books: (byReader[reader.id] ?? []).map { LoanRow($0, for: .teacher, visit) })
                 })
         }

@@ -67,7 +67,7 @@ struct Reader: Sendable, Equatable {
     }
 
     /// So many people of one name are shown.
-    private static let most = 30
+    private static let maximumMatches = 30
 
     /// Finds a reader by card, class, the inventory number of a book that he has, or name.
     static func find(_ typed: String, at school: UUID, in tx: borrowing Transaction) throws -> Found {
@@ -97,7 +97,7 @@ struct Reader: Sendable, Equatable {
         let staff = try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: tx).filter { isCalledSo($0.name) }
             .map { Reader($0, hasLeft: false) }
         let all = pupils + staff
-        return all.count == 1 ? .reader(all[0]) : all.isEmpty ? .nobody : .several(Array(all.prefix(most)))
+        return all.count == 1 ? .reader(all[0]) : all.isEmpty ? .nobody : .several(Array(all.prefix(maximumMatches)))
     }
 }
 

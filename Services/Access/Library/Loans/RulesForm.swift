@@ -21,6 +21,6 @@ struct RulesForm {
         let (days, end) = try await visit.formReader().read(Self.inputs.days, Self.inputs.yearEnd)
         let rules = LoanRules(days: days, yearEndsMonth: end.month, yearEndsDay: end.day)
         try await database.transaction { tx in try rules.write(for: school, in: tx) }
-        return .seeOther("/access/schools/\(school.text)/library/rules?done=1")
+        return .seeOther(Routes.address("/access/schools/{school}/library/rules", school, query: ["done": "1"]))
     }
 }

@@ -22,8 +22,8 @@ extension RulesPage {
         let form = try await FormRenderer(for: visit, errors: wrong)
         let rules = try await database.read { try LoanRules.of(school, in: $0) }
         title = visit.tr("For how long books are lent")
-        counter = "/access/schools/\(school.text)/library"
-        address = "\(counter)/rules"
+        counter = Routes.address("/access/schools/{school}/library", school)
+        address = Routes.address("/access/schools/{school}/library/rules", school)
         done = visit.isAsked(Self.done) ? visit.tr("Saved.") : nil
         let inputs = RulesForm.inputs
         fields = [form.field(inputs.days, rules.days), form.field(inputs.yearEnd, rules.due(.textbook, from: visit.today))]

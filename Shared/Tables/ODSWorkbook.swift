@@ -1,5 +1,5 @@
 /// A workbook of LibreOffice (OpenDocument).
-enum ODSBook {
+enum ODSWorkbook {
     static func sheets(_ archive: Archive) throws(FileRefused) -> [Sheet] {
         let content = Content()
         try Markup.read("content.xml", of: archive, by: content)

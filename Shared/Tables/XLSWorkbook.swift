@@ -3,11 +3,11 @@ import Glibc
 
 /// A workbook of Excel before 2007. Debian's python3-xlrd reads it, as a program of its own with little time and memory: the format is old, and
 /// its readers were not written for strangers' files.
-enum XLSBook {
+enum XLSWorkbook {
     static let seconds = 30
     static let memory = 1 << 30
 
-    private struct Book: Decodable {
+    private struct Workbook: Decodable {
         struct Sheet: Decodable {
             let name: String
             let isHidden: Bool
@@ -34,7 +34,7 @@ enum XLSBook {
                 "/usr/bin/prlimit", "--as=\(memory)", "--cpu=\(seconds)", "--fsize=\(TableLimits.unpacked)", "--core=0", "/usr/bin/timeout",
                 "--signal=KILL", "\(seconds * 2)", "/usr/bin/python3", "-I", "-B", program, file.path,
             ], output: output.path)
-        guard status == 0, let said = try? Data(contentsOf: output), let book = try? JSONDecoder().decode(Book.self, from: said) else {
+        guard status == 0, let said = try? Data(contentsOf: output), let book = try? JSONDecoder().decode(Workbook.self, from: said) else {
             // Without the package the interpreter itself says so, at once and with a status of its own.
             throw FileManager.default.fileExists(atPath: "/usr/lib/python3/dist-packages/xlrd/__init__.py") ? Archive.damaged : missing
         }

@@ -1,7 +1,7 @@
 /// A workbook of Excel since 2007 (ECMA-376), as far as lists need it.
-enum XLSXBook {
+enum XLSXWorkbook {
     static func sheets(_ archive: Archive) throws(FileRefused) -> [Sheet] {
-        let book = Book()
+        let book = Workbook()
         try Markup.read("xl/workbook.xml", of: archive, by: book)
         let links = Links()
         try Markup.read("xl/_rels/workbook.xml.rels", of: archive, by: links)
@@ -22,7 +22,7 @@ enum XLSXBook {
     }
 
     /// Which sheets there are, in their order.
-    private final class Book: MarkupReader {
+    private final class Workbook: MarkupReader {
         var sheets: [(name: String, link: String, isHidden: Bool)] = []
         var startsIn1904 = false
 
