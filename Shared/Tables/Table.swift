@@ -19,7 +19,7 @@ public struct Table: Sendable {
         /// The value as programs read it; as it was written where it cannot be one; empty where the file has no such column.
         public subscript(_ column: String) -> String { values[column] ?? "" }
 
-        /// Why a value is none; nil for one that is, and for an empty one.
+        /// Why a column's value cannot be read; nil for a valid or an empty one.
         public func refusal(of column: String) -> Sentence? { refusals[column] }
 
         var named: [String: String] { values }
@@ -29,7 +29,7 @@ public struct Table: Sendable {
         }
     }
 
-    /// Something that could not be read before anybody asked what it means.
+    /// A row that could not be split into the header's cells.
     public struct Damage: Sendable, Equatable {
         public let line: Int
         public let why: Sentence
@@ -78,7 +78,7 @@ public struct Table: Sendable {
         self.notes = notes
     }
 
-    /// The places of the columns but for a first one, called «Номер» maybe, that counts the rows: whom it would name is another in each list.
+    /// The places of the columns, without a first column that only counts the rows: its «Номер» must not be taken for a person's number.
     private static func withoutCounters(_ found: HeaderSearch.Fit, in sheet: Sheet) -> [String: Int] {
         let header = sheet.rows[found.row].cells
         guard let first = header.firstIndex(where: { !$0.isEmpty }),

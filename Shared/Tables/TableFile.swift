@@ -18,7 +18,7 @@ public struct TableFile: Sendable {
 
     /// Reads a file.
     ///
-    /// It works for as long as the file is large, so it is called where nobody else waits; ``read(_:name:)`` does so by itself.
+    /// It blocks its thread for a time that grows with the file; in a request handler use ``read(_:name:)``.
     /// - Throws: ``FileRefused`` with what to do about it.
     public init(_ data: Data, name: String) throws(FileRefused) {
         self.name = name
@@ -54,7 +54,7 @@ public struct TableFile: Sendable {
     /// A text as if it were a file.
     public init(text: String, name: String = "") throws(FileRefused) { try self.init(Data(text.utf8), name: name) }
 
-    /// Reads a file on a thread that nobody waits for.
+    /// Reads a file on a background thread.
     public static func read(_ data: Data, name: String) async throws -> TableFile {
         try await withCheckedThrowingContinuation { continuation in
             DispatchQueue.global().async { continuation.resume(with: Result { try TableFile(data, name: name) }) }

@@ -73,7 +73,7 @@ enum XLSXWorkbook {
         var all: [String] = []
         private var current: [UInt8] = []
         private var isText = false
-        /// How a word is spoken stands beside some words of the East.
+        /// Phonetic guides, which East Asian texts may have, are not part of the cell's text.
         private var isSpoken = false
 
         func begins(_ name: String, _ attributes: Markup.Attributes) {

@@ -40,6 +40,18 @@ import Testing
         #expect(leap.due(.textbook, from: try day("2026-12-21")) == (try day("2027-02-28")))
     }
 
+    @Test("A book whose stored words have «й» as a letter and an accent is found by either spelling") func decomposed() async throws {
+        try await school.open()
+        let (book, home) = (try await school.book("Чайка", copies: 1), school.school)
+        let stored = "чаи\u{306}ка"
+        _ = try await school.database.transaction { try $0.execute("update library_book set words = \(stored) where id = \(book)") }
+        for typed in ["Чайка", stored] {
+            let found = try await school.database.read { try Book.search(typed, at: home, limit: 5, in: $0) }
+            let known = try await school.database.read { try KeepBook.known(at: home, titled: typed, in: $0) }
+            #expect(found.map(\.id) == [book] && Array(known.values) == [book])
+        }
+    }
+
     // MARK: - No copy has two readers
 
     /// A step at one of two counters.

@@ -53,7 +53,7 @@ enum CardList {
 
     /// How long the numbers were before a spreadsheet took them for quantities; nil where it did not.
     ///
-    /// Printed numbers are all of one length, and one of them begins with a zero: digits of several lengths without any are what is left of them.
+    /// Printed numbers all have one length. Numbers of several lengths, none of which begins with a zero, have therefore lost their zeros.
     /// Ten digits are printed where one of them needs more than 24 bits, else eight.
     static func lostLength(of numbers: [String]) -> Int? {
         let isLost =

@@ -49,7 +49,7 @@ struct CardRoutes {
         book.post("/access/children/{child}/cards", .manageCards, about: child, inputs: CardForm.inputs) { try await form.assign($0) }
         book.form(
             "/access/children/{child}/temporary-card", .manageCards, about: child, inputs: CardForm.temporary,
-            again: { try await CardsPage(for: $0, database, wrong: $1) }
+            again: { try await CardsPage(for: $0, database, errors: $1) }
         ) { try await form.giveTemporary($0) }
         book.post("/access/cards/{card}/status", .manageCards, about: Self.ofCard, inputs: CardForm.status) { try await form.change($0) }
     }
@@ -61,7 +61,7 @@ struct CardRoutes {
         book.page(path, .manageCards, about: school, inputs: TemporaryCardsPage.label) { try await TemporaryCardsPage(for: $0, database) }
         book.form(
             path, .manageCards, about: school, inputs: TemporaryCardsForm.number,
-            again: { try await TemporaryCardsPage(for: $0, database, wrong: $1) }
+            again: { try await TemporaryCardsPage(for: $0, database, errors: $1) }
         ) { try await form.add($0) }
         book.post("/access/temporary-cards/{spare}/return", .manageCards, about: ofSpare) { try await form.takeBack($0, isLost: false) }
         book.post("/access/temporary-cards/{spare}/end", .manageCards, about: ofSpare) { try await form.takeBack($0, isLost: true) }

@@ -46,18 +46,18 @@ struct LibraryRoutes {
         }
         book.form(
             "/access/schools/{school}/books", .keepLibrary, about: school, inputs: BookForm.inputs.and(BookForm.copies),
-            again: { try await CataloguePage(for: $0, database, wrong: $1) }
+            again: { try await CataloguePage(for: $0, database, errors: $1) }
         ) { try await form.add($0) }
         book.page("/access/library-books/{book}", .keepLibrary, about: ofBook, inputs: BookPage.done) {
             try await BookPage(for: $0, database)
         }
         book.form(
             "/access/library-books/{book}", .keepLibrary, about: ofBook, inputs: BookForm.inputs,
-            again: { try await BookPage(for: $0, database, wrong: $1) }
+            again: { try await BookPage(for: $0, database, errors: $1) }
         ) { try await form.change($0) }
         book.form(
             "/access/library-books/{book}/copies", .keepLibrary, about: ofBook, inputs: BookForm.copies,
-            again: { try await BookPage(for: $0, database, wrong: $1) }
+            again: { try await BookPage(for: $0, database, errors: $1) }
         ) { try await form.addCopies($0) }
         book.post("/access/library-copies/{copy}/end", .keepLibrary, about: ofCopy) { try await form.endCopy($0) }
     }
@@ -76,11 +76,11 @@ struct LibraryRoutes {
         }
         book.form(
             "/access/schools/{school}/library/loans", .keepLibrary, about: school, inputs: CounterForm.inputs,
-            again: { try await CounterPage(for: $0, database, wrong: $1) }
+            again: { try await CounterPage(for: $0, database, errors: $1) }
         ) { try await form.lend($0) }
         book.form(
             "/access/schools/{school}/library/returns", .keepLibrary, about: school, inputs: CounterForm.copy,
-            again: { try await CounterPage(for: $0, database, wrong: $1) }
+            again: { try await CounterPage(for: $0, database, errors: $1) }
         ) { try await form.takeBack($0) }
         book.post("/access/library-loans/{loan}/return", .keepLibrary, about: ofLoan) { try await form.takeBackOne($0) }
         book.post("/access/library-loans/{loan}/extension", .keepLibrary, about: ofLoan) { try await form.extend($0) }
@@ -92,7 +92,7 @@ struct LibraryRoutes {
         }
         book.form(
             "/access/schools/{school}/library/rules", .keepLibrary, about: school, inputs: RulesForm.inputs,
-            again: { try await RulesPage(for: $0, database, wrong: $1) }
+            again: { try await RulesPage(for: $0, database, errors: $1) }
         ) { try await rules.save($0) }
     }
 
@@ -104,7 +104,7 @@ struct LibraryRoutes {
         }
         book.form(
             "/access/classes/{class}/textbooks", .keepLibrary, about: ofClass, inputs: ClassTextbooksForm.inputs,
-            again: { try await ClassTextbooksPage(for: $0, database, wrong: $1) }
+            again: { try await ClassTextbooksPage(for: $0, database, errors: $1) }
         ) { try await form.lend($0) }
         book.post("/access/classes/{class}/textbooks/return", .keepLibrary, about: ofClass, inputs: ClassTextbooksForm.loans) {
             try await form.takeBack($0)

@@ -6,7 +6,7 @@ import Postgres
 
 /// The guard lets a visitor in, or notes that he has gone; whoever he comes to hears of it. Pressed twice it is done once.
 struct AdmitVisitor: Sendable {
-    /// So long the same pass, held to the reader again, is the same wish.
+    /// Within this time a second reading of the same pass is a repeat and changes nothing.
     static let sameTouch: TimeInterval = 60
 
     enum Outcome: String, Sendable, CaseIterable {
@@ -66,7 +66,7 @@ struct AdmitVisitor: Sendable {
         return try known.isInside ? letOut(in: tx) : letIn(in: tx)
     }
 
-    /// Two guards at two doors wait here for each other.
+    /// Takes a lock, so that two guards cannot handle the same visitor at once.
     private func locked(in tx: borrowing Transaction) throws -> Visitor? {
         guard try tx.first("select id from visitor where id = \(visitor) for update", as: UUID.self) != nil else { return nil }
         return try Visitor.visitor(visitor, on: today, in: tx)
@@ -79,7 +79,7 @@ extension Visitor {
         try visits("\(after)::uuid is null or visit.id > \(after)::uuid", limit: limit, in: tx)
     }
 
-    /// These visits, as their hosts hear of them.
+    /// The events that tell hosts of these visits.
     static func visits(_ ids: [UUID], in tx: borrowing Transaction) throws -> [VisitChanged] {
         try visits("visit.id = any(\(ids))", limit: ids.count, in: tx)
     }

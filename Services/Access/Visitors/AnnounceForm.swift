@@ -32,7 +32,7 @@ struct AnnounceForm {
         return .seeOther(Routes.address("/access/visitors/{visitor}/pass", id))
     }
 
-    /// Somebody else's visitor is none.
+    /// Cancels an announcement. Somebody else's visitor is not found.
     func cancel(_ visit: Visit) async throws -> Answer {
         let (id, viewer, today, now) = (try visit.uuid("visitor"), visit.viewer, visit.today, visit.now)
         try await database.transaction { tx in

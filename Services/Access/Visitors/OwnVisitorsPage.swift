@@ -45,8 +45,8 @@ struct OwnVisitorsPage: Page {
 extension OwnVisitorsPage {
     static let done = Input.tick("done", value: "cancelled")
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (viewer, today) = (visit.viewer, visit.today)
         let read = try await database.read { tx in
             let schools = try AnnounceForm.schools(of: viewer, in: tx)

@@ -74,7 +74,7 @@ struct Visitor: Sendable, Equatable {
             """, on: day, in: tx)
     }
 
-    /// Who is in the building: for the guard in the evening, and for whoever counts before the door when it burns.
+    /// Who is in the building: for the guard in the evening, and for the roll call after an evacuation.
     static func inside(school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [Visitor] {
         try all(at: school, on: day, in: tx).filter(\.isInside)
     }

@@ -71,9 +71,9 @@ extension VisitorDeskPage {
 
     static let query = Query()
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let (school, today) = (try visit.uuid("school"), visit.today)
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), VisitorDeskForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), VisitorDeskForm.inputs)
         let (visitors, staff) = try await database.read { tx in
             (try Visitor.all(at: school, on: today, in: tx), try Hosts(at: school, in: tx))
         }
@@ -82,7 +82,7 @@ extension VisitorDeskPage {
         everybody = Routes.address("/access/schools/{school}/inside", school)
         let last = visit.query(Self.query.visitor)
         done = Self.done(visit, visitors.first { $0.id == last }, staff)
-        pass = form.field(VisitorDeskForm.pass, isFocused: form.typed == nil || wrong[VisitorDeskForm.pass] != nil)
+        pass = form.field(VisitorDeskForm.pass, isFocused: form.typed == nil || errors[VisitorDeskForm.pass] != nil)
         lists = VisitorLists(visitors, staff, visit)
         liveAddress = Routes.address("/access/schools/{school}/visitors/live", school)
         name = form.field(inputs.name)

@@ -24,7 +24,7 @@ struct VisitorRoutes {
         }
         book.form(
             "/access/schools/{school}/visitor-term", .manageDevices, about: school, inputs: VisitorTermForm.days,
-            again: { try await VisitorTermPage(for: $0, database, wrong: $1) }
+            again: { try await VisitorTermPage(for: $0, database, errors: $1) }
         ) { try await term.save($0) }
     }
 
@@ -36,7 +36,7 @@ struct VisitorRoutes {
         }
         book.form(
             "/access/visitors", .announceVisitors, about: .anySchool, inputs: AnnounceForm.inputs.and(AnnounceForm.school),
-            again: { try await OwnVisitorsPage(for: $0, database, wrong: $1) }
+            again: { try await OwnVisitorsPage(for: $0, database, errors: $1) }
         ) { try await form.announce($0) }
         book.page("/access/visitors/{visitor}/pass", .announceVisitors, about: .anySchool) { try await PassPage(for: $0, database) }
         book.post("/access/visitors/{visitor}/cancellation", .announceVisitors, about: .anySchool) { try await form.cancel($0) }
@@ -50,11 +50,11 @@ struct VisitorRoutes {
         }
         book.form(
             "/access/schools/{school}/visitors", .watchGate, about: school, inputs: VisitorDeskForm.inputs,
-            again: { try await VisitorDeskPage(for: $0, database, wrong: $1) }
+            again: { try await VisitorDeskPage(for: $0, database, errors: $1) }
         ) { try await form.write($0) }
         book.form(
             "/access/schools/{school}/visitors/pass", .watchGate, about: school, inputs: VisitorDeskForm.pass,
-            again: { try await VisitorDeskPage(for: $0, database, wrong: $1) }
+            again: { try await VisitorDeskPage(for: $0, database, errors: $1) }
         ) { try await form.touch($0) }
         book.post("/access/visitors/{visitor}/entry", .watchGate, about: ofVisitor) { try await form.letIn($0) }
         book.post("/access/visitors/{visitor}/exit", .watchGate, about: ofVisitor) { try await form.letOut($0) }

@@ -17,9 +17,9 @@ struct VisitorTermPage: Page {
 extension VisitorTermPage {
     static let done = Input.tick("done", value: "1")
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let kept = try await database.read { try VisitorTerm.days(of: school, in: $0) }
         title = visit.tr("What is kept of visitors")
         self.school = school.text

@@ -4,7 +4,7 @@ import Postgres
 
 /// The wardrobe of a school (SC-04): a card gets a hook when the coat comes, and frees it when the coat goes.
 struct Wardrobe: Sendable {
-    /// So long the same card again is the same wish.
+    /// Within this time a second reading of the same card is a repeat and changes nothing.
     static let sameTouch: TimeInterval = 10
     static let maximumHooks = 5000
 

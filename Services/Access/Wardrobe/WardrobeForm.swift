@@ -49,7 +49,7 @@ struct WardrobeForm {
         let (form, database, school) = (self, database, RouteSubject.school(parameter: "school"))
         let path = "/access/schools/{school}/wardrobe"
         book.page(path, .watchGate, about: school, inputs: WardrobePage.query) { try await WardrobePage(for: $0, database) }
-        let again: @Sendable (Visit, FieldErrors) async throws -> WardrobePage = { try await WardrobePage(for: $0, database, wrong: $1) }
+        let again: @Sendable (Visit, FieldErrors) async throws -> WardrobePage = { try await WardrobePage(for: $0, database, errors: $1) }
         book.form(path, .watchGate, about: school, inputs: Self.who, again: again) { try await form.touch($0) }
         book.form(path + "/hooks", .watchGate, about: school, inputs: Self.hooks, again: again) { try await form.set($0) }
     }

@@ -40,9 +40,9 @@ extension WardrobePage {
 
     static let query = Query()
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let last = visit.query(Self.query.who)
         let read = try await database.read { tx in
             let wardrobe = Wardrobe(school: school)

@@ -26,12 +26,12 @@ struct CardForm {
     let database: Database
     let outbox: Outbox
 
-    /// Programs, too, get the page when a number is refused.
+    /// A refused number is answered with the page, also to a client that asks for JSON.
     func assign(_ visit: Visit) async throws -> Answer {
         let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
         var errors = FieldErrors()
         guard let (number, written) = reader.read(Self.inputs.number, noting: &errors) else {
-            return .page(try await CardsPage(for: visit, database, wrong: errors), .unprocessableContent)
+            return .page(try await CardsPage(for: visit, database, errors: errors), .unprocessableContent)
         }
         let kind = reader[Self.inputs.kind] ?? .serviceCard
         let words: String
@@ -54,7 +54,7 @@ struct CardForm {
             }
         }
         errors[Self.inputs.number.line] = words
-        return .page(try await CardsPage(for: visit, database, wrong: errors), .unprocessableContent)
+        return .page(try await CardsPage(for: visit, database, errors: errors), .unprocessableContent)
     }
 
     func giveTemporary(_ visit: Visit) async throws -> Answer {

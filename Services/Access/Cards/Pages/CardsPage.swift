@@ -14,7 +14,7 @@ struct CardsPage: Page {
         let isActive: Bool
         let isEnded: Bool
         let statusAddress: String
-        /// What its button makes of it; nil where there is nothing to press.
+        /// The status that the card's button sets; nil where it has no button.
         let next: String?
         let nextTitle: String
         let endTitle: String
@@ -26,7 +26,7 @@ struct CardsPage: Page {
         let address: String
     }
 
-    /// The way to a temporary card: the next one is chosen already, and the day is today.
+    /// The form that gives a temporary card, with the next free card and today's date filled in.
     struct Offer: Encodable, Sendable, Equatable {
         let child: String
         let spare: Field
@@ -48,7 +48,7 @@ struct CardsPage: Page {
     let nothing: StateBlock
     let late: [Late]
     let hasLate: Bool
-    /// Nil while he has one, and where none lies at the school.
+    /// Nil while the child has a temporary card, and when the school has no free one.
     let offer: Offer?
     /// Why he got no temporary card, when none is offered any more.
     let alarm: String?
@@ -69,7 +69,7 @@ extension CardsPage {
 
     static let done = Input.tick("done", value: "temporary")
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let read = try await database.read { tx -> Read in
             guard let record = try Directory.child(child, in: tx) else { return Read(record: nil) }
@@ -101,12 +101,12 @@ extension CardsPage {
         hasLate = !late.isEmpty
         mayGet = !record.hasLeft
         let lacks = own == nil && !record.hasLeft
-        let (form, temporary) = (try await FormRenderer(for: visit, errors: wrong), CardForm.temporary)
+        let (form, temporary) = (try await FormRenderer(for: visit, errors: errors), CardForm.temporary)
         let free = read.free.map { (value: $0.id, title: "№ \($0.label) (\($0.written))") }
         let offered = Offer(
             child: child.text, spare: form.field(temporary.spare, among: free), until: form.field(temporary.until, visit.today))
         offer = lacks && !free.isEmpty ? offered : nil
-        alarm = offer == nil ? wrong[temporary.spare] ?? wrong[temporary.until] : nil
+        alarm = offer == nil ? errors[temporary.spare] ?? errors[temporary.until] : nil
         spares = lacks && read.free.isEmpty ? Routes.address("/access/schools/{school}/temporary-cards", record.schoolID) : nil
         let kinds = Carrier.own.map { (value: $0, title: visit.tr($0.english)) }
         fields = [CardForm.inputs.number.field(in: form), form.field(CardForm.inputs.kind, among: kinds)]

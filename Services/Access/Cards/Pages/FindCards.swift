@@ -6,7 +6,7 @@ import Postgres
 
 /// Whose cards somebody at the school looks for.
 struct FindCards {
-    /// A pupil and what he has; the staff stand here by their cards alone.
+    /// A pupil with his cards. A member of the staff is found only by a card.
     struct Holder: Sendable {
         let id: UUID
         let name: String
@@ -15,7 +15,7 @@ struct FindCards {
         let isPupil: Bool
         let cards: [Card]
 
-        /// Whether nothing that he has opens doors, now or when a temporary card is back.
+        /// Whether he has no card that opens doors, nor one that will when a temporary card is returned.
         var hasNone: Bool { !cards.contains { $0.status == .active || $0.status == .suspended } }
     }
 

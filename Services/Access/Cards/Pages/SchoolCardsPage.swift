@@ -46,7 +46,7 @@ extension SchoolCardsPage {
     }
 
     static let query = Query()
-    /// So many rows are read at once: a school that has just begun has nobody with a card.
+    /// How many rows are shown. In a school that has just begun, every pupil is without a card.
     private static let maximumRows = 200
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -114,7 +114,7 @@ extension SchoolCardsPage.Row {
 }
 
 extension Card {
-    /// What is to be known of it at first sight; nil for one that simply opens doors.
+    /// The label of the card's status; nil for an ordinary active card.
     func tag(_ visit: Visit) -> Tag? {
         switch status {
         case .active: validUntil.map { Tag.wait(visit.tr("good until %@", visit.format.date($0, thisYear: visit.today.year))) }

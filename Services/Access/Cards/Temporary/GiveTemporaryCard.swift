@@ -7,7 +7,7 @@ import Postgres
 /// Somebody has forgotten, lost or broken his card and gets one of the school's for some days: with all rights of his own (D-11), which is
 /// suspended meanwhile.
 struct GiveTemporaryCard {
-    /// Longer than this a card is no temporary one.
+    /// For how many days a temporary card may be given.
     static let maximumDays = 60
 
     enum Refused: Error, Equatable {

@@ -12,7 +12,7 @@ struct SpareCard: Sendable, Equatable {
     let written: String
     /// Who has it; nil while it lies at the school.
     let personID: UUID?
-    /// The card that it is for him.
+    /// The row of `card` that stands for it while somebody has it.
     let cardID: UUID?
     let givenOn: Day?
     /// The last day on which it opens doors.
@@ -53,7 +53,7 @@ struct SpareCard: Sendable, Equatable {
         }.map { id, _, _ in id }
     }
 
-    /// It lies at the school again, as what somebody had it is over.
+    /// Marks the temporary card as back at the school once the `card` that stood for it has ended.
     static func layBack(card: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("update spare_card set person_id = null, card_id = null, given_on = null where card_id = \(card)")
     }

@@ -26,7 +26,7 @@ struct TemporaryCardsForm {
         }
     }
 
-    /// It lies at the school again, or is lost for good.
+    /// Takes a temporary card back, or writes it off as lost.
     func takeBack(_ visit: Visit, isLost: Bool) async throws -> Answer {
         let (id, outbox) = (try visit.uuid("spare"), outbox)
         let school = try await database.transaction { tx in

@@ -34,9 +34,9 @@ extension TemporaryCardsPage {
     /// Of the card that has just been added.
     static let label = Input.whole("label", in: 1...1_000_000)
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
             let cards = try SpareCard.all(of: school, in: tx)
             return (cards: cards, holders: try Reader.these(cards.compactMap(\.personID), at: school, in: tx))

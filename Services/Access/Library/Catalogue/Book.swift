@@ -7,9 +7,9 @@ struct Book: Sendable, Equatable {
     let id: UUID
     let schoolID: UUID
     let facts: BookFacts
-    /// What has not been written off.
+    /// How many copies have not been written off.
     let copies: Int
-    /// What stands on the shelf.
+    /// How many copies are not lent.
     let free: Int
 
     /// «Капитанская дочка», А. С. Пушкин.
@@ -37,7 +37,7 @@ struct Book: Sendable, Equatable {
         let patterns = text.foldedWords.map { "%\($0)%" }
         return try found(
             """
-            where b.school_id = \(school) and b.words like all(\(patterns))
+            where b.school_id = \(school) and normalize(b.words) like all(\(patterns))
                 and (\(kind?.rawValue as String?)::text is null or b.kind = \(kind?.rawValue as String?))
             order by b.title, b.author, b.id limit \(limit)
             """, in: tx)
@@ -77,7 +77,7 @@ struct Book: Sendable, Equatable {
     }
 }
 
-/// One book that can be held in a hand.
+/// One physical copy of a book.
 struct Copy: Sendable, Equatable {
     let id: UUID
     let bookID: UUID
@@ -86,7 +86,7 @@ struct Copy: Sendable, Equatable {
     let reader: UUID?
     let dueOn: Day?
 
-    /// What there is of a book, by number.
+    /// The copies of a book that are not written off: lent ones first, then by inventory number.
     static func all(of book: UUID, in tx: borrowing Transaction) throws -> [Copy] {
         try tx.records(
             """

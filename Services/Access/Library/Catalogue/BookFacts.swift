@@ -24,13 +24,13 @@ struct Grades: Sendable, Equatable {
     func contains(_ grade: Int) -> Bool { (first...last).contains(grade) }
 }
 
-/// What is said of a book: of all its copies alike.
+/// The description of a book, which all its copies share.
 struct BookFacts: Sendable, Equatable {
     enum Kind: String, Sendable, CaseIterable {
         case textbook, fiction, other
     }
 
-    /// The most letters that a title or an author has.
+    /// The maximum length of a title or an author.
     static let longest = 300
 
     var kind: Kind
@@ -47,6 +47,8 @@ struct BookFacts: Sendable, Equatable {
     var words: String { Self.plain([title, author, subject ?? "", isbn ?? ""].filter { !$0.isEmpty }.joined(separator: " ")) }
 
     /// A text as the column `words` stores it: its folded words with one blank between them.
+    ///
+    /// A stored row may have «й» as a letter and an accent, so queries compare with `normalize(words)`.
     static func plain(_ text: String) -> String { text.foldedWords.joined(separator: " ") }
 
     /// `978-5-09-102534-7` as a scanner reads it; nil for what is no such number.
@@ -80,7 +82,7 @@ enum InventoryNumbers {
         return numbers
     }
 
-    /// A row of numbers where both ends are equally long; `2024-15` is one number.
+    /// Expands a range whose ends are equally long; `2024-15` is one number.
     private static func all(_ part: String) -> [String] {
         guard let (_, from, to) = part.wholeMatch(of: /(\d+)\s*[-–]\s*(\d+)/)?.output, from.count == to.count, let first = Int(from),
             let last = Int(to), first < last, last - first < maximumCount

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The librarian adds a book, says more of it, adds copies or writes one off.
+/// The librarian adds a book, edits its description, adds copies or writes one off.
 struct BookForm {
     static let inputs = BookInputs()
     static let copies = CopyInputs()

@@ -1,6 +1,6 @@
 import Web
 
-/// What the librarian says of a book: when it is new, and when more is said of it.
+/// The fields that describe a book, for adding it and for editing it.
 struct BookInputs: Inputs, ReadableInput {
     let title = Input.line("title", .tr("Title"), maximumLength: BookFacts.longest).ifEmpty(.tr("What is the book called?"))
         .checked(.tr("What is the book called?")) { title, _ in !BookFacts.plain(title).isEmpty }
@@ -32,7 +32,7 @@ struct BookInputs: Inputs, ReadableInput {
     }
 }
 
-/// Which copies come to a book, or how many.
+/// The fields that add copies: their inventory numbers, or how many there are.
 struct CopyInputs: Inputs {
     let numbers = Input.text(
         "numbers", .tr("Inventory numbers"), maximumLength: 500_000,

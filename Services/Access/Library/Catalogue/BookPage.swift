@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One book as the librarian keeps it: what is said of it, its copies, and who has them.
+/// One book as the librarian keeps it: its description, its copies, and who has them.
 struct BookPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: String
@@ -38,9 +38,9 @@ extension BookPage {
     /// So many copies are shown, those that are lent first.
     private static let maximumRows = 200
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("book")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx -> (Book, [Copy], [UUID: Reader])? in
             guard let book = try Book.book(id, in: tx) else { return nil }
             let copies = try Copy.all(of: id, in: tx)

@@ -14,7 +14,7 @@ struct CataloguePage: Page {
         let detail: String
         let free: String
         let isFree: Bool
-        /// Where the librarian writes more of it; nil for whoever only looks.
+        /// The page on which the librarian edits the book; nil for everybody else.
         let address: String?
     }
 
@@ -48,9 +48,9 @@ extension CataloguePage {
 
     static let query = Query()
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let search = Search(Self.query.search, for: visit)
         let (books, mayKeep) = try await database.read { tx in
             (

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The librarian writes a book into the catalogue, or says more of one that is there.
+/// Adds a book to the catalogue, or changes the description of one that is there.
 struct KeepBook {
     let school: UUID
     let facts: BookFacts
@@ -54,7 +54,7 @@ struct KeepBook {
         let books = try tx.records(
             """
             select id, title, author, year, from_grade, to_grade from library_book
-            where school_id = \(school) and words like \(BookFacts.plain(title) + "%") order by id
+            where school_id = \(school) and normalize(words) like \(BookFacts.plain(title) + "%") order by id
             """
         ) { row -> (Key, UUID) in
             var facts = try BookFacts(kind: .other, title: row["title"], author: row["author"], year: row["year"])
@@ -65,7 +65,7 @@ struct KeepBook {
     }
 }
 
-/// Copies come to a book, by their inventory numbers or only counted, and are written off.
+/// Adds copies to a book, with inventory numbers or without, and writes copies off.
 struct KeepCopies {
     let school: UUID
     let book: UUID

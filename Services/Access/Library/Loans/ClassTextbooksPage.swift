@@ -66,9 +66,9 @@ extension ClassTextbooksPage {
         let rules: LoanRules
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("class")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), ClassTextbooksForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), ClassTextbooksForm.inputs)
         let read = try await database.read { tx -> Read? in
             guard let record = try Directory.schoolClass(id, in: tx) else { return nil }
             let pupils = try Directory.pupils(of: id, in: tx)
@@ -99,7 +99,7 @@ extension ClassTextbooksPage {
                 linkTitle: visit.tr("Catalogue of the library"))
             : .empty(visit.tr("Everybody has all textbooks"), visit.tr("Nobody of the class needs one more."))
         until = form.field(inputs.until, read.rules.due(.textbook, from: visit.today))
-        alarm = wrong[inputs.books] ?? (hasOffers ? nil : wrong[inputs.until])
+        alarm = errors[inputs.books] ?? (hasOffers ? nil : errors[inputs.until])
         lendAddress = Routes.address("/access/classes/{class}/textbooks", id)
         returnAddress = Routes.address("/access/classes/{class}/textbooks/return", id)
         let byPupil = Dictionary(grouping: read.loans, by: \.personID)

@@ -65,9 +65,9 @@ extension CounterPage {
         let classes: [ClassRecord]
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), CounterForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), CounterForm.inputs)
         // A refused loan names its reader as the search does.
         let (search, searched) = (Self.query.reader, form.reader ?? visit.queryReader)
         var errors = FieldErrors()
@@ -106,7 +106,7 @@ extension CounterPage {
         case .nobody: errors[search] = read.last == nil ? visit.tr("Nobody here has this card, name or book.") : nil
         }
         if let reader, reader.isPupil { visit.looks(at: reader.id) }
-        let isRefusedReturn = wrong[CounterForm.copy] != nil
+        let isRefusedReturn = errors[CounterForm.copy] != nil
         readerField = FormRenderer(for: visit, typed: reader == nil && read.last == nil ? searched.form : nil, errors: errors)
             .field(search, isFocused: reader == nil && !isRefusedReturn)
         self.reader = reader.map { ReaderPart($0, read.loans, read.books, form) }

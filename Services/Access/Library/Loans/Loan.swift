@@ -31,7 +31,7 @@ struct Loan: Sendable, Equatable {
     /// «Капитанская дочка», А. С. Пушкин.
     var named: String { [title, author].filter { !$0.isEmpty }.joined(separator: ", ") }
 
-    /// The loan as everyone else hears of it.
+    /// The event that tells other services of the loan.
     var changed: LoanChanged {
         LoanChanged(
             loanID: id, version: version, personID: personID, schoolID: schoolID, title: title, dueOn: dueOn, reminder: reminder,
@@ -71,7 +71,7 @@ struct Loan: Sendable, Equatable {
             """, in: tx)
     }
 
-    /// What a school waits for.
+    /// The overdue loans of a school.
     static func overdue(at school: UUID, on today: Day, in tx: borrowing Transaction) throws -> [Loan] {
         try found(
             "where l.school_id = \(school) and l.returned_on is null and l.due_on < \(today) order by l.due_on, b.title, l.id", in: tx)

@@ -17,9 +17,9 @@ struct RulesPage: Page {
 extension RulesPage {
     static let done = Input.tick("done", value: "1")
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let rules = try await database.read { try LoanRules.of(school, in: $0) }
         title = visit.tr("For how long books are lent")
         counter = Routes.address("/access/schools/{school}/library", school)

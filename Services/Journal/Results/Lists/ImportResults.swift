@@ -7,7 +7,7 @@ import Postgres
 import Service
 import Tables
 
-/// What pupils came to in earlier periods and years: `pupil_number,year,grade,part,subject,value,date`.
+/// Pupils' final marks of earlier periods and years: `pupil_number,year,grade,part,subject,value,date`.
 struct ImportResults {
     let table: NamedRows
 

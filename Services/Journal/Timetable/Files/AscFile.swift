@@ -57,7 +57,7 @@ enum AscFile {
                     for part in parts {
                         // A few bytes of a card stand for all names of its lesson.
                         weight += 1 + (lesson["teacherids"]?.utf8.count ?? 0) / 100 + (places?.utf8.count ?? 0) / 100
-                        guard weight <= FileTimetable.mostLessons else { throw .tooManyLessons }
+                        guard weight <= FileTimetable.maximumLessons else { throw .tooManyLessons }
                         found.lessons.append(
                             .init(
                                 place: index + 1, classes: part.classes, group: part.group, weekday: offset + 1, number: number,

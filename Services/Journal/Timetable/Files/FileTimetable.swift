@@ -5,7 +5,7 @@ import Tables
 /// The lessons of a week as some program or list names them, before anybody has looked who is meant.
 struct FileTimetable: Codable, Sendable, Equatable {
     struct Lesson: Codable, Sendable, Hashable {
-        /// Where it stands in the file: a line, or the how manieth lesson.
+        /// Where it stands in the file: a line, or the ordinal number of the lesson.
         let place: Int
         var classes: [String]
         /// The part of the class that learns there; nil for all of it, empty where a part has no name.
@@ -20,7 +20,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         var weeks = WeekMask.everyWeek.text
     }
 
-    /// Something that does not fit, by name.
+    /// An entry of the file that was left out, and why.
     struct Left: Codable, Sendable, Hashable, Error {
         enum Reason: String, Codable, Sendable {
             case noClass, noDay, noHour, noSubject, notPlaced, partOfYear, noWeeks, damaged, twice
@@ -36,7 +36,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
     var left: [Left] = []
 
     /// A school of a hundred classes has about 5,000.
-    static let mostLessons = 50_000
+    static let maximumLessons = 50_000
 
     enum Refused: Error, Equatable {
         /// It is none of the kinds that are read.

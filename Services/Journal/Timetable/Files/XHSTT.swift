@@ -51,7 +51,7 @@ struct XHSTTTimetable: Sendable, Equatable {
                 guard slot.day == reader.times[first].day else { break }
                 let day = (reader.days.firstIndex(of: slot.day) ?? 0) + 1
                 let number = reader.times[...(first + step)].count { $0.day == slot.day }
-                guard placements.count < FileTimetable.mostLessons, event.resources.count + placed.resources.count <= 1000 else {
+                guard placements.count < FileTimetable.maximumLessons, event.resources.count + placed.resources.count <= 1000 else {
                     throw .tooLarge
                 }
                 placements.append(
