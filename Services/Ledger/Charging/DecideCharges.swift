@@ -15,7 +15,7 @@ extension Transaction {
     func decide(_ charges: [Charge], at now: Date) throws -> [ChargeOutcome?] {
         if charges.count == 1, let outcome = try post(charges[0], at: now) { return [outcome] }
         var outcomes: [ChargeOutcome?] = Array(repeating: nil, count: charges.count)
-        let rows = try rows(
+        let rows = try records(
             """
             select place, outcome, state, reason, available, limit_left, business_on, decided_at, used_allowance,
                 account_id, version, school_id, number, balance, daily_limit, spent_today, today, is_open, low_below
@@ -24,23 +24,18 @@ extension Transaction {
                 \(charges.map(\.personID)), \(charges.map(\.amount)), \(charges.map(\.kind.rawValue)),
                 \(charges.map(\.what)), \(charges.map(\.tillID)), \(charges.map(\.by)), \(charges.map(\.soldAt)),
                 \(charges.map(\.expiresAt)), \(charges.map(\.offlineDay)), \(charges.map(\.allowanceID)), \(now))
-            """,
-            as: Int.self, String.self, String?.self, String?.self, Money?.self, Money?.self, Day?.self, Date?.self,
-            UUID?.self, UUID?.self, Int64?.self, UUID?.self, String?.self, Money?.self, Money?.self, Money?.self,
-            Day?.self, Bool?.self, Money?.self)
-        let reversed = rows.filter { $0.2 == ChargeState.reversed.rawValue }.map { charges[$0.0 - 1].chargeID }
+            """, as: DecidedCharge.self)
+        let reversed = rows.filter { $0.state == .reversed }.map { charges[$0.index].chargeID }
         let givenBack = try givenBack(by: reversed)
-        let leaving = try leaving(rows.compactMap(\.9))
+        let leaving = try leaving(rows.compactMap(\.account?.id))
         for row in rows {
-            let charge = charges[row.0 - 1]
-            outcomes[row.0 - 1] = ChargeOutcome(
-                verdict: try .read(row.1), state: row.2.flatMap(ChargeState.init),
-                reason: row.3.flatMap(DeclineReason.init), amount: givenBack[charge.chargeID] ?? charge.amount, kind: charge.kind,
-                available: row.3 == nil ? nil : row.4, limitLeft: row.3 == nil ? nil : row.5, day: row.6, at: row.7,
-                usedAllowance: row.8, lowBelow: row.18,
-                account: AccountState(
-                    columns: (row.9, row.10, row.11, row.12, row.13, row.14, row.15, row.16, row.17),
-                    held: row.9.flatMap { leaving[$0] }, of: charge.personID))
+            let charge = charges[row.index]
+            outcomes[row.index] = ChargeOutcome(
+                verdict: row.verdict, state: row.state, reason: row.reason.flatMap(DeclineReason.init),
+                amount: givenBack[charge.chargeID] ?? charge.amount, kind: charge.kind,
+                available: row.reason == nil ? nil : row.available, limitLeft: row.reason == nil ? nil : row.limitLeft,
+                day: row.businessDay, at: row.decidedAt, usedAllowance: row.usedAllowance, lowBelow: row.lowBelow,
+                account: row.account?.state(of: charge.personID, leaving: leaving))
         }
         return outcomes
     }
@@ -51,17 +46,15 @@ extension Transaction {
     private func post(_ charge: Charge, at now: Date) throws -> ChargeOutcome? {
         guard charge.allowanceID == nil, !isRepeat else { return nil }
         do {
-            let rows = try rows(
-                .posting(charge, at: now),
-                as: Day.self, Date.self, UUID.self, Int64.self, UUID.self, String.self, Money.self, Money?.self, Money.self, Day.self,
-                Money?.self)
-            return rows.first.map { row in
-                ChargeOutcome(
+            return try record(.posting(charge, at: now)) { row in
+                try ChargeOutcome(
                     verdict: .new, state: .posted, reason: nil, amount: charge.amount, kind: charge.kind, available: nil, limitLeft: nil,
-                    day: row.0, at: row.1, usedAllowance: nil, lowBelow: row.10,
+                    day: row["business_on", as: Day.self], at: row["decided_at", as: Date.self], usedAllowance: nil,
+                    lowBelow: row["low_below"],
                     account: AccountState(
-                        accountID: row.2, version: row.3, personID: charge.personID, schoolID: row.4, accountNumber: row.5,
-                        balance: row.6, held: .zero, dailyLimit: row.7, spentToday: row.8, day: row.9, isOpen: true))
+                        accountID: row["id"], version: row["version"], personID: charge.personID, schoolID: row["school_id"],
+                        accountNumber: row["number"], balance: row["balance"], held: .zero, dailyLimit: row["daily_limit"],
+                        spentToday: row["spent_today"], day: row["today"], isOpen: true))
             }
         } catch let error as PostgresError where error.isDuplicate {
             throw RunAgain()
@@ -82,7 +75,7 @@ extension Transaction {
     func withdraw(_ withdrawals: [WithdrawCharge], at now: Date) throws -> [ChargeOutcome?] {
         var outcomes: [ChargeOutcome?] = Array(repeating: nil, count: withdrawals.count)
         let reversals = withdrawals.map { UUID.derived(from: $0.chargeID, "reversal") }
-        let rows = try rows(
+        let rows = try records(
             """
             select place, outcome, state, reason, amount, purchase, available, limit_left, decided_at,
                 account_id, version, school_id, number, balance, daily_limit, spent_today, today, is_open
@@ -90,19 +83,13 @@ extension Transaction {
                 \(withdrawals.map(\.chargeID)), \(withdrawals.map(\.saleID)),
                 \(withdrawals.map { Int32(clamping: $0.attempt) }), \(withdrawals.map(\.personID)),
                 \(withdrawals.map(\.reason)), \(reversals), \(now))
-            """,
-            as: Int.self, String.self, String?.self, String?.self, Money?.self, String?.self, Money?.self, Money?.self,
-            Date?.self, UUID?.self, Int64?.self, UUID?.self, String?.self, Money?.self, Money?.self, Money?.self,
-            Day?.self, Bool?.self)
-        let leaving = try leaving(rows.compactMap(\.9))
+            """, as: DecidedWithdrawal.self)
+        let leaving = try leaving(rows.compactMap(\.account?.id))
         for row in rows {
-            outcomes[row.0 - 1] = ChargeOutcome(
-                verdict: try .read(row.1), state: row.2.flatMap(ChargeState.init),
-                reason: row.3.flatMap(DeclineReason.init), amount: row.4, kind: row.5.flatMap(PurchaseKind.init),
-                available: row.6, limitLeft: row.7, day: row.16, at: row.8, usedAllowance: nil,
-                account: AccountState(
-                    columns: (row.9, row.10, row.11, row.12, row.13, row.14, row.15, row.16, row.17),
-                    held: row.9.flatMap { leaving[$0] }, of: withdrawals[row.0 - 1].personID))
+            outcomes[row.index] = ChargeOutcome(
+                verdict: row.verdict, state: row.state, reason: row.reason, amount: row.amount, kind: row.kind,
+                available: row.available, limitLeft: row.limitLeft, day: row.today, at: row.decidedAt, usedAllowance: nil,
+                account: row.account?.state(of: withdrawals[row.index].personID, leaving: leaving))
         }
         return outcomes
     }
@@ -120,16 +107,89 @@ struct UnknownVerdict: Error {
     let text: String
 }
 
-extension AccountState {
-    /// The account in a row of an outcome; nil when the child has none.
-    fileprivate init?(
-        columns: (UUID?, Int64?, UUID?, String?, Money?, Money?, Money?, Day?, Bool?), held: Money?, of personID: UUID
-    ) {
-        guard let id = columns.0, let version = columns.1, let school = columns.2, let number = columns.3,
-            let balance = columns.4, let spent = columns.6, let today = columns.7, let isOpen = columns.8
+/// A row of `decide_charges`.
+private struct DecidedCharge {
+    /// Which of the charges that were sent it answers, from 0.
+    let index: Int
+    let verdict: ChargeVerdict
+    let state: ChargeState?
+    let reason: String?
+    let available: Money?
+    let limitLeft: Money?
+    let businessDay: Day?
+    let decidedAt: Date?
+    let usedAllowance: UUID?
+    let account: DecidedAccount?
+    let lowBelow: Money?
+}
+
+extension DecidedCharge: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            index: row["place", as: Int.self] - 1, verdict: .read(row["outcome"]),
+            state: row["state", as: String?.self].flatMap(ChargeState.init), reason: row["reason"],
+            available: row["available"], limitLeft: row["limit_left"], businessDay: row["business_on"], decidedAt: row["decided_at"],
+            usedAllowance: row["used_allowance"], account: DecidedAccount(row: row), lowBelow: row["low_below"])
+    }
+}
+
+/// A row of `withdraw_charges`.
+private struct DecidedWithdrawal {
+    /// Which of the withdrawals that were sent it answers, from 0.
+    let index: Int
+    let verdict: ChargeVerdict
+    let state: ChargeState?
+    let reason: DeclineReason?
+    let amount: Money?
+    let kind: PurchaseKind?
+    let available: Money?
+    let limitLeft: Money?
+    let decidedAt: Date?
+    let today: Day?
+    let account: DecidedAccount?
+}
+
+extension DecidedWithdrawal: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            index: row["place", as: Int.self] - 1, verdict: .read(row["outcome"]),
+            state: row["state", as: String?.self].flatMap(ChargeState.init),
+            reason: row["reason", as: String?.self].flatMap(DeclineReason.init), amount: row["amount"],
+            kind: row["purchase", as: String?.self].flatMap(PurchaseKind.init), available: row["available"], limitLeft: row["limit_left"],
+            decidedAt: row["decided_at"], today: row["today"], account: DecidedAccount(row: row))
+    }
+}
+
+/// The account after a decision, as both functions answer it.
+private struct DecidedAccount {
+    let id: UUID
+    let version: Int64
+    let schoolID: UUID
+    let number: String
+    let balance: Money
+    let dailyLimit: Money?
+    let spentToday: Money
+    let today: Day
+    let isOpen: Bool
+
+    /// - Parameter leaving: what is on its way out, by account.
+    func state(of personID: UUID, leaving: [UUID: Money]) -> AccountState {
+        AccountState(
+            accountID: id, version: version, personID: personID, schoolID: schoolID, accountNumber: number, balance: balance,
+            held: leaving[id] ?? .zero, dailyLimit: dailyLimit, spentToday: spentToday, day: today, isOpen: isOpen)
+    }
+}
+
+extension DecidedAccount {
+    /// Nil when the child has no account.
+    init?(row: DatabaseRow) throws {
+        guard let id = try row["account_id", as: UUID?.self], let version = try row["version", as: Int64?.self],
+            let school = try row["school_id", as: UUID?.self], let number = try row["number", as: String?.self],
+            let balance = try row["balance", as: Money?.self], let spent = try row["spent_today", as: Money?.self],
+            let today = try row["today", as: Day?.self], let isOpen = try row["is_open", as: Bool?.self]
         else { return nil }
-        self.init(
-            accountID: id, version: version, personID: personID, schoolID: school, accountNumber: number,
-            balance: balance, held: held ?? .zero, dailyLimit: columns.5, spentToday: spent, day: today, isOpen: isOpen)
+        try self.init(
+            id: id, version: version, schoolID: school, number: number, balance: balance, dailyLimit: row["daily_limit"],
+            spentToday: spent, today: today, isOpen: isOpen)
     }
 }
