@@ -122,19 +122,19 @@ struct CanteenOfStorm: Sendable {
     /// Every sale as Canteen has it.
     func kept() async throws -> [Kept] {
         try await ask(database) {
-            try $0.rows(
-                "select id, person_id, till_id, day, amount_kopecks from sale where state = 'completed'", as: UUID.self, UUID.self,
-                UUID?.self, Day.self, Money.self)
-        }.map { Kept(sale: $0.0, child: $0.1, till: $0.2, day: $0.3, amount: $0.4) }
+            try $0.records(
+                "select id as sale_id, person_id, till_id, day, amount_kopecks as amount from sale where state = 'completed'", as: Kept.self
+            )
+        }
     }
 
     /// Every charge as Ledger has it.
     func charged() async throws -> [Kept] {
         try await ask(site.ledger) {
-            try $0.rows(
-                "select sale_id, person_id, device_id, business_on, amount from charge where state = 'posted'", as: UUID.self, UUID.self,
-                UUID?.self, Day.self, Money.self)
-        }.map { Kept(sale: $0.0, child: $0.1, till: $0.2, day: $0.3, amount: $0.4) }
+            try $0.records(
+                "select sale_id, person_id, device_id as till_id, business_on as day, amount from charge where state = 'posted'",
+                as: Kept.self)
+        }
     }
 
     func count(_ sql: SQL, in database: Database? = nil) async throws -> Int {
@@ -144,5 +144,11 @@ struct CanteenOfStorm: Sendable {
     /// Asks again while the database is away.
     func ask<T: Sendable>(_ database: Database, _ question: @escaping @Sendable (borrowing Transaction) throws -> T) async throws -> T {
         try await persistently(within: StormSite.patience) { try await database.read { try question($0) } }
+    }
+}
+
+extension CanteenOfStorm.Kept: Postgres.Record {
+    init(row: DatabaseRow) throws {
+        try self.init(sale: row["sale_id"], child: row["person_id"], till: row["till_id"], day: row["day"], amount: row["amount"])
     }
 }

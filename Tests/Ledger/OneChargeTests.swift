@@ -174,15 +174,14 @@ import Testing
         let id = charge.chargeID
         let rows = try transaction.rows(
             """
-            select (select (to_jsonb(k) - 'number')::text from charge k where k.id = \(id)),
+            select array[(select (to_jsonb(k) - 'number')::text from charge k where k.id = \(id)),
                 (select to_jsonb(t)::text from movement t where t.id = \(id)),
                 (select jsonb_agg(e order by e.account_id)::text from leg e where e.movement_id = \(id)),
                 (select to_jsonb(m)::text from meals_account m where m.person_id = \(charge.personID)),
                 (select jsonb_agg(a order by a.id)::text from allowance a), (select jsonb_agg(s order by s.id)::text from subsidy s),
-                (select sum(amount)::text from organisation_movement)
-            """,
-            as: String?.self, String?.self, String?.self, String?.self, String?.self, String?.self, String?.self)
-        return rows.flatMap { [$0.0, $0.1, $0.2, $0.3, $0.4, $0.5, $0.6] }
+                (select sum(amount)::text from organisation_movement)]
+            """, as: [String?].self)
+        return rows.flatMap(\.self)
     }
 
     /// What is wrong with the row of a top-up, and under which name it is refused.

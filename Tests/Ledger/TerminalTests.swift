@@ -293,22 +293,23 @@ extension Cabinet {
                 return try await group.reduce(into: []) { $0 += $1 }
             }
             let kept = try await school.database.read {
-                try $0.rows(
+                try $0.records(
                     """
-                    select p.number, p.account_number, p.amount, p.own_number::text, t.amount
+                    select p.number, p.account_number, p.amount, p.own_number::text as own_number, t.amount as posted
                     from partner_payment p join transfer t on t.id = p.transfer_id
-                    """, as: String.self, String.self, Money.self, String.self, Money.self)
+                    """, as: KeptPayment.self)
             }
             // The account 0270000004 is nobody's.
-            #expect(Set(kept.map(\.0)) == Set(heard.map(\.0)), "seed \(seed)")
+            #expect(Set(kept.map(\.number)) == Set(heard.map(\.0)), "seed \(seed)")
             for payment in kept {
-                #expect(payment.2 == payment.4)
-                for answer in heard where answer.0 == payment.0 {
-                    #expect(answer.1 == payment.1 && Money(answer.2) == payment.2 && answer.3 == payment.3, "seed \(seed)")
+                #expect(payment.amount == payment.posted)
+                for answer in heard where answer.0 == payment.number {
+                    #expect(
+                        answer.1 == payment.account && Money(answer.2) == payment.amount && answer.3 == payment.ownNumber, "seed \(seed)")
                 }
             }
             for (place, child) in school.children.enumerated() {
-                let sum = kept.filter { $0.1 == "027000000\(place + 1)" }.map(\.2).total
+                let sum = kept.filter { $0.account == "027000000\(place + 1)" }.map(\.amount).total
                 #expect(try await school.account(child)?.balance == sum, "seed \(seed)")
             }
             #expect(try await school.said().filter { $0 == "ledger.top-up.posted.v1" }.count == kept.count)
@@ -324,5 +325,22 @@ extension Cabinet {
         for wrong in [["--code", "x=1"], ["--code", "differs=0"], ["--from", "host"], ["--least", "0"], ["--most", "0,50"], ["--method", "cashDesk"], ["--time-zone", "Mars"]] {
             #expect(throws: (any Error).self) { try AddPartnerCommand.parse(typed + wrong).partner(password: "secret") }
         }
+    }
+}
+
+/// A partner's payment with the amount of its transfer.
+private struct KeptPayment: Postgres.Record {
+    let number: String
+    let account: String
+    let amount: Money
+    let ownNumber: String
+    let posted: Money
+
+    init(row: DatabaseRow) throws {
+        number = try row["number"]
+        account = try row["account_number"]
+        amount = try row["amount"]
+        ownNumber = try row["own_number"]
+        posted = try row["posted"]
     }
 }

@@ -7,18 +7,17 @@ import Postgres
 extension Transaction {
     /// The named allowances as others are told of them.
     func allowances(_ ids: [UUID]) throws -> [AllowanceChanged] {
-        try rows(
+        try records(
             """
             select a.id, a.version, m.person_id, a.day, a.amount, a.state, a.till_id
             from allowance a join meals_account m on m.id = a.account_id
             where a.id = any(\(ids)) order by a.id
-            """,
-            as: UUID.self, Int64.self, UUID.self, Day.self, Money.self, String.self, UUID?.self
-        ).map { row in
-            let state = AllowanceState(rawValue: row.5) ?? .released
-            return AllowanceChanged(
-                allowanceID: row.0, version: row.1, personID: row.2, day: row.3, amount: row.4, state: state,
-                till: row.6, ended: state == .used || state == .released)
+            """
+        ) { row in
+            let state = try AllowanceState(rawValue: row["state"]) ?? .released
+            return try AllowanceChanged(
+                allowanceID: row["id"], version: row["version"], personID: row["person_id"], day: row["day"], amount: row["amount"],
+                state: state, till: row["till_id"], ended: state == .used || state == .released)
         }
     }
 }

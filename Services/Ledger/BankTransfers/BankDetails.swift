@@ -26,17 +26,20 @@ struct BankDetails: Equatable, Sendable {
     }
 }
 
+extension BankDetails: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            payee: row["payee"], account: row["account"], bank: row["bank"], bic: row["bic"], correspondent: row["correspondent"],
+            inn: row["inn"], kpp: row["kpp"], encoding: PaymentCode.Encoding(rawValue: row["encoding"]) ?? .utf8)
+    }
+}
+
 extension Transaction {
     /// A school's details; nil while it has told none.
     func bankDetails(of schoolID: UUID) throws -> BankDetails? {
-        try first(
+        try record(
             "select payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details where school_id = \(schoolID)",
-            as: String.self, String.self, String.self, String.self, String.self, String?.self, String?.self, String.self
-        ).map {
-            BankDetails(
-                payee: $0.0, account: $0.1, bank: $0.2, bic: $0.3, correspondent: $0.4, inn: $0.5, kpp: $0.6,
-                encoding: PaymentCode.Encoding(rawValue: $0.7) ?? .utf8)
-        }
+            as: BankDetails.self)
     }
 
     /// Keeps a school's details and tells the others.
@@ -60,14 +63,12 @@ extension Transaction {
     }
 
     private func bankDetails(_ condition: SQL) throws -> [BankDetailsChanged] {
-        try rows(
-            "select school_id, version, payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details where \(condition)",
-            as: UUID.self, Int64.self, String.self, String.self, String.self, String.self, String.self, String?.self, String?.self,
-            String.self
-        ).map {
-            BankDetailsChanged(
-                schoolID: $0.0, version: $0.1, payee: $0.2, account: $0.3, bank: $0.4, bic: $0.5, correspondent: $0.6, inn: $0.7,
-                kpp: $0.8, encoding: $0.9)
+        try records(
+            "select school_id, version, payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details where \(condition)"
+        ) { row in
+            try BankDetailsChanged(
+                schoolID: row["school_id"], version: row["version"], payee: row["payee"], account: row["account"], bank: row["bank"],
+                bic: row["bic"], correspondent: row["correspondent"], inn: row["inn"], kpp: row["kpp"], encoding: row["encoding"])
         }
     }
 }

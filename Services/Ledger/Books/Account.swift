@@ -45,6 +45,20 @@ struct Account: Equatable {
     static func id(of personID: UUID) -> UUID { .derived(from: personID, "ledger.meals") }
 }
 
+extension Account: Record {
+    init(row: DatabaseRow) throws {
+        let held = try row["held", as: Money.self]
+        let cashOuts = try row["cash_outs", as: Money.self]
+        let cardReturns = try row["card_returns", as: Money.self]
+        try self.init(
+            id: row["id"], personID: row["person_id"], schoolID: row["school_id"], number: row["number"], pupilCode: row["pupil_code"],
+            version: row["version"], balance: row["balance"], held: held,
+            holds: Holds(cashOuts: cashOuts, cardReturns: cardReturns, allowances: held - cashOuts - cardReturns),
+            dailyLimit: row["daily_limit"], spentToday: row["spent_today"], today: row["day"],
+            zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, isOpen: row["is_open"])
+    }
+}
+
 /// Which accounts to read.
 enum AccountKey {
     case children([UUID])
@@ -68,27 +82,17 @@ extension Transaction {
             case .page(let after, _): "\(after)::uuid is null or m.id > \(after)"
             }
         let most = if case .page(_, let limit) = key { limit } else { 10_000 }
-        return try rows(
+        return try records(
             """
             select m.id, m.person_id, m.school_id, m.number, m.pupil_code, m.version, m.balance, m.held, m.daily_limit,
-                case when m.spent_on = today.day then m.spent else 0 end, today.day, m.time_zone, m.is_open,
-                \(Holds.cashOutsOfAccount), \(Holds.cardReturnsOfAccount)
+                case when m.spent_on = today.day then m.spent else 0 end as spent_today, today.day, m.time_zone, m.is_open,
+                \(Holds.cashOutsOfAccount) as cash_outs, \(Holds.cardReturnsOfAccount) as card_returns
             from meals_account m
             cross join lateral (select (\(now) at time zone m.time_zone)::date as day) today
             where \(condition)
             order by m.id
             limit \(most)
-            """,
-            as: UUID.self, UUID.self, UUID.self, String.self, String.self, Int64.self, Money.self, Money.self,
-            Money?.self, Money.self, Day.self, String.self, Bool.self, Money.self, Money.self
-        ).map { row in
-            Account(
-                id: row.0, personID: row.1, schoolID: row.2, number: row.3, pupilCode: row.4, version: row.5,
-                balance: row.6, held: row.7,
-                holds: Holds(cashOuts: row.13, cardReturns: row.14, allowances: row.7 - row.13 - row.14),
-                dailyLimit: row.8, spentToday: row.9, today: row.10,
-                zone: SchoolZone(row.11) ?? .moscow, isOpen: row.12)
-        }
+            """, as: Account.self)
     }
 
     /// One child's account, or nil when none was opened.

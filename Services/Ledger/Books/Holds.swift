@@ -34,6 +34,7 @@ extension Transaction {
             select m.id, \(Holds.cashOutsOfAccount), \(Holds.cardReturnsOfAccount)
             from meals_account m where m.id = any(\(accounts)) and m.held > 0
             """, as: UUID.self, Money.self, Money.self)
-        return Dictionary(rows.map { ($0.0, $0.1 + $0.2) }, uniquingKeysWith: { first, _ in first })
+        return Dictionary(
+            rows.map { account, cashOuts, cardReturns in (account, cashOuts + cardReturns) }, uniquingKeysWith: { first, _ in first })
     }
 }

@@ -29,12 +29,12 @@ struct RollUpOrganisations: RepeatedWork {
             select case when is_called then last_value else 0 end, pg_current_xact_id_if_assigned() is null from charge_number
             """, as: Int64.self, Bool.self)
         // When all who had drawn a number up to the last look have ended, nothing below it can still appear.
-        let ended = try transaction.first(
+        let (rolledBefore, rolledNow): (Int64, Int64) = try transaction.first(
             """
             update rolled_charges r set number = r.next_number, next_after = null from rolled_charges before
             where before.next_after <= pg_snapshot_xmin(pg_current_snapshot())
             returning before.number, r.number
-            """, as: Int64.self, Int64.self)
+            """, as: Int64.self, Int64.self) ?? (0, 0)
         let changed = try transaction.rows(
             """
             with appended as (
@@ -43,7 +43,7 @@ struct RollUpOrganisations: RepeatedWork {
                 select account_id, amount from appended
                 union all
                 select payee_id, amount from charge
-                where number > \(ended?.0 ?? 0) and number <= \(ended?.1 ?? 0) and payee_id is not null
+                where number > \(rolledBefore) and number <= \(rolledNow) and payee_id is not null
             )
             insert into organisation_balance as b (account_id, balance, rolled_at)
             select account_id, sum(amount)::bigint, \(now) from written group by account_id

@@ -52,10 +52,12 @@ struct VerifyNightly: RepeatedWork {
     }
 
     private func showLastResult() async throws {
-        let last = try await database.rows(
-            "select checked_at, difference is not null from books_check order by night desc limit 1", as: Date.self, Bool.self
-        ).first
-        differs.record(last?.1 == true ? 1 : 0)
-        checkedAt.record(last?.0.timeIntervalSince1970 ?? 0)
+        let last = try await database.records(
+            "select checked_at, difference is not null as differs from books_check order by night desc limit 1"
+        ) { row in
+            try (checkedAt: row["checked_at", as: Date.self], differs: row["differs", as: Bool.self])
+        }.first
+        differs.record(last?.differs == true ? 1 : 0)
+        checkedAt.record(last?.checkedAt.timeIntervalSince1970 ?? 0)
     }
 }

@@ -67,19 +67,20 @@ extension Transaction {
                 """
             case .id(let id): "p.id = \(id)"
             }
-        let found = try rows(
+        let found = try records(
             """
             select p.id, m.school_id, m.number, m.pupil_code, p.reason,
-                exists (select from card_refund r where r.payment_id = p.id and r.state = 'asked'),
-                coalesce((select sum(r.amount) from card_refund r where r.payment_id = p.id and r.state = 'returned'), 0)::bigint
+                exists (select from card_refund r where r.payment_id = p.id and r.state = 'asked') as is_returning,
+                coalesce((select sum(r.amount) from card_refund r where r.payment_id = p.id and r.state = 'returned'), 0)::bigint as returned
             from card_payment p join meals_account m on m.id = p.account_id
             where m.school_id = any(\(schools)) and \(condition)
             order by p.made_at desc, p.id limit 100
-            """, as: UUID.self, UUID.self, String.self, String.self, String?.self, Bool.self, Money.self)
+            """, as: FoundPayment.self)
         return try found.compactMap { row in
-            try cardPayment(.id(row.0)).map {
+            try cardPayment(.id(row.id)).map {
                 CardPaymentAtDesk(
-                    payment: $0, schoolID: row.1, accountNumber: row.2, pupilCode: row.3, reason: row.4, isReturning: row.5, returned: row.6)
+                    payment: $0, schoolID: row.schoolID, accountNumber: row.accountNumber, pupilCode: row.pupilCode, reason: row.reason,
+                    isReturning: row.isReturning, returned: row.returned)
             }
         }
     }
@@ -295,5 +296,26 @@ struct CardRefundForm: Sendable {
         case .repeatedWithOtherContents:
             FieldErrors(["id": visit.tr("This form was already sent with other contents. Nothing was given back a second time.")])
         }
+    }
+}
+
+/// What the desk reads of a card payment beside the payment itself.
+private struct FoundPayment: Record {
+    let id: UUID
+    let schoolID: UUID
+    let accountNumber: String
+    let pupilCode: String
+    let reason: String?
+    let isReturning: Bool
+    let returned: Money
+
+    init(row: DatabaseRow) throws {
+        id = try row["id"]
+        schoolID = try row["school_id"]
+        accountNumber = try row["number"]
+        pupilCode = try row["pupil_code"]
+        reason = try row["reason"]
+        isReturning = try row["is_returning"]
+        returned = try row["returned"]
     }
 }

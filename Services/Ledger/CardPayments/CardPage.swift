@@ -52,17 +52,26 @@ struct CardPage: Page {
 }
 
 extension CardPage {
+    private struct Reading: Sendable {
+        let account: Account
+        let lunch: Money?
+        let terms: CardTerms
+        let details: BankDetails?
+        let waiting: [WaitingCardPayment]
+    }
+
     /// - Parameter wrong: what is wrong with the form that was sent.
     init(for visit: Visit, _ database: Database, takesCards: Bool, wrong: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
-        let read = try await database.read { tx -> (Account, Money?, CardTerms, BankDetails?, [WaitingCardPayment])? in
+        let read = try await database.read { tx -> Reading? in
             guard let account = try tx.account(of: child, at: visit.now) else { return nil }
-            return (
-                account, try tx.usualLunch(of: account.id), try tx.cardTerms(of: account.schoolID),
-                try tx.bankDetails(of: account.schoolID), try tx.waitingCardPayments(of: child))
+            return try Reading(
+                account: account, lunch: tx.usualLunch(of: account.id), terms: tx.cardTerms(of: account.schoolID),
+                details: tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child))
         }
-        guard let (account, lunch, terms, details, begun) = read else { throw Problem.notFound }
-        let purse = Purse(account, lunch: lunch, for: visit)
+        guard let read else { throw Problem.notFound }
+        let (account, terms) = (read.account, read.terms)
+        let purse = Purse(account, lunch: read.lunch, for: visit)
         let form = wrong == nil ? nil : try await visit.form()
         let typed = form?["amount"] ?? visit.query("amount") ?? ""
         let sum = Self.amount(typed)
@@ -95,13 +104,13 @@ extension CardPage {
                 hint: visit.tr("From %@ to %@", visit.money(CardRules.least), visit.money(CardRules.most)),
                 wrong: wrong?["amount"] ?? (typed.isEmpty || sum != nil ? nil : Self.sumWords(visit)), isRequired: true),
             offer: offer,
-            waiting: begun.map {
+            waiting: read.waiting.map {
                 Waiting(
                     id: $0.id, path: "/ledger/children/\(child.text)/payments/\($0.id.text)",
                     text: visit.tr("%@, begun %@", visit.money($0.total), visit.format.moment($0.madeAt, now: visit.now)))
             },
-            hasWaiting: !begun.isEmpty,
-            transferCode: account.isOpen ? try details.map { try TransferCode($0, account: account, sum: sum, for: visit) } : nil)
+            hasWaiting: !read.waiting.isEmpty,
+            transferCode: account.isOpen ? try read.details.map { try TransferCode($0, account: account, sum: sum, for: visit) } : nil)
     }
 
     /// A sum that may be paid by card.

@@ -57,6 +57,16 @@ struct CardPayment: Equatable, Sendable {
     var path: String { "/ledger/children/\(child.text)/payments/\(id.text)" }
 }
 
+extension CardPayment: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], accountID: row["account_id"], child: row["person_id"], schoolID: row["school_id"], by: row["by_id"],
+            amount: row["amount"], fee: row["fee"], receipt: row["receipt", as: JSON<CardReceipt>?.self]?.value,
+            state: CardPayment.State(rawValue: row["state"]) ?? .disputed, acquirerID: row["acquirer_id"], payAt: row["pay_at"],
+            card: row["card"], asks: row["asks"], askedAt: row["asked_at"], madeAt: row["made_at"], refundID: row["refund_id"])
+    }
+}
+
 /// A payment that somebody has begun and not finished.
 struct WaitingCardPayment: Equatable, Sendable {
     let id: UUID
@@ -73,12 +83,14 @@ enum CardPaymentKey {
 extension Transaction {
     /// Payments of a child's account that wait for the payer or for the acquirer's first word, newest first.
     func waitingCardPayments(of child: UUID) throws -> [WaitingCardPayment] {
-        try rows(
+        try records(
             """
-            select id, amount + fee, made_at from card_payment
+            select id, amount + fee as total, made_at from card_payment
             where account_id = \(Account.id(of: child)) and state in ('asked', 'open') order by made_at desc, id
-            """, as: UUID.self, Money.self, Date.self
-        ).map { WaitingCardPayment(id: $0.0, total: $0.1, madeAt: $0.2) }
+            """
+        ) { row in
+            try WaitingCardPayment(id: row["id"], total: row["total"], madeAt: row["made_at"])
+        }
     }
 
     func cardPayment(_ key: CardPaymentKey, isLocked: Bool = false) throws -> CardPayment? {
@@ -88,19 +100,11 @@ extension Transaction {
             case .acquirer(let id): "acquirer_id = \(id)"
             }
         let lock: SQL = isLocked ? "for update" : ""
-        return try first(
+        return try record(
             """
             select id, account_id, person_id, school_id, by_id, amount, fee, receipt, state, acquirer_id, pay_at, card,
                 asks, asked_at, made_at, refund_id
             from card_payment where \(condition) \(lock)
-            """,
-            as: UUID.self, UUID.self, UUID.self, UUID.self, UUID.self, Money.self, Money.self, JSON<CardReceipt>?.self,
-            String.self, String?.self, String?.self, String?.self, Int.self, Date?.self, Date.self, String?.self
-        ).map { row in
-            CardPayment(
-                id: row.0, accountID: row.1, child: row.2, schoolID: row.3, by: row.4, amount: row.5, fee: row.6,
-                receipt: row.7?.value, state: CardPayment.State(rawValue: row.8) ?? .disputed, acquirerID: row.9,
-                payAt: row.10, card: row.11, asks: row.12, askedAt: row.13, madeAt: row.14, refundID: row.15)
-        }
+            """, as: CardPayment.self)
     }
 }

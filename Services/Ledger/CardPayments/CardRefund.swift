@@ -34,6 +34,16 @@ struct CardRefund: Equatable, Sendable {
     var transferID: UUID { .derived(from: id, "ledger.card.return") }
 }
 
+extension CardRefund: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], paymentID: row["payment_id"], accountID: row["account_id"], amount: row["amount"], total: row["total"],
+            reason: row["reason"], receipt: row["receipt", as: JSON<CardReceipt>?.self]?.value, by: row["asked_by"],
+            askedAt: row["asked_at"], state: CardRefund.State(rawValue: row["state"]) ?? .asked, acquirerID: row["acquirer_id"],
+            asks: row["asks"], endedAt: row["ended_at"], answer: row["answer"])
+    }
+}
+
 /// Why nothing is given back.
 enum CardRefundRefused: Error, Equatable {
     /// There is no such payment at the school, or nobody paid it.
@@ -128,19 +138,11 @@ extension Transaction {
     func cardRefunds(of payments: [UUID]) throws -> [CardRefund] { try cardRefunds("payment_id = any(\(payments))", "") }
 
     private func cardRefunds(_ condition: SQL, _ lock: SQL) throws -> [CardRefund] {
-        try rows(
+        try records(
             """
             select id, payment_id, account_id, amount, total, reason, receipt, asked_by, asked_at, state, acquirer_id, asks,
                 ended_at, answer
             from card_refund where \(condition) order by asked_at, id \(lock)
-            """,
-            as: UUID.self, UUID.self, UUID.self, Money.self, Money.self, String.self, JSON<CardReceipt>?.self, UUID.self, Date.self,
-            String.self, String?.self, Int.self, Date?.self, String?.self
-        ).map { row in
-            CardRefund(
-                id: row.0, paymentID: row.1, accountID: row.2, amount: row.3, total: row.4, reason: row.5, receipt: row.6?.value,
-                by: row.7, askedAt: row.8, state: CardRefund.State(rawValue: row.9) ?? .asked, acquirerID: row.10, asks: row.11,
-                endedAt: row.12, answer: row.13)
-        }
+            """, as: CardRefund.self)
     }
 }

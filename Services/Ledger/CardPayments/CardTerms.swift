@@ -22,16 +22,20 @@ struct CardTerms: Equatable, Sendable {
     }
 }
 
+extension CardTerms: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            isOpen: row["is_open"], fee: row["fee"], receipts: row["receipts"], taxSystem: row["tax_system"], vat: row["vat"],
+            receiptMode: ReceiptMode(rawValue: row["receipt_mode"]) ?? .advance)
+    }
+}
+
 extension Transaction {
     /// A school's terms; the standard ones when it has said nothing.
     func cardTerms(of schoolID: UUID) throws -> CardTerms {
-        try first(
+        try record(
             "select is_open, fee, receipts, tax_system, vat, receipt_mode from card_terms where school_id = \(schoolID)",
-            as: Bool.self, Int.self, Bool.self, Int?.self, Int.self, String.self
-        ).map {
-            CardTerms(
-                isOpen: $0.0, fee: $0.1, receipts: $0.2, taxSystem: $0.3, vat: $0.4, receiptMode: ReceiptMode(rawValue: $0.5) ?? .advance)
-        } ?? CardTerms()
+            as: CardTerms.self) ?? CardTerms()
     }
 
     func set(_ terms: CardTerms, of schoolID: UUID, at now: Date) throws {

@@ -121,13 +121,13 @@ struct EndCashOut {
         }
         _ = try transaction.lock(accounts: [accountID])
         guard
-            let (state, amount, way, schoolID, asker, paper, answer) = try transaction.first(
-                "select state, amount, way, school_id, asked_by, paper, answer from cash_out where id = \(id)",
-                as: String.self, Money.self, String.self, UUID.self, UUID.self, String?.self, String?.self),
+            let request = try transaction.record(
+                "select state, amount, way, school_id, asked_by, paper, answer from cash_out where id = \(id)", as: StoredCashOut.self),
             let account = try transaction.account(of: person, at: now)
         else { throw CashOutRefused.noRequest }
-        guard state == CashOutState.asked.rawValue else {
-            guard isSame(state, paper, answer) else { throw CashOutRefused.hasEnded }
+        let (amount, way, schoolID) = (request.amount, request.way, request.schoolID)
+        guard request.state == CashOutState.asked.rawValue else {
+            guard isSame(request.state, request.paper, request.answer) else { throw CashOutRefused.hasEnded }
             return
         }
         switch end {
@@ -145,7 +145,7 @@ struct EndCashOut {
                 ? OrganisationAccount.cashDesk.id(of: schoolID) : try transaction.open(.payouts, of: schoolID, at: now)
             try transaction.post(
                 Posting(
-                    id: id, kind: .payout, accountID: accountID, amount: amount, day: account.today, by: by, askedBy: asker,
+                    id: id, kind: .payout, accountID: accountID, amount: amount, day: account.today, by: by, askedBy: request.askedBy,
                     receipt: paper, legs: [.meals(accountID, -amount), .organisation(source, amount)]),
                 at: now)
         case .refused(let words):
@@ -192,5 +192,26 @@ extension Transaction {
         guard let account = try account(of: child, at: now) else { return }
         try outbox.publish(
             MoneyMoved(movementID: movement, personID: child, kind: kind, amount: amount, by: by, at: now, account: account.state), in: self)
+    }
+}
+
+/// A request for money as it stands once its account is locked.
+private struct StoredCashOut: Record {
+    let state: String
+    let amount: Money
+    let way: String
+    let schoolID: UUID
+    let askedBy: UUID
+    let paper: String?
+    let answer: String?
+
+    init(row: DatabaseRow) throws {
+        state = try row["state"]
+        amount = try row["amount"]
+        way = try row["way"]
+        schoolID = try row["school_id"]
+        askedBy = try row["asked_by"]
+        paper = try row["paper"]
+        answer = try row["answer"]
     }
 }

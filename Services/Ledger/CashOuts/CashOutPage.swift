@@ -22,6 +22,15 @@ struct CashOutRequest: Equatable {
     let answer: String?
 }
 
+extension CashOutRequest: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], accountNumber: row["number"], pupilCode: row["pupil_code"], amount: row["amount"],
+            way: CashOutWay(rawValue: row["way"]) ?? .cashDesk, details: row["details"], askedAt: row["asked_at"], dueOn: row["due_on"],
+            state: CashOutState(rawValue: row["state"]) ?? .asked, endedAt: row["ended_at"], paper: row["paper"], answer: row["answer"])
+    }
+}
+
 /// Which requests to read.
 enum CashOutKey {
     case account(UUID)
@@ -42,21 +51,13 @@ extension Transaction {
                 order by c.state <> 'asked', c.due_on, c.asked_at, c.id
                 """
             }
-        return try rows(
+        return try records(
             """
             select c.id, c.school_id, m.number, m.pupil_code, c.amount, c.way, c.details, c.asked_at, c.due_on, c.state,
                 c.ended_at, c.paper, c.answer
             from cash_out c join meals_account m on m.id = c.account_id
             where \(condition) limit 500
-            """,
-            as: UUID.self, UUID.self, String.self, String.self, Money.self, String.self, String.self, Date.self, Day.self,
-            String.self, Date?.self, String?.self, String?.self
-        ).map { row in
-            CashOutRequest(
-                id: row.0, schoolID: row.1, accountNumber: row.2, pupilCode: row.3, amount: row.4,
-                way: CashOutWay(rawValue: row.5) ?? .cashDesk, details: row.6, askedAt: row.7, dueOn: row.8,
-                state: CashOutState(rawValue: row.9) ?? .asked, endedAt: row.10, paper: row.11, answer: row.12)
-        }
+            """, as: CashOutRequest.self)
     }
 }
 

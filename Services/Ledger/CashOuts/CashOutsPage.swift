@@ -69,8 +69,8 @@ extension CashOutsPage {
             let path = "/ledger/schools/\(request.schoolID.text)/cash-outs/\(request.id.text)"
             let isWrong = request.id == wrongID
             return (
-                request.state == .asked,
-                Request(
+                isWaiting: request.state == .asked,
+                request: Request(
                     id: request.id, accountNumber: request.accountNumber.spacedNumber, pupilCode: request.pupilCode,
                     amount: request.amount, amountText: visit.money(request.amount), text: visit.words(request),
                     way: visit.words(request.way), details: request.details,
@@ -84,8 +84,8 @@ extension CashOutsPage {
                         wrong: isWrong ? wrong["answer"] : nil, most: AskRefund.longestReason, id: "answer-\(request.id.text)"))
             )
         }
-        let waiting = shown.filter(\.0).map(\.1)
-        let ended = shown.filter { !$0.0 }.map(\.1)
+        let waiting = shown.filter(\.isWaiting).map(\.request)
+        let ended = shown.filter { !$0.isWaiting }.map(\.request)
         self.init(
             title: visit.tr("Money back"), waiting: waiting, hasWaiting: !waiting.isEmpty, ended: ended, hasEnded: !ended.isEmpty,
             leavers: leavers.map { leaver in
@@ -107,21 +107,23 @@ extension Transaction {
             select coalesce(sum(balance), 0)::bigint, count(*) from meals_account
             where school_id = any(\(schools)) and not is_open and balance <> 0
             """, as: Money.self, Int.self
-        ).map { (sum: $0.0, count: $0.1) } ?? (.zero, 0)
+        ) ?? (.zero, 0)
     }
 
     /// Accounts of pupils who have left, with something on them or a debt; the largest first.
     fileprivate func leavers(
         of schools: [UUID]
     ) throws -> [(number: String, code: String, balance: Money, isAsked: Bool)] {
-        try rows(
+        try records(
             """
             select m.number, m.pupil_code, m.balance,
-                exists (select from cash_out c where c.account_id = m.id and c.state = 'asked')
+                exists (select from cash_out c where c.account_id = m.id and c.state = 'asked') as is_asked
             from meals_account m
             where m.school_id = any(\(schools)) and not m.is_open and m.balance <> 0
             order by m.balance desc, m.number limit 1000
-            """, as: String.self, String.self, Money.self, Bool.self
-        ).map { (number: $0.0, code: $0.1, balance: $0.2, isAsked: $0.3) }
+            """
+        ) { row in
+            try (number: row["number"], code: row["pupil_code"], balance: row["balance"], isAsked: row["is_asked"])
+        }
     }
 }

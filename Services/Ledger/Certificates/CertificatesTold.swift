@@ -9,16 +9,17 @@ extension Transaction {
     ///
     /// The moment at which one was written is its version: whoever writes it again, writes a later one.
     func certificatesTold(_ children: [UUID]) throws -> [CertificateChanged] {
-        try rows(
+        try records(
             """
-            select distinct on (c.person_id) c.person_id, floor(extract(epoch from c.entered_at) * 1000)::bigint, c.school_id, c.year,
-                c.nominal, c.chosen_on, k.school_id is null
+            select distinct on (c.person_id) c.person_id, floor(extract(epoch from c.entered_at) * 1000)::bigint as version, c.school_id,
+                c.year, c.nominal, c.chosen_on, k.school_id is null as is_usable
             from certificate c left join certificate_cap k on k.school_id = c.school_id and k.year = c.year
             where c.person_id = any(\(children)) order by c.person_id, c.year desc
-            """, as: UUID.self, Int64.self, UUID.self, Int.self, Money.self, Day?.self, Bool.self
-        ).map {
-            CertificateChanged(
-                personID: $0.0, version: $0.1, schoolID: $0.2, year: $0.3, nominal: $0.4, chosenOn: $0.5, isUsable: $0.6)
+            """
+        ) { row in
+            try CertificateChanged(
+                personID: row["person_id"], version: row["version"], schoolID: row["school_id"], year: row["year"], nominal: row["nominal"],
+                chosenOn: row["chosen_on"], isUsable: row["is_usable"])
         }
     }
 

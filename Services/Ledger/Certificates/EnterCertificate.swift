@@ -19,6 +19,14 @@ struct Certificate: Equatable {
     var nominal: Nominal { Nominal(year: year, yearly: yearly, chosenOn: chosenOn) }
 }
 
+extension Certificate: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            child: row["person_id"], year: row["year"], schoolID: row["school_id"], number: row["number"], yearly: row["nominal"],
+            programmes: row["programmes"], chosenOn: row["chosen_on"], accountNumber: row["account_number"], pupilCode: row["pupil_code"])
+    }
+}
+
 /// Staff enters what a child's certificate can pay in a year, or corrects it (SE-02).
 struct EnterCertificate {
     let child: UUID
@@ -91,18 +99,13 @@ extension Transaction {
             case .child(let child): "c.person_id = \(child)"
             case .schools(let schools, let year): "c.school_id = any(\(schools)) and c.year = \(year)"
             }
-        return try rows(
+        return try records(
             """
-            select c.person_id, c.year, c.school_id, c.number, c.nominal, c.programmes, c.chosen_on, m.number, m.pupil_code
+            select c.person_id, c.year, c.school_id, c.number, c.nominal, c.programmes, c.chosen_on, m.number as account_number,
+                m.pupil_code
             from certificate c join meals_account m on m.person_id = c.person_id
             where \(condition) order by c.year desc, m.number limit 3000
-            """,
-            as: UUID.self, Int.self, UUID.self, String.self, Money.self, Int.self, Day?.self, String.self, String.self
-        ).map {
-            Certificate(
-                child: $0.0, year: $0.1, schoolID: $0.2, number: $0.3, yearly: $0.4, programmes: $0.5, chosenOn: $0.6,
-                accountNumber: $0.7, pupilCode: $0.8)
-        }
+            """, as: Certificate.self)
     }
 
     /// The schools of these where the municipality has reached its limit for the year (SE-05).

@@ -10,10 +10,11 @@ struct Regulation: Sendable, Equatable {
     static let longest = 10_000
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> Regulation {
-        try transaction.first(
-            "select excerpt, contact from certificate_regulation where school_id = \(school)", as: String.self, String.self
-        )
-        .map { Regulation(excerpt: $0.0, contact: $0.1) } ?? Regulation()
+        try transaction.record(
+            "select excerpt, contact from certificate_regulation where school_id = \(school)"
+        ) { row in
+            try Regulation(excerpt: row["excerpt"], contact: row["contact"])
+        } ?? Regulation()
     }
 
     func save(for school: UUID, by person: UUID, at now: Date, in transaction: borrowing Transaction) throws {

@@ -16,7 +16,7 @@ struct VerifyCommand: AsyncParsableCommand {
                 (
                     try VerifyBooks.firstDifference(in: tx),
                     try tx.first(
-                        "select (select count(*) from meals_account), (select count(*) from movement)", as: Int.self, Int.self)
+                        "select (select count(*) from meals_account), (select count(*) from movement)", as: Int.self, Int.self) ?? (0, 0)
                 )
             }
         }
@@ -24,6 +24,7 @@ struct VerifyCommand: AsyncParsableCommand {
             print("The books are wrong. \(difference)")
             throw ExitCode.failure
         }
-        print("The books are right: \(counts?.0 ?? 0) accounts, \(counts?.1 ?? 0) movements, \(VerifyBooks.claims.count) claims.")
+        let (accounts, movements) = counts
+        print("The books are right: \(accounts) accounts, \(movements) movements, \(VerifyBooks.claims.count) claims.")
     }
 }

@@ -63,22 +63,24 @@ extension Transaction {
     func deskDay(_ day: Day, of schoolID: UUID) throws -> DeskDay {
         let closedAt = try first(
             "select closed_at from desk_day where desk_id = \(OrganisationAccount.cashDesk.id(of: schoolID)) and day = \(day)", as: Date.self)
-        let sums = try rows(
+        let sums = try records(
             """
-            select a.kind, t.kind <> 'topUp', case when a.kind = 'cashDesk' then t.by_id end as by_id, k.number, count(*),
-                -sum(e.amount)::bigint
+            select a.kind, t.kind <> 'topUp' as is_back, case when a.kind = 'cashDesk' then t.by_id end as by_id, k.number,
+                count(*) as count, -sum(e.amount)::bigint as amount
             from transfer t
             join entry e on e.transfer_id = t.id and e.position is null
             join account a on a.id = e.account_id and a.school_id = \(schoolID)
             left join desk_keeper k on k.desk_id = a.id and k.person_id = t.by_id
             where t.kind in ('topUp', 'return', 'payout') and t.business_on = \(day) and a.kind <> 'payouts'
             group by 1, 2, 3, 4 order by 1, 2, 4, 3
-            """, as: String.self, Bool.self, UUID?.self, Int?.self, Int.self, Money.self)
-        return DeskDay(
-            schoolID: schoolID, day: day, closedAt: closedAt,
-            sums: sums.compactMap { row in
-                TopUpMethod(booked: row.0).map { DeskDay.Sum(method: $0, isBack: row.1, by: row.2, number: row.3, count: row.4, amount: row.5) }
-            })
+            """
+        ) { row in
+            try TopUpMethod(booked: row["kind"]).map {
+                try DeskDay.Sum(
+                    method: $0, isBack: row["is_back"], by: row["by_id"], number: row["number"], count: row["count"], amount: row["amount"])
+            }
+        }
+        return DeskDay(schoolID: schoolID, day: day, closedAt: closedAt, sums: sums.compactMap(\.self))
     }
 
     func isDeskDayClosed(_ day: Day, of schoolID: UUID) throws -> Bool {

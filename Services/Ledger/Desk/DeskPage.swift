@@ -108,33 +108,37 @@ extension Transaction {
 
     fileprivate func takenToday(of schools: [UUID], at now: Date) throws -> (sum: Money, count: Int) {
         try first("select coalesce(sum(t.amount), 0)::bigint, count(*) from \(taken(of: schools, at: now))", as: Money.self, Int.self)
-            .map { (sum: $0.0, count: $0.1) } ?? (.zero, 0)
+            ?? (.zero, 0)
     }
 
     /// The latest of them, newest first.
     fileprivate func receipts(of schools: [UUID], at now: Date, _ visit: Visit) throws -> [DeskPage.Receipt] {
-        try rows(
+        try records(
             """
             select t.id, t.made_at, b.time_zone, t.receipt, m.number, m.pupil_code, t.amount
             from \(taken(of: schools, at: now)) join meals_account m on m.id = t.account_id
             order by t.made_at desc limit 500
-            """,
-            as: UUID.self, Date.self, String.self, String.self, String.self, String.self, Money.self
-        ).map { row in
-            DeskPage.Receipt(
-                topUpID: row.0, time: visit.time(row.1, in: SchoolZone(row.2) ?? .moscow), receipt: row.3,
-                accountNumber: row.4, accountNumberText: row.4.spacedNumber, pupilCode: row.5, amount: row.6,
-                amountText: visit.plain(row.6))
+            """
+        ) { row in
+            let number = try row["number", as: String.self]
+            let amount = try row["amount", as: Money.self]
+            return try DeskPage.Receipt(
+                topUpID: row["id"],
+                time: visit.time(row["made_at", as: Date.self], in: SchoolZone(row["time_zone", as: String.self]) ?? .moscow),
+                receipt: row["receipt"], accountNumber: number, accountNumberText: number.spacedNumber, pupilCode: row["pupil_code"],
+                amount: amount, amountText: visit.plain(amount))
         }
     }
 
     /// One top-up made at a desk of these schools.
     fileprivate func receipt(of id: UUID, schools: [UUID]) throws -> (amount: Money, number: String, receipt: String)? {
-        try first(
+        try record(
             """
             select t.amount, m.number, t.receipt from transfer t join meals_account m on m.id = t.account_id
             where t.id = \(id) and t.method = 'cashDesk' and m.school_id = any(\(schools))
-            """, as: Money.self, String.self, String.self
-        ).map { (amount: $0.0, number: $0.1, receipt: $0.2) }
+            """
+        ) { row in
+            try (amount: row["amount"], number: row["number"], receipt: row["receipt"])
+        }
     }
 }

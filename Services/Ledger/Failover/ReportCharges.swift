@@ -26,20 +26,22 @@ struct ReportCharges {
             order by k.decided_at desc offset \(maximumUnnamed - 1) limit 1
             """, as: Date.self)
         let from = max(cut ?? query.from, query.from)
-        let charges = try transaction.rows(
+        let charges = try transaction.records(
             """
-            select c.id, c.sale_id, c.person_id, (select m.school_id from meals_account m where m.id = c.account_id), c.state,
-                coalesce(c.amount, 0), coalesce(c.what, ''), coalesce(c.business_on, c.decided_at::date), c.decided_at
+            select c.id, c.sale_id, c.person_id, (select m.school_id from meals_account m where m.id = c.account_id) as school_id, c.state,
+                coalesce(c.amount, 0) as amount, coalesce(c.what, '') as what, coalesce(c.business_on, c.decided_at::date) as day,
+                c.decided_at
             from (
                 select k.* from charge k where k.id = any(\(query.chargeIDs))
                 union all
                 select k.* \(unnamed) and k.decided_at >= \(from)
             ) c order by c.id
-            """, as: UUID.self, UUID.self, UUID.self, UUID?.self, String.self, Money.self, String.self, Day.self, Date.self
-        ).map { id, sale, person, school, state, amount, what, day, decidedAt in
-            ReportedCharge(
-                chargeID: id, saleID: sale, personID: person, schoolID: school, state: try Self.reported(state), amount: amount, what: what,
-                day: day, decidedAt: decidedAt)
+            """
+        ) { row in
+            try ReportedCharge(
+                chargeID: row["id"], saleID: row["sale_id"], personID: row["person_id"], schoolID: row["school_id"],
+                state: Self.reported(row["state"]), amount: row["amount"], what: row["what"], day: row["day"],
+                decidedAt: row["decided_at"])
         }
         return ChargesReported(queryID: query.queryID, from: from, charges: charges)
     }

@@ -164,19 +164,31 @@ struct CatalogueServicePage: Page {
 }
 
 extension CatalogueServicePage {
+    private struct Reading: Sendable {
+        let service: PaidService
+        let subscriptions: [Subscription]
+        let unpaid: [ServiceDue]
+        let taken: Money
+        let classNames: [UUID: ClassName]
+        let opensChildren: Bool
+        let today: Day
+    }
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
         let id = try visit.uuid("service")
         let form = try await visit.form()
-        let read = try await database.read { tx -> (PaidService, [Subscription], [ServiceDue], Money, [UUID: ClassName], Bool, Day)? in
+        let read = try await database.read { tx -> Reading? in
             let today = try Directory.zone(of: school, in: tx).day(of: visit.now)
             guard let service = try tx.paidService(id, on: today), service.schoolID == school else { return nil }
-            return (
-                service, try tx.subscriptions(.service(id)), try tx.serviceDues(.unpaid(id)), try tx.taken(by: id), try tx.classNames(of: school),
-                try Directory.places(of: visit.viewer, .seeServices, in: tx).contains { $0.schoolID == school && $0.classID == nil }, today
-            )
+            return try Reading(
+                service: service, subscriptions: tx.subscriptions(.service(id)), unpaid: tx.serviceDues(.unpaid(id)),
+                taken: tx.taken(by: id), classNames: tx.classNames(of: school),
+                opensChildren: Directory.places(of: visit.viewer, .seeServices, in: tx).contains { $0.schoolID == school && $0.classID == nil },
+                today: today)
         }
-        guard let (service, subscriptions, unpaid, taken, names, opensChildren, today) = read else { throw Problem.notFound }
+        guard let read else { throw Problem.notFound }
+        let (service, subscriptions, names, today) = (read.service, read.subscriptions, read.classNames, read.today)
         let typed = wrong.messages.isEmpty ? nil : form
         let audience = AudienceText(grades: service.audience.grades, classes: service.audience.classes.compactMap { names[$0] }).text
         self.init(
@@ -197,7 +209,7 @@ extension CatalogueServicePage {
                 hint: visit.tr("For example 1–4, 7Б. Empty: the whole school."), wrong: wrong["audience"]),
             wrong: wrong["id"],
             subscribers: subscriptions.map { subscription in
-                let owed = unpaid.first { $0.subscriptionID == subscription.id }
+                let owed = read.unpaid.first { $0.subscriptionID == subscription.id }
                 let state =
                     if owed != nil { visit.tr("no money") } else if let last = subscription.endsOn {
                         last < today ? visit.tr("ended on %@", visit.date(last)) : visit.tr("ends on %@", visit.date(last))
@@ -205,8 +217,9 @@ extension CatalogueServicePage {
                 return Subscriber(
                     accountNumber: subscription.accountNumber.spacedNumber, pupilCode: subscription.pupilCode,
                     since: visit.date(subscription.startsOn), state: state, isWaiting: owed != nil,
-                    path: opensChildren ? "/ledger/children/\(subscription.child.text)/services" : nil)
+                    path: read.opensChildren ? "/ledger/children/\(subscription.child.text)/services" : nil)
             },
-            hasSubscribers: !subscriptions.isEmpty, taken: taken, takenText: visit.money(taken), backPath: "/ledger/catalogue?school=\(school.text)")
+            hasSubscribers: !subscriptions.isEmpty, taken: read.taken, takenText: visit.money(read.taken),
+            backPath: "/ledger/catalogue?school=\(school.text)")
     }
 }

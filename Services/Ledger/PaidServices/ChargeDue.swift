@@ -31,29 +31,30 @@ struct ChargeDue {
         else { return .lapsed }
         _ = try transaction.lock(accounts: [accountID])
         guard
-            let (state, amount, what, first, last, attempts, service, provider, school, rhythm) = try transaction.first(
+            let owed = try transaction.record(
                 """
-                select d.state, d.amount, d.what, d.first_on, d.last_on, d.attempts, s.id, s.provider_id, s.school_id, s.rhythm
+                select d.state, d.amount, d.what, d.first_on, d.last_on, d.attempts, s.id as service_id, s.provider_id, s.school_id,
+                    s.rhythm
                 from service_due d join paid_service s on s.id = d.service_id where d.id = \(due)
-                """,
-                as: String.self, Money.self, String.self, Day.self, Day.self, Int.self, UUID.self, UUID.self, UUID.self, String.self),
+                """, as: OwedPeriod.self),
             let account = try transaction.account(of: child, at: now)
         else { return .lapsed }
-        guard state == ServiceDue.State.due.rawValue else { return state == ServiceDue.State.paid.rawValue ? .paid : .lapsed }
-        guard account.isOpen, account.schoolID == school, account.today <= last else {
+        guard owed.state == ServiceDue.State.due.rawValue else { return owed.state == ServiceDue.State.paid.rawValue ? .paid : .lapsed }
+        guard account.isOpen, account.schoolID == owed.schoolID, account.today <= owed.lastDay else {
             try transaction.execute("update service_due set state = 'lapsed', ended_at = \(now) where id = \(due)")
             return .lapsed
         }
-        let attempt = attempts + 1
+        let (amount, what) = (owed.amount, owed.what)
+        let attempt = owed.attempts + 1
         let charge = UUID.derived(from: due, "attempt.\(attempt)")
         let isEnough = amount <= account.available
-        if !isEnough, attempts > 0, !notesRefusal { return .noMoney(account.available) }
+        if !isEnough, owed.attempts > 0, !notesRefusal { return .noMoney(account.available) }
         // What is posted moves the account to its balance, and the money to who provides the service (`post_charge.sql`).
         try transaction.execute(
             """
             insert into charge (id, sale_id, attempt, person_id, account_id, payee_id, amount, purchase, what, by_id, sold_at, decided_at,
                 business_on, state, reason, available, position, balance)
-            select \(charge), \(due), \(attempt), \(child), m.id, \(isEnough ? provider : nil), \(amount), 'service', \(what), \(by), \(now),
+            select \(charge), \(due), \(attempt), \(child), m.id, \(isEnough ? owed.providerID : nil), \(amount), 'service', \(what), \(by), \(now),
                 \(now), \(account.today), \(isEnough ? "posted" : "declined"),
                 \(isEnough ? String?.none : DeclineReason.notEnoughMoney.rawValue), \(isEnough ? Money?.none : account.available),
                 case when \(isEnough) then m.position + 1 end, m.balance - case when \(isEnough) then \(amount) else 0 end
@@ -63,8 +64,10 @@ struct ChargeDue {
             try transaction.execute("update service_due set attempts = \(attempt) where id = \(due)")
             try outbox.publish(
                 ServiceDeclined(
-                    chargeID: charge, dueID: due, serviceID: service, personID: child, amount: amount, what: what, reason: .notEnoughMoney,
-                    available: account.available, triedUntil: rhythm == ServiceRhythm.visit.rawValue ? nil : last, by: by, at: now,
+                    chargeID: charge, dueID: due, serviceID: owed.serviceID, personID: child, amount: amount, what: what,
+                    reason: .notEnoughMoney,
+                    available: account.available, triedUntil: owed.rhythm == ServiceRhythm.visit.rawValue ? nil : owed.lastDay, by: by,
+                    at: now,
                     account: account.state),
                 in: transaction)
             return .noMoney(account.available)
@@ -76,8 +79,9 @@ struct ChargeDue {
         guard let after = try transaction.account(of: child, at: now) else { return .paid }
         try outbox.publish(
             ServiceCharged(
-                chargeID: charge, dueID: due, serviceID: service, personID: child, amount: amount, what: what, firstDay: first,
-                lastDay: last, by: by, postedAt: now, account: after.state),
+                chargeID: charge, dueID: due, serviceID: owed.serviceID, personID: child, amount: amount, what: what,
+                firstDay: owed.firstDay,
+                lastDay: owed.lastDay, by: by, postedAt: now, account: after.state),
             in: transaction)
         try outbox.publish(AccountChanged(account: after.state), in: transaction)
         if let low = try transaction.lowBelow(of: child), account.balance >= low, after.balance < low {
@@ -105,5 +109,32 @@ extension Transaction {
             select id from service_due
             where service_id = \(service.id) and account_id = \(subscription.accountID) and period = \(period.key) and state <> 'lapsed'
             """, as: UUID.self)
+    }
+}
+
+/// What is owed for a period, with its service.
+private struct OwedPeriod: Record {
+    let state: String
+    let amount: Money
+    let what: String
+    let firstDay: Day
+    let lastDay: Day
+    let attempts: Int
+    let serviceID: UUID
+    let providerID: UUID
+    let schoolID: UUID
+    let rhythm: String
+
+    init(row: DatabaseRow) throws {
+        state = try row["state"]
+        amount = try row["amount"]
+        what = try row["what"]
+        firstDay = try row["first_on"]
+        lastDay = try row["last_on"]
+        attempts = try row["attempts"]
+        serviceID = try row["service_id"]
+        providerID = try row["provider_id"]
+        schoolID = try row["school_id"]
+        rhythm = try row["rhythm"]
     }
 }

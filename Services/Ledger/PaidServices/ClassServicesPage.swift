@@ -59,7 +59,7 @@ extension Transaction {
             where b.service_id = \(service) and (b.ends_on is null or b.ends_on >= \(day))
             group by p.class_id, p.grade, p.letter
             """, as: UUID.self, Int.self, String.self, Int.self
-        ).map { (id: $0.0, name: ClassName(grade: $0.1, letter: $0.2), count: $0.3) }.sorted { $0.name < $1.name }
+        ).map { id, grade, letter, count in (id: id, name: ClassName(grade: grade, letter: letter), count: count) }.sorted { $0.name < $1.name }
     }
 }
 
@@ -102,27 +102,36 @@ struct ClassServicePage: Page {
 }
 
 extension ClassServicePage {
+    private struct Reading: Sendable {
+        let schoolClass: ClassRecord
+        let service: PaidService
+        let pupils: [ChildRecord]
+        let subscriptions: [Subscription]
+        let dues: [ServiceDue]
+    }
+
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let classID = try visit.uuid("class")
         let serviceID = try visit.uuid("service")
         let form = try await visit.form()
         let asked = (form["day"] ?? visit.query("day")).flatMap { Day($0) } ?? visit.today
         let day = min(asked, visit.today)
-        let read = try await database.read { tx -> (ClassRecord, PaidService, [ChildRecord], [Subscription], [ServiceDue])? in
+        let read = try await database.read { tx -> Reading? in
             guard let schoolClass = try Directory.schoolClass(classID, in: tx), let service = try tx.paidService(serviceID, on: visit.today),
                 service.schoolID == schoolClass.schoolID, service.rhythm == .visit
             else { return nil }
             let pupils = try Directory.pupils(of: classID, in: tx)
-            return (
-                schoolClass, service, pupils, try tx.subscriptions(.children(pupils.map(\.id), of: serviceID)),
-                try tx.serviceDues(.visits(of: serviceID, on: day))
-            )
+            return try Reading(
+                schoolClass: schoolClass, service: service, pupils: pupils,
+                subscriptions: tx.subscriptions(.children(pupils.map(\.id), of: serviceID)),
+                dues: tx.serviceDues(.visits(of: serviceID, on: day)))
         }
-        guard let (schoolClass, service, pupils, subscriptions, dues) = read else { throw Problem.notFound }
-        let byAccount = Dictionary(dues.filter { $0.state != .lapsed }.map { ($0.accountID, $0) }, uniquingKeysWith: { $1 })
+        guard let read else { throw Problem.notFound }
+        let (schoolClass, service) = (read.schoolClass, read.service)
+        let byAccount = Dictionary(read.dues.filter { $0.state != .lapsed }.map { ($0.accountID, $0) }, uniquingKeysWith: { $1 })
         let isTyped = !wrong.messages.isEmpty
-        let children = pupils.compactMap { pupil -> Child? in
-            let isSubscribed = subscriptions.contains { $0.child == pupil.id && $0.holds(on: day) }
+        let children = read.pupils.compactMap { pupil -> Child? in
+            let isSubscribed = read.subscriptions.contains { $0.child == pupil.id && $0.holds(on: day) }
             let due = byAccount[Account.id(of: pupil.id)]
             guard isSubscribed || due != nil else { return nil }
             let isPaid = due?.state == .paid

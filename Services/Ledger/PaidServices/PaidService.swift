@@ -65,6 +65,19 @@ struct PaidService: Equatable {
     }
 }
 
+extension PaidService: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], providerID: row["provider_id"], provider: row["provider"], title: row["title"],
+            about: row["about"],
+            terms: ServiceTerms(
+                rhythm: ServiceRhythm(rawValue: row["rhythm"]) ?? .once, from: row["offered_from"], until: row["offered_until"]),
+            places: row["places"], audience: ServiceAudience(grades: row["grades"], classes: row["classes"]), isClosed: row["is_closed"],
+            prices: zip(row["price_days", as: [Day].self], row["prices", as: [Money].self]).map { PaidService.Price(from: $0, price: $1) },
+            subscribers: row["subscribers"])
+    }
+}
+
 /// A child's subscription to a service.
 struct Subscription: Equatable {
     let id: UUID
@@ -86,6 +99,15 @@ struct Subscription: Equatable {
 
     /// Whether it is his now or will be.
     func isAlive(on day: Day) -> Bool { endsOn.map { day <= $0 } ?? true }
+}
+
+extension Subscription: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], serviceID: row["service_id"], accountID: row["account_id"], child: row["person_id"], schoolID: row["school_id"],
+            startsOn: row["starts_on"], endsOn: row["ends_on"], subscribedBy: row["subscribed_by"], endedBy: row["ended_by"],
+            changedAt: row["changed_at"], version: row["version"], accountNumber: row["number"], pupilCode: row["pupil_code"])
+    }
 }
 
 /// What is owed, or was, for a period of a child's service.
@@ -110,6 +132,16 @@ struct ServiceDue: Equatable {
     let endedAt: Date?
     /// Given back of it (AC-12).
     let refunded: Money
+}
+
+extension ServiceDue: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], subscriptionID: row["subscription_id"], serviceID: row["service_id"], accountID: row["account_id"],
+            period: row["period"], first: row["first_on"], last: row["last_on"], amount: row["amount"], what: row["what"],
+            state: ServiceDue.State(rawValue: row["state"]) ?? .lapsed, attempts: row["attempts"], chargeID: row["charge_id"],
+            madeAt: row["made_at"], endedAt: row["ended_at"], refunded: row["refunded"])
+    }
 }
 
 /// Which services to read.
@@ -147,11 +179,12 @@ extension Transaction {
             case .schools(let schools): "s.school_id = any(\(schools))"
             case .one(let id): "s.id = \(id)"
             }
-        let rows = try rows(
+        return try records(
             """
-            select s.id, s.school_id, s.provider_id, p.name, s.title, s.about, s.rhythm, s.offered_from, s.offered_until, s.places,
-                s.grades, s.classes, s.closed_at is not null, coalesce(w.days, '{}'), coalesce(w.prices, '{}'),
-                (select count(*) from subscription b where b.service_id = s.id and (b.ends_on is null or b.ends_on >= \(day)))
+            select s.id, s.school_id, s.provider_id, p.name as provider, s.title, s.about, s.rhythm, s.offered_from, s.offered_until,
+                s.places, s.grades, s.classes, s.closed_at is not null as is_closed, coalesce(w.days, '{}') as price_days,
+                coalesce(w.prices, '{}') as prices,
+                (select count(*) from subscription b where b.service_id = s.id and (b.ends_on is null or b.ends_on >= \(day))) as subscribers
             from paid_service s
             join provider p on p.account_id = s.provider_id
             left join lateral (
@@ -163,16 +196,7 @@ extension Transaction {
             ) w on true
             where \(condition)
             order by s.closed_at is not null, s.title, s.id limit 1000
-            """,
-            as: UUID.self, UUID.self, UUID.self, String.self, String.self, String.self, String.self, Day.self, Day?.self, Int?.self,
-            [Int].self, [UUID].self, Bool.self, [Day].self, [Money].self, Int.self)
-        return rows.map { row in
-            PaidService(
-                id: row.0, schoolID: row.1, providerID: row.2, provider: row.3, title: row.4, about: row.5,
-                terms: ServiceTerms(rhythm: ServiceRhythm(rawValue: row.6) ?? .once, from: row.7, until: row.8), places: row.9,
-                audience: ServiceAudience(grades: row.10, classes: row.11), isClosed: row.12,
-                prices: zip(row.13, row.14).map { PaidService.Price(from: $0, price: $1) }, subscribers: row.15)
-        }
+            """, as: PaidService.self)
     }
 
     func paidService(_ id: UUID, on day: Day) throws -> PaidService? { try paidServices(.one(id), on: day).first }
@@ -188,20 +212,13 @@ extension Transaction {
             case .page(let after, _): "\(after)::uuid is null or b.id > \(after) order by b.id"
             }
         let most = if case .page(_, let limit) = key { limit } else { 5_000 }
-        return try rows(
+        return try records(
             """
             select b.id, b.service_id, b.account_id, m.person_id, b.school_id, b.starts_on, b.ends_on, b.subscribed_by, b.ended_by,
-                coalesce(b.ended_at, b.subscribed_at), b.version, m.number, m.pupil_code
+                coalesce(b.ended_at, b.subscribed_at) as changed_at, b.version, m.number, m.pupil_code
             from subscription b join meals_account m on m.id = b.account_id
             where \(condition) limit \(most)
-            """,
-            as: UUID.self, UUID.self, UUID.self, UUID.self, UUID.self, Day.self, Day?.self, UUID.self, UUID?.self, Date.self, Int64.self,
-            String.self, String.self
-        ).map {
-            Subscription(
-                id: $0.0, serviceID: $0.1, accountID: $0.2, child: $0.3, schoolID: $0.4, startsOn: $0.5, endsOn: $0.6, subscribedBy: $0.7,
-                endedBy: $0.8, changedAt: $0.9, version: $0.10, accountNumber: $0.11, pupilCode: $0.12)
-        }
+            """, as: Subscription.self)
     }
 
     /// What is and was owed, the newest first.
@@ -212,22 +229,14 @@ extension Transaction {
             case .visits(let service, let day): "d.service_id = \(service) and d.first_on = \(day)"
             case .unpaid(let id): "d.service_id = \(id) and d.state = 'due'"
             }
-        return try rows(
+        return try records(
             """
             select d.id, d.subscription_id, d.service_id, d.account_id, d.period, d.first_on, d.last_on, d.amount, d.what, d.state,
-                d.attempts, d.charge_id, d.made_at, d.ended_at, coalesce(c.refunded, 0)
+                d.attempts, d.charge_id, d.made_at, d.ended_at, coalesce(c.refunded, 0) as refunded
             from service_due d left join charge c on c.id = d.charge_id
             where \(condition)
             order by d.made_at desc, d.id limit 2000
-            """,
-            as: UUID.self, UUID.self, UUID.self, UUID.self, String.self, Day.self, Day.self, Money.self, String.self, String.self,
-            Int.self, UUID?.self, Date.self, Date?.self, Money.self
-        ).map {
-            ServiceDue(
-                id: $0.0, subscriptionID: $0.1, serviceID: $0.2, accountID: $0.3, period: $0.4, first: $0.5, last: $0.6, amount: $0.7,
-                what: $0.8, state: ServiceDue.State(rawValue: $0.9) ?? .lapsed, attempts: $0.10, chargeID: $0.11, madeAt: $0.12,
-                endedAt: $0.13, refunded: $0.14)
-        }
+            """, as: ServiceDue.self)
     }
 
     /// All that a service was paid, less what was given back.

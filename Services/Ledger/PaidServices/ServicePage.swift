@@ -47,13 +47,13 @@ extension ServicePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let id = try visit.uuid("service")
-        let read = try await database.read { tx in
+        let (found, mayAskRefund, maySubscribe) = try await database.read { tx in
             (
                 try tx.servicesReading(of: child, at: visit.now), try visit.may(.askRefund, child, in: tx),
                 try visit.may(.subscribeServices, child, in: tx)
             )
         }
-        guard let reading = read.0, let service = reading.service(id) else { throw Problem.notFound }
+        guard let reading = found, let service = reading.service(id) else { throw Problem.notFound }
         let known = reading.subscription(to: id)
         // What is offered to others is not there for him.
         guard known != nil || reading.offered.contains(id) else { throw Problem.notFound }
@@ -64,7 +64,7 @@ extension ServicePage {
         let isFull = service.placesLeft == 0 && !(known?.isAlive(on: today) ?? false)
         let charges = reading.dues.filter { $0.serviceID == id }
         let closed: String? =
-            if !read.2 {
+            if !maySubscribe {
                 visit.tr("Only the guardian who let you in to the child's money can subscribe and unsubscribe.")
             } else if running != nil || reading.isOpen(service) && !isFull {
                 nil
@@ -73,7 +73,7 @@ extension ServicePage {
             } else {
                 visit.tr("One cannot subscribe to this service now.")
             }
-        let leave = running.flatMap { read.2 ? Self.leave($0, service, reading, path, visit) : nil }
+        let leave = running.flatMap { maySubscribe ? Self.leave($0, service, reading, path, visit) : nil }
         self.init(
             title: service.title, child: visit.childName(reading.account),
             accent: visit.viewer.children.first { $0.id == child }?.accent.rawValue ?? "sea",
@@ -84,7 +84,7 @@ extension ServicePage {
             offer: closed == nil && running == nil
                 ? Self.offer(service, known, reading, form["id"].flatMap(UUID.init(uuidString:)), wrong, path, visit) : nil,
             leave: leave, closed: closed, wrong: wrong["id"] ?? wrong["agreed"] ?? wrong["service"],
-            charges: charges.map { ServiceChargeShown($0, reading, mayAskRefund: read.1, for: visit) }, hasCharges: !charges.isEmpty,
+            charges: charges.map { ServiceChargeShown($0, reading, mayAskRefund: mayAskRefund, for: visit) }, hasCharges: !charges.isEmpty,
             backPath: "/ledger/children/\(child.text)/services", balanceText: visit.money(reading.account.balance))
     }
 

@@ -73,14 +73,15 @@ struct ChildServicesPage: Page {
 extension ChildServicesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
-        let read = try await database.read { tx in
+        let (reading, mayAskRefund) = try await database.read { tx in
             (try tx.servicesReading(of: child, at: visit.now), try visit.may(.askRefund, child, in: tx))
         }
-        guard let reading = read.0 else { throw Problem.notFound }
+        guard let reading else { throw Problem.notFound }
         let isFamily = visit.viewer.children.contains { $0.id == child }
         self.init(
             title: visit.tr("Services"), services: ChildServices(reading, for: visit),
-            charges: reading.dues.map { ServiceChargeShown($0, reading, mayAskRefund: read.1, for: visit) }, hasCharges: !reading.dues.isEmpty,
+            charges: reading.dues.map { ServiceChargeShown($0, reading, mayAskRefund: mayAskRefund, for: visit) },
+            hasCharges: !reading.dues.isEmpty,
             backPath: isFamily ? "/ledger/services" : "/ledger/children/\(child.text)/statement")
     }
 }

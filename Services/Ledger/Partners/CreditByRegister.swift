@@ -41,12 +41,21 @@ struct RegisterDay: Equatable, Sendable {
     var isEven: Bool { ours == theirs && ourCount == theirCount }
 }
 
+extension RegisterDay: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            partner: row["title"], day: row["day"], file: row["file"], ours: row["our_sum"], ourCount: row["our_count"],
+            theirs: row["their_sum"], theirCount: row["their_count"])
+    }
+}
+
 extension Transaction {
     /// The latest days of registers, newest first, both sides counted for these schools' accounts and those that nobody has.
     func registerDays(schools: [UUID]) throws -> [RegisterDay] {
-        try rows(
+        try records(
             """
-            select partner.title, d.day, d.file, ours.sum, ours.count, theirs.sum, theirs.count
+            select partner.title, d.day, d.file, ours.sum as our_sum, ours.count as our_count, theirs.sum as their_sum,
+                theirs.count as their_count
             from register_day d
             join partner on partner.id = d.partner_id
             cross join lateral (
@@ -61,22 +70,21 @@ extension Transaction {
                 where l.partner_id = d.partner_id and l.day = d.day and (m.school_id is null or m.school_id = any(\(schools)))
             ) theirs
             order by d.day desc, partner.name limit 31
-            """, as: String.self, Day.self, String.self, Money.self, Int.self, Money.self, Int.self
-        ).map {
-            RegisterDay(partner: $0.0, day: $0.1, file: $0.2, ours: $0.3, ourCount: $0.4, theirs: $0.5, theirCount: $0.6)
-        }
+            """, as: RegisterDay.self)
     }
 
     /// Payments of registers that never came and whose account is open, of all schools.
     func creditableByRegister(of partner: Partner) throws -> [(number: String, schoolID: UUID)] {
-        try rows(
+        try records(
             """
             select l.number, m.school_id
             from register_line l join meals_account m on m.number = l.account_number and m.is_open
             left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
             where l.partner_id = \(partner.id) and p.number is null order by l.day, l.number
-            """, as: String.self, UUID.self
-        ).map { (number: $0.0, schoolID: $0.1) }
+            """
+        ) { row in
+            try (number: row["number"], schoolID: row["school_id"])
+        }
     }
 
     /// Whether lines of other schools' accounts stand in a register, or in what it would replace.

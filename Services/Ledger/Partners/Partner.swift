@@ -88,6 +88,18 @@ struct Partner: Sendable, Equatable {
     }
 }
 
+extension Partner: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], name: row["name"], title: row["title"], dialect: Partner.Dialect(rawValue: row["dialect"]) ?? .osmp,
+            method: TopUpMethod(rawValue: row["method"]) ?? .terminal, addresses: row["addresses"], userName: row["user_name"],
+            passwordHash: row["password_hash", as: Bytes.self].bytes, tellsBalance: row["tells_balance"], least: row["least"],
+            most: row["most"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow,
+            codes: row["codes", as: JSON<[String: Int]>.self].value,
+            isRevoked: row["is_revoked"], mayCancel: row["may_cancel"], signingSecret: row["signing_secret"])
+    }
+}
+
 extension Partner {
     /// The same with other bounds of one payment.
     func taking(atLeast least: Money, atMost most: Money) -> Partner {
@@ -108,22 +120,12 @@ extension Transaction {
     }
 
     private func partners(_ condition: SQL) throws -> [Partner] {
-        try rows(
+        try records(
             """
             select id, name, title, dialect, method, addresses, user_name, password_hash, tells_balance, least, most,
-                time_zone, codes, revoked_at is not null, may_cancel, signing_secret
+                time_zone, codes, revoked_at is not null as is_revoked, may_cancel, signing_secret
             from partner where \(condition) order by name
-            """,
-            as: UUID.self, String.self, String.self, String.self, String.self, [String].self, String.self, Bytes.self,
-            Bool.self, Money.self, Money.self, String.self, JSON<[String: Int]>.self, Bool.self, Bool.self, String?.self
-        ).map { row in
-            Partner(
-                id: row.0, name: row.1, title: row.2, dialect: Partner.Dialect(rawValue: row.3) ?? .osmp,
-                method: TopUpMethod(rawValue: row.4) ?? .terminal, addresses: row.5, userName: row.6,
-                passwordHash: row.7.bytes, tellsBalance: row.8, least: row.9, most: row.10,
-                zone: SchoolZone(row.11) ?? .moscow, codes: row.12.value, isRevoked: row.13,
-                mayCancel: row.14, signingSecret: row.15)
-        }
+            """, as: Partner.self)
     }
 
     /// Brings a partner in, or changes what is known of the one who has the name; a revoked one may ask again.

@@ -80,34 +80,54 @@ struct ReconciliationPage: Page {
 }
 
 extension ReconciliationPage {
+    private struct Reading: Sendable {
+        let partners: [(title: String, latestDay: Day?, name: String)]
+        let lines: [RegisterDifference]
+        let conflicts: [Conflict]
+        let days: [RegisterDay]
+        let school: UUID?
+    }
+
     /// How many payments the register has that was just brought in.
     static let lineCount = Input.whole("lines", in: 0...1_000_000)
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let (partners, lines, conflicts, days, school) = try await database.read { tx in
+        let read = try await database.read { tx in
             let schools = try tx.deskSchools(of: visit.viewer)
-            let partners = try tx.rows(
+            let partners = try tx.records(
                 """
-                select p.title, (select max(d.day) from register_day d where d.partner_id = p.id), p.name
+                select p.title, (select max(d.day) from register_day d where d.partner_id = p.id) as latest_day, p.name
                 from partner p order by p.name
-                """, as: String.self, Day?.self, String.self)
-            let conflicts = try tx.rows(
+                """
+            ) { row in
+                try (title: row["title", as: String.self], latestDay: row["latest_day", as: Day?.self], name: row["name", as: String.self])
+            }
+            let conflicts = try tx.records(
                 """
                 select p.title, c.number, c.account_number, c.amount, c.times
                 from partner_conflict c join partner p on p.id = c.partner_id
                 left join meals_account m on m.number = c.account_number
                 where m.school_id is null or m.school_id = any(\(schools))
                 order by c.last_seen_at desc limit 100
-                """, as: String.self, String.self, String.self, Money?.self, Int.self)
-            return (partners, try tx.registerDifferences(schools: schools), conflicts, try tx.registerDays(schools: schools), schools.first)
+                """
+            ) { row in
+                try Conflict(
+                    partner: row["title"], number: row["number"], account: row["account_number", as: String.self].spacedNumber,
+                    amountText: row["amount", as: Money?.self].map(visit.plain) ?? "—", times: row["times"])
+            }
+            return try Reading(
+                partners: partners, lines: tx.registerDifferences(schools: schools), conflicts: conflicts,
+                days: tx.registerDays(schools: schools), school: schools.first)
         }
+        let (partners, lines, conflicts, days) = (read.partners, read.lines, read.conflicts, read.days)
         self.init(
             title: visit.tr("Registers of terminals and banks"),
             partners: partners.map { partner in
                 Partners(
-                    title: partner.0,
-                    latest: partner.1.map { visit.tr("the latest register is of %@", visit.date($0)) } ?? visit.tr("no register has come yet"))
+                    title: partner.title,
+                    latest: partner.latestDay.map { visit.tr("the latest register is of %@", visit.date($0)) } ?? visit.tr(
+                        "no register has come yet"))
             },
             hasPartners: !partners.isEmpty,
             days: days.map { day in
@@ -120,13 +140,10 @@ extension ReconciliationPage {
             done: visit.query(Self.lineCount).map {
                 visit.trn($0, "The register of one payment is in.", "The register of %d payments is in.")
             },
-            wrong: wrong[ReconciliationForm.notCredited], form: Form(partners.map { ($0.2, $0.0) }, form),
-            bring: school.map { ListDoor.registers.address(of: $0) }, isTyped: !wrong.messages.isEmpty, lines: lines.map { Line($0, visit) }, hasLines: !lines.isEmpty,
-            conflicts: conflicts.map {
-                Conflict(
-                    partner: $0.0, number: $0.1, account: $0.2.spacedNumber, amountText: $0.3.map(visit.plain) ?? "—", times: $0.4)
-            },
-            hasConflicts: !conflicts.isEmpty)
+            wrong: wrong[ReconciliationForm.notCredited], form: Form(partners.map { ($0.name, $0.title) }, form),
+            bring: read.school.map { ListDoor.registers.address(of: $0) }, isTyped: !wrong.messages.isEmpty,
+            lines: lines.map { Line($0, visit) }, hasLines: !lines.isEmpty,
+            conflicts: conflicts, hasConflicts: !conflicts.isEmpty)
     }
 }
 

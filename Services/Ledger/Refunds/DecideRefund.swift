@@ -20,14 +20,14 @@ struct DecideRefund {
         let accountID = Account.id(of: child)
         _ = try transaction.lock(accounts: [accountID])
         guard
-            let (state, chargeID, amount, reason, asker) = try transaction.first(
+            let request = try transaction.record(
                 """
                 select state, charge_id, amount, reason, asked_by from refund_request
                 where id = \(id) and account_id = \(accountID)
-                """, as: String.self, UUID.self, Money.self, String.self, UUID.self)
+                """, as: AskedRefund.self)
         else { throw RefundRefused.noRequest }
-        guard state == RefundState.asked.rawValue else { return }
-        guard asker != by else { throw RefundRefused.ownRequest }
+        guard request.state == RefundState.asked.rawValue else { return }
+        guard request.askedBy != by else { throw RefundRefused.ownRequest }
         if let refusal {
             guard !refusal.isEmpty, refusal.count <= AskRefund.longestReason else { throw RefundRefused.noReason }
             try transaction.execute(
@@ -37,21 +37,22 @@ struct DecideRefund {
                 """)
             return
         }
-        try post(chargeID, accountID, amount, reason, asker, in: transaction, outbox, at: now)
+        try post(request, accountID, in: transaction, outbox, at: now)
     }
 
     private func post(
-        _ chargeID: UUID, _ accountID: UUID, _ amount: Money, _ reason: String, _ asker: UUID,
-        in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
+        _ request: AskedRefund, _ accountID: UUID, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
+        let (chargeID, amount, reason, asker) = (request.chargeID, request.amount, request.reason, request.askedBy)
         guard
-            let (sale, purchase, what, device, left, account) = try transaction.first(
+            let charge = try transaction.record(
                 """
-                select sale_id, purchase, what, device_id, amount - refunded, account_id from charge
+                select sale_id, purchase, what, device_id, amount - refunded as refundable, account_id from charge
                 where id = \(chargeID) and account_id = \(accountID) and state = 'posted'
-                """, as: UUID.self, String.self, String.self, UUID?.self, Money.self, UUID.self),
-            let bought = Purchase(rawValue: purchase), account == accountID
+                """, as: PostedCharge.self),
+            let bought = Purchase(rawValue: charge.purchase), charge.accountID == accountID
         else { throw RefundRefused.noCharge }
+        let (sale, what, left) = (charge.saleID, charge.what, charge.refundable)
         guard amount <= left else { throw RefundRefused.tooMuch(left) }
         // Something else was posted by the request's id since it was asked for.
         guard try !transaction.isPosted(id) else { throw RefundRefused.idTaken }
@@ -64,7 +65,7 @@ struct DecideRefund {
         try transaction.post(
             Posting(
                 id: id, kind: .refund, accountID: accountID, amount: amount, day: before.today, what: what, by: by, askedBy: asker,
-                refund: .init(chargeID: chargeID, saleID: sale, purchase: bought, device: device),
+                refund: .init(chargeID: chargeID, saleID: sale, purchase: bought, device: charge.device),
                 legs: shares.shares.map { .init(accountID: $0.accountID, place: places[$0.accountID] ?? .meals, amount: $0.left) }
                     + [.organisation(supplier, -amount)]),
             at: now)
@@ -100,20 +101,56 @@ extension Transaction {
     fileprivate func leftInCharge(_ chargeID: UUID) throws -> (
         personal: [(part: RefundShares.Part, place: Posting.Leg.Place)], supplier: UUID?
     ) {
-        let rows = try rows(
+        let rows = try records(
             """
-            select e.account_id, a.kind, -sum(e.amount)::bigint
+            select e.account_id, a.kind, -sum(e.amount)::bigint as paid
             from (select \(chargeID)::uuid as id union all select t.id from transfer t where t.refunds = \(chargeID)) part
             cross join lateral (select l.account_id, l.amount from leg l where l.movement_id = part.id offset 0) e
             join account a on a.id = e.account_id
             left join subsidy s on s.id = e.account_id
             group by e.account_id, a.kind, s.valid_until
             order by a.kind = 'meals' desc, s.valid_until desc, e.account_id desc
-            """, as: UUID.self, String.self, Money.self)
-        let personal = rows.compactMap { row -> (part: RefundShares.Part, place: Posting.Leg.Place)? in
-            guard let place = Posting.Leg.Place(rawValue: row.1) else { return nil }
-            return (RefundShares.Part(accountID: row.0, left: row.2), place)
+            """
+        ) { row in
+            try (part: RefundShares.Part(accountID: row["account_id"], left: row["paid"]), place: Posting.Leg.Place(rawValue: row["kind"]))
         }
-        return (personal, rows.first { Posting.Leg.Place(rawValue: $0.1) == nil }?.0)
+        let personal = rows.compactMap { part, place in place.map { (part: part, place: $0) } }
+        return (personal, rows.first { $0.place == nil }?.part.accountID)
+    }
+}
+
+/// A request for a refund as it stands once its account is locked.
+private struct AskedRefund: Record {
+    let state: String
+    let chargeID: UUID
+    let amount: Money
+    let reason: String
+    let askedBy: UUID
+
+    init(row: DatabaseRow) throws {
+        state = try row["state"]
+        chargeID = try row["charge_id"]
+        amount = try row["amount"]
+        reason = try row["reason"]
+        askedBy = try row["asked_by"]
+    }
+}
+
+/// The charge that a refund gives back.
+private struct PostedCharge: Record {
+    let saleID: UUID
+    let purchase: String
+    let what: String
+    let device: UUID?
+    let refundable: Money
+    let accountID: UUID
+
+    init(row: DatabaseRow) throws {
+        saleID = try row["sale_id"]
+        purchase = try row["purchase"]
+        what = try row["what"]
+        device = try row["device_id"]
+        refundable = try row["refundable"]
+        accountID = try row["account_id"]
     }
 }

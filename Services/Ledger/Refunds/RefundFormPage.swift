@@ -55,6 +55,14 @@ struct ChargeOfAccount: Equatable {
     let purchase: Purchase?
 }
 
+extension ChargeOfAccount: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], saleID: row["sale_id"], what: row["what"], at: row["charged_at"], amount: row["amount"],
+            refunded: row["refunded"], isPosted: row["is_posted"], purchase: row["purchase", as: String?.self].flatMap(Purchase.init))
+    }
+}
+
 /// A request for a refund as its readers need it.
 struct RefundRequest: Equatable {
     let id: UUID
@@ -76,6 +84,16 @@ struct RefundRequest: Equatable {
     let pupilCode: String
 }
 
+extension RefundRequest: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], chargeID: row["charge_id"], child: row["person_id"], schoolID: row["school_id"], amount: row["amount"],
+            reason: row["reason"], askedBy: row["asked_by"], askedAt: row["asked_at"], state: RefundState(rawValue: row["state"]) ?? .asked,
+            decidedBy: row["decided_by"], decidedAt: row["decided_at"], answer: row["answer"], what: row["what"],
+            chargedAt: row["charged_at"], chargeAmount: row["charge_amount"], accountNumber: row["number"], pupilCode: row["pupil_code"])
+    }
+}
+
 /// Which requests to read.
 enum RefundKey {
     /// Charges of one account.
@@ -86,16 +104,12 @@ enum RefundKey {
 
 extension Transaction {
     func chargeOfAccount(_ id: UUID, of child: UUID) throws -> ChargeOfAccount? {
-        try first(
+        try record(
             """
-            select id, sale_id, what, coalesce(sold_at, decided_at), amount, refunded, state = 'posted', purchase from charge
-            where id = \(id) and account_id = \(Account.id(of: child)) and state in ('posted', 'reversed')
-            """, as: UUID.self, UUID.self, String.self, Date.self, Money.self, Money.self, Bool.self, String?.self
-        ).map { id, sale, what, at, amount, refunded, isPosted, purchase in
-            ChargeOfAccount(
-                id: id, saleID: sale, what: what, at: at, amount: amount, refunded: refunded, isPosted: isPosted,
-                purchase: purchase.flatMap(Purchase.init))
-        }
+            select id, sale_id, what, coalesce(sold_at, decided_at) as charged_at, amount, refunded, state = 'posted' as is_posted,
+                purchase
+            from charge where id = \(id) and account_id = \(Account.id(of: child)) and state in ('posted', 'reversed')
+            """, as: ChargeOfAccount.self)
     }
 
     /// Requests for refunds, newest first.
@@ -106,24 +120,17 @@ extension Transaction {
             case .schools(let schools, let since):
                 "r.school_id = any(\(schools)) and (r.state = 'asked' or r.decided_at >= \(since))"
             }
-        return try rows(
+        return try records(
             """
             select r.id, r.charge_id, m.person_id, r.school_id, r.amount, r.reason, r.asked_by, r.asked_at, r.state,
-                r.decided_by, r.decided_at, r.answer, k.what, coalesce(k.sold_at, k.decided_at), k.amount, m.number, m.pupil_code
+                r.decided_by, r.decided_at, r.answer, k.what, coalesce(k.sold_at, k.decided_at) as charged_at, k.amount as charge_amount,
+                m.number, m.pupil_code
             from refund_request r
             join charge k on k.id = r.charge_id
             join meals_account m on m.id = r.account_id
             where \(condition)
             order by r.asked_at desc, r.id limit 500
-            """,
-            as: UUID.self, UUID.self, UUID.self, UUID.self, Money.self, String.self, UUID.self, Date.self, String.self,
-            UUID?.self, Date?.self, String?.self, String.self, Date.self, Money.self, String.self, String.self
-        ).map { row in
-            RefundRequest(
-                id: row.0, chargeID: row.1, child: row.2, schoolID: row.3, amount: row.4, reason: row.5, askedBy: row.6,
-                askedAt: row.7, state: RefundState(rawValue: row.8) ?? .asked, decidedBy: row.9, decidedAt: row.10, answer: row.11,
-                what: row.12, chargedAt: row.13, chargeAmount: row.14, accountNumber: row.15, pupilCode: row.16)
-        }
+            """, as: RefundRequest.self)
     }
 }
 

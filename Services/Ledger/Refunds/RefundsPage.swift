@@ -156,17 +156,20 @@ extension Transaction {
 
     /// What was sold at the tills of these schools today and yesterday and was not given back yet, newest first.
     fileprivate func salesToRefund(of schools: [UUID], at now: Date) throws -> [SaleToRefund] {
-        try rows(
+        try records(
             """
-            select k.id, k.person_id, coalesce(k.sold_at, k.decided_at), m.number, m.pupil_code, k.what, k.amount - k.refunded
+            select k.id, k.person_id, coalesce(k.sold_at, k.decided_at) as charged_at, m.number, m.pupil_code, k.what,
+                k.amount - k.refunded as refundable
             from meals_account m
             join charge k on k.account_id = m.id
             where m.school_id = any(\(schools)) and k.state = 'posted' and k.decided_at >= \(now - 2 * 86_400)
                 and k.amount > k.refunded and k.device_id is not null
             order by 3 desc, k.id limit 300
-            """, as: UUID.self, UUID.self, Date.self, String.self, String.self, String.self, Money.self
-        ).map {
-            SaleToRefund(id: $0.0, child: $0.1, at: $0.2, number: $0.3, code: $0.4, what: $0.5, amount: $0.6)
+            """
+        ) { row in
+            try SaleToRefund(
+                id: row["id"], child: row["person_id"], at: row["charged_at"], number: row["number"], code: row["pupil_code"],
+                what: row["what"], amount: row["refundable"])
         }
     }
 }

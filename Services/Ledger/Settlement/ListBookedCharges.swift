@@ -29,20 +29,20 @@ struct ListBookedCharges: RepeatedWork {
     func nameNext(_ page: Int = Self.page) async throws -> Int? {
         let outbox = outbox
         return try await database.transaction { tx -> Int? in
-            guard let book = try Book.next(in: tx) else { return nil }
-            let movements = try book.movements(page, in: tx)
+            guard let next = try DayToList.next(in: tx) else { return nil }
+            let movements = try next.movements(page, in: tx)
             if !movements.isEmpty {
                 try outbox.publish(
-                    [ChargesBooked(bookID: book.id, schoolID: book.school, day: book.day, charges: movements)], in: tx)
+                    [ChargesBooked(bookID: next.id, schoolID: next.school, day: next.day, charges: movements)], in: tx)
             }
-            try book.remember(movements, isEnd: movements.count < page, in: tx)
+            try next.remember(movements, isEnd: movements.count < page, in: tx)
             return movements.count
         }
     }
 
     /// The movements of a period again, for a reader that was restored.
     static func told(_ period: DateInterval, after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [ChargesBooked] {
-        try transaction.rows(
+        try transaction.records(
             """
             with line as materialized (
                 select l.id, l.made_at, b.school_id, (l.made_at at time zone b.time_zone)::date as day, sum(l.moved)::bigint as moved
@@ -53,12 +53,11 @@ struct ListBookedCharges: RepeatedWork {
                 order by l.id limit \(limit)
             )
             select line.school_id, line.day, \(columns) from line \(charge) order by line.id
-            """, as: UUID.self, Day.self, UUID.self, UUID.self, UUID.self, UUID.self, Money.self, String.self, Day.self, Date.self
-        ).map { row in
-            // Each by itself, under its own id: that is by what the reading goes on.
-            ChargesBooked(
-                bookID: row.2, schoolID: row.0, day: row.1,
-                charges: [movement((row.2, row.3, row.4, row.5, row.6, row.7, row.8, row.9))])
+            """
+        ) { row in
+            let booked = try movement(row)
+            // One message for each movement, under the movement's id: republishing pages by that id.
+            return try ChargesBooked(bookID: booked.movementID, schoolID: row["school_id"], day: row["day"], charges: [booked])
         }
     }
 
@@ -70,18 +69,19 @@ struct ListBookedCharges: RepeatedWork {
         ) paid
         """
     fileprivate static let columns: SQL = """
-        line.id, paid.id, paid.sale_id, paid.person_id, line.moved, coalesce(paid.what, ''), coalesce(paid.business_on, line.day),
-            line.made_at
+        line.id as movement_id, paid.id as charge_id, paid.sale_id, paid.person_id, line.moved, coalesce(paid.what, '') as what,
+            coalesce(paid.business_on, line.day) as sold_on, line.made_at
         """
 
-    fileprivate static func movement(_ row: (UUID, UUID, UUID, UUID, Money, String, Day, Date)) -> BookedCharge {
-        BookedCharge(
-            movementID: row.0, chargeID: row.1, saleID: row.2, personID: row.3, amount: row.4, what: row.5, soldOn: row.6, at: row.7)
+    fileprivate static func movement(_ row: DatabaseRow) throws -> BookedCharge {
+        try BookedCharge(
+            movementID: row["movement_id"], chargeID: row["charge_id"], saleID: row["sale_id"], personID: row["person_id"],
+            amount: row["moved"], what: row["what"], soldOn: row["sold_on"], at: row["made_at"])
     }
 }
 
 /// A day whose sum has been told, and how far its movements have been named.
-private struct Book {
+private struct DayToList {
     let id: UUID
     let school: UUID
     let day: Day
@@ -93,20 +93,16 @@ private struct Book {
     let lastAt: Date?
     let lastID: UUID?
 
-    static func next(in transaction: borrowing Transaction) throws -> Book? {
-        try transaction.first(
+    static func next(in transaction: borrowing Transaction) throws -> DayToList? {
+        try transaction.record(
             """
-            select d.id, d.school_id, d.day, b.supplier_id, d.day::timestamp at time zone b.time_zone, d.until,
-                d.until >= (d.day + 1)::timestamp at time zone b.time_zone, d.listed_at, d.listed_id
+            select d.id, d.school_id, d.day, b.supplier_id, d.day::timestamp at time zone b.time_zone as begins_at, d.until,
+                d.until >= (d.day + 1)::timestamp at time zone b.time_zone as is_over, d.listed_at, d.listed_id
             from booked_day d join school_books b on b.school_id = d.school_id
             where d.listed_until is distinct from d.until
             order by d.day, d.id limit 1
             for update of d skip locked
-            """, as: UUID.self, UUID.self, Day.self, UUID.self, Date.self, Date.self, Bool.self, Date?.self, UUID?.self
-        ).map {
-            Book(
-                id: $0.0, school: $0.1, day: $0.2, supplier: $0.3, from: $0.4, until: $0.5, isOver: $0.6, lastAt: $0.7, lastID: $0.8)
-        }
+            """, as: DayToList.self)
     }
 
     private var lines: SQL {
@@ -118,7 +114,7 @@ private struct Book {
 
     /// In the order of their time; what a subsidy and the child's own money paid together is one.
     func movements(_ limit: Int, in transaction: borrowing Transaction) throws -> [BookedCharge] {
-        try transaction.rows(
+        try transaction.records(
             """
             with line as materialized (
                 select l.id, l.made_at, \(day)::date as day, sum(l.moved)::bigint as moved
@@ -126,8 +122,7 @@ private struct Book {
                 group by l.id, l.made_at order by l.made_at, l.id limit \(limit)
             )
             select \(ListBookedCharges.columns) from line \(ListBookedCharges.charge) order by line.made_at, line.id
-            """, as: UUID.self, UUID.self, UUID.self, UUID.self, Money.self, String.self, Day.self, Date.self
-        ).map(ListBookedCharges.movement)
+            """, ListBookedCharges.movement)
     }
 
     func remember(_ named: [BookedCharge], isEnd: Bool, in transaction: borrowing Transaction) throws {
@@ -149,5 +144,13 @@ private struct Book {
             guard again == 0 else { return }
         }
         try transaction.execute("update booked_day set listed_until = until where id = \(id)")
+    }
+}
+
+extension DayToList: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], school: row["school_id"], day: row["day"], supplier: row["supplier_id"], from: row["begins_at"],
+            until: row["until"], isOver: row["is_over"], lastAt: row["listed_at"], lastID: row["listed_id"])
     }
 }

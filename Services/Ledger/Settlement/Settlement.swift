@@ -52,17 +52,21 @@ struct Settlement: Equatable {
 extension Transaction {
     /// The settlement of a school from one moment until before another.
     func settlement(of school: UUID, from: Date, until: Date) throws -> Settlement {
-        let lines = try rows(
+        let lines = try records(
             """
-            select a.kind, p.name, t.kind, t.purchase, count(*), -sum(t.moved)::bigint
+            select a.kind as side, p.name, t.kind, t.purchase, count(*) as count, -sum(t.moved)::bigint as amount
             from organisation_line t
             join account a on a.id = t.line_of
             left join provider p on p.account_id = a.id
             where t.made_at >= \(from) and t.made_at < \(until) and a.school_id = \(school)
             group by a.kind, p.name, t.kind, t.purchase
             order by a.kind, p.name, t.kind, t.purchase
-            """, as: String.self, String?.self, String.self, String?.self, Int.self, Money.self
-        ).map { Settlement.Line(side: $0.0, provider: $0.1, kind: $0.2, purchase: $0.3, count: $0.4, amount: $0.5) }
+            """
+        ) { row in
+            try Settlement.Line(
+                side: row["side"], provider: row["name"], kind: row["kind"], purchase: row["purchase"], count: row["count"],
+                amount: row["amount"])
+        }
         let owed = try first(
             """
             select (select coalesce(sum(m.balance), 0) from meals_account m where m.school_id = \(school))::bigint

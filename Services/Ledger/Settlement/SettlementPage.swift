@@ -55,10 +55,18 @@ struct SettlementPage: Page {
 }
 
 extension SettlementPage {
+    private struct Reading: Sendable {
+        let schools: [UUID]
+        let names: [UUID: String]
+        let school: UUID
+        let settlement: Settlement
+        let today: Day
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let asked = visit.query("school").flatMap(UUID.init(uuidString:))
         let month = visit.query("month").flatMap(Month.init) ?? Month(of: visit.today)
-        let read = try await database.read { tx -> (schools: [UUID], names: [UUID: String], school: UUID, settlement: Settlement, today: Day)? in
+        let read = try await database.read { tx -> Reading? in
             let schools = Set(
                 try Directory.places(of: visit.viewer, .topUpAtDesk, in: tx).filter { $0.classID == nil }.map(\.schoolID)
             ).sorted { $0.uuidString < $1.uuidString }
@@ -66,11 +74,10 @@ extension SettlementPage {
             let zone = try tx.first("select time_zone from school_books where school_id = \(school)", as: String.self)
                 .flatMap(SchoolZone.init) ?? .moscow
             let names = Dictionary(try Directory.schools(schools, in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
-            return (
-                schools, names, school,
-                try tx.settlement(of: school, from: zone.start(of: month.first), until: zone.start(of: month.next.first)),
-                zone.day(of: visit.now)
-            )
+            return try Reading(
+                schools: schools, names: names, school: school,
+                settlement: tx.settlement(of: school, from: zone.start(of: month.first), until: zone.start(of: month.next.first)),
+                today: zone.day(of: visit.now))
         }
         guard let read else { throw Problem.notFound }
         let settlement = read.settlement

@@ -42,45 +42,49 @@ struct TellBookedDays: RepeatedWork {
         let until = min(bounds.upperBound, Date(timeIntervalSince1970: (now.timeIntervalSince1970 - lag).rounded(.down)))
         guard until > bounds.lowerBound else { return 0 }
         // A charge that was taken back stands among the lines with its way back.
-        let booked = try transaction.rows(
+        let booked = try transaction.records(
             """
             select b.school_id,
-                (count(distinct t.id) filter (where t.kind = 'charge') - count(distinct t.id) filter (where t.kind = 'reversal'))::integer,
-                sum(t.moved)::bigint
+                (count(distinct t.id) filter (where t.kind = 'charge') - count(distinct t.id) filter (where t.kind = 'reversal'))::integer as sales,
+                sum(t.moved)::bigint as amount
             from organisation_line t join school_books b on b.supplier_id = t.line_of
             where t.kind in ('charge', 'reversal') and t.made_at >= \(bounds.lowerBound) and t.made_at < \(until)
                 and b.time_zone = \(zone.identifier)
             group by b.school_id order by b.school_id
-            """, as: UUID.self, Int.self, Money.self)
+            """
+        ) { row in
+            try (school: row["school_id", as: UUID.self], sales: row["sales", as: Int.self], amount: row["amount", as: Money.self])
+        }
         guard !booked.isEmpty else { return 0 }
-        let ids = booked.map { UUID.derived(from: $0.0, "booked day \(day)") }
-        let told = try transaction.rows(
+        let ids = booked.map { UUID.derived(from: $0.school, "booked day \(day)") }
+        let told = try transaction.records(
             """
             insert into booked_day as known (id, school_id, day, sales, amount, until, version)
             select id, school, \(day), sales, amount, \(until), 1
-            from unnest(\(ids), \(booked.map(\.0)), \(booked.map(\.1)), \(booked.map(\.2))) as t (id, school, sales, amount)
+            from unnest(\(ids), \(booked.map(\.school)), \(booked.map(\.sales)), \(booked.map(\.amount)))
+                as t (id, school, sales, amount)
             on conflict (id) do update set sales = excluded.sales, amount = excluded.amount, until = excluded.until,
                 version = known.version + 1
             where excluded.until > known.until
                 and (excluded.sales <> known.sales or excluded.amount <> known.amount or excluded.until = \(bounds.upperBound))
             returning \(columns)
-            """, as: UUID.self, UUID.self, Day.self, Int.self, Money.self, Date.self, Int64.self
-        ).map(Self.event)
+            """, Self.event)
         try outbox.publish(told, in: transaction)
         return told.count
     }
 
     private static let columns: SQL = "id, school_id, day, sales, amount, until, version"
 
-    private static func event(_ row: (UUID, UUID, Day, Int, Money, Date, Int64)) -> DayBooked {
-        DayBooked(bookID: row.0, version: row.6, schoolID: row.1, day: row.2, count: row.3, amount: row.4, until: row.5)
+    private static func event(_ row: DatabaseRow) throws -> DayBooked {
+        try DayBooked(
+            bookID: row["id"], version: row["version"], schoolID: row["school_id"], day: row["day"], count: row["sales"],
+            amount: row["amount"], until: row["until"])
     }
 
     /// A page of all, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [DayBooked] {
-        try transaction.rows(
+        try transaction.records(
             "select \(columns) from booked_day where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)",
-            as: UUID.self, UUID.self, Day.self, Int.self, Money.self, Date.self, Int64.self
-        ).map(Self.event)
+            Self.event)
     }
 }

@@ -153,27 +153,27 @@ extension Transaction {
         let edges = try lastEntries(of: accountID, before: [from, until])
         let (before, last) = (edges.first ?? nil, edges.last ?? nil)
         let opening = before?.balance ?? .zero
-        let rows = try rows(
+        let lines = try records(
             """
-            select t.id, t.kind, t.purchase, t.method, null::text, t.made_at, t.business_on, t.what, t.receipt, t.by_id,
-                t.device_id, t.sale_id, t.offline, r.id is not null, t.moved, t.balance, t.position,
-                case when t.other_id = t.line_of then t.account_id else t.other_id end, t.asked_by_id,
-                coalesce(t.reverses, t.refunds, t.returns),
+            select t.id, t.kind, t.purchase, t.method, null::text as reason, t.made_at, t.business_on, t.what, t.receipt, t.by_id,
+                t.device_id, t.sale_id, t.offline, r.id is not null as is_reversed, t.moved, t.balance, t.position,
+                case when t.other_id = t.line_of then t.account_id else t.other_id end as other_account_id, t.asked_by_id,
+                coalesce(t.reverses, t.refunds, t.returns) as original_id,
                 -- What both say of a charge stands in its movements too, and those are read anyway.
                 case when t.kind = 'charge'
-                    then coalesce((select sum(back.amount)::bigint from transfer back where back.refunds = t.id), 0) else 0 end,
-                case when t.kind = 'charge' then t.amount + t.moved else 0 end,
+                    then coalesce((select sum(back.amount)::bigint from transfer back where back.refunds = t.id), 0) else 0 end as refunded,
+                case when t.kind = 'charge' then t.amount + t.moved else 0 end as subsidised,
                 case when t.other_id is not null then (
                     select m.person_id from meals_account m
-                    where m.id = case when t.other_id = t.line_of then t.account_id else t.other_id end) end,
+                    where m.id = case when t.other_id = t.line_of then t.account_id else t.other_id end) end as other_child_id,
                 -- Where it was done (AC-05): the till's name, the payment system's number, the number at the cash desk.
-                case when t.device_id is not null then (select k.name from known_till k where k.id = t.device_id) end,
+                case when t.device_id is not null then (select k.name from known_till k where k.id = t.device_id) end as till_name,
                 case when t.method in ('terminal', 'bankRegister')
-                    then (select p.number from partner_payment p where p.transfer_id = coalesce(t.returns, t.id)) end,
+                    then (select p.number from partner_payment p where p.transfer_id = coalesce(t.returns, t.id)) end as payment_number,
                 case when t.method = 'cashDesk' or t.kind = 'payout' then (
                     select k.number from entry desk join desk_keeper k on k.desk_id = desk.account_id and k.person_id = t.by_id
-                    where desk.transfer_id = t.id and desk.position is null) end,
-                case when t.kind = 'charge' then (select k.sold_at from charge k where k.id = t.id) end
+                    where desk.transfer_id = t.id and desk.position is null) end as keeper_number,
+                case when t.kind = 'charge' then (select k.sold_at from charge k where k.id = t.id) end as sold_at
             from account_line t
             left join transfer r on r.reverses = t.id
             where t.line_of = \(accountID) and t.position > \(before?.position ?? 0) and t.position <= \(last?.position ?? 0)
@@ -195,33 +195,31 @@ extension Transaction {
                 and c.account_id = \(accountID) and c.state = 'posted' and c.payee_id is null and c.subsidised = c.amount
                 and c.decided_at >= \(from) and c.decided_at < \(until)
             order by 6 desc, 17 desc nulls first
-            """,
-            as: UUID.self, String.self, String?.self, String?.self, String?.self, Date.self, Day.self, String.self,
-            String?.self, UUID?.self, UUID?.self, UUID?.self, Bool.self, Bool.self, Money.self, Money?.self, Int64?.self,
-            UUID?.self, UUID?.self, UUID?.self, Money.self, Money.self, UUID?.self, String?.self, String?.self, Int?.self, Date?.self)
-        let lines = rows.compactMap { row -> StatementLine? in
-            let purchase = row.2.flatMap(Purchase.init) ?? .personal
+            """
+        ) { row -> StatementLine? in
+            let purchase = try row["purchase", as: String?.self].flatMap(Purchase.init) ?? .personal
+            let method = try row["method", as: String?.self].flatMap(TopUpMethod.init)
             let happening: StatementLine.Happening? =
-                switch row.1 {
+                switch try row["kind", as: String.self] {
                 case "charge": .charge(purchase)
                 case "subsidised": .subsidised(purchase)
                 case "reversal": .reversal(purchase)
-                case "refund": .refund(purchase, askedBy: row.18)
-                case "topUp": .topUp(row.3.flatMap(TopUpMethod.init) ?? .cashDesk)
-                case "familyTransfer": row.17.map { .transfer(other: $0) }
+                case "refund": .refund(purchase, askedBy: try row["asked_by_id"])
+                case "topUp": .topUp(method ?? .cashDesk)
+                case "familyTransfer": try row["other_account_id", as: UUID?.self].map { .transfer(other: $0) }
                 case "payout": .payout
-                case "return": .returned(row.3.flatMap(TopUpMethod.init) ?? .bankCard)
-                case "refusal": row.4.flatMap(DeclineReason.init).map { .refusal(purchase, $0) }
+                case "return": .returned(method ?? .bankCard)
+                case "refusal": try row["reason", as: String?.self].flatMap(DeclineReason.init).map { .refusal(purchase, $0) }
                 default: nil
                 }
-            return happening.map {
-                StatementLine(
-                    id: row.0, happening: $0, at: row.5, soldAt: row.26, day: row.6, what: row.7, receipt: row.8, by: row.9,
-                    device: row.10, till: row.23, payment: row.24, keeper: row.25, saleID: row.11, chargeID: row.19,
-                    otherChild: row.22, isOffline: row.12, isReversed: row.13, subsidised: row.21, refunded: row.20,
-                    amount: row.14, balance: row.15)
-            }
-        }
+            guard let happening else { return nil }
+            return try StatementLine(
+                id: row["id"], happening: happening, at: row["made_at"], soldAt: row["sold_at"], day: row["business_on"], what: row["what"],
+                receipt: row["receipt"], by: row["by_id"], device: row["device_id"], till: row["till_name"], payment: row["payment_number"],
+                keeper: row["keeper_number"], saleID: row["sale_id"], chargeID: row["original_id"], otherChild: row["other_child_id"],
+                isOffline: row["offline"], isReversed: row["is_reversed"], subsidised: row["subsidised"], refunded: row["refunded"],
+                amount: row["moved"], balance: row["balance"])
+        }.compactMap(\.self)
         return AccountStatement(opening: opening, lines: lines)
     }
 
@@ -311,6 +309,6 @@ extension Transaction {
                 ) lunch
             ), exists (select from subsidy where meals_id = \(accountID))
             """, as: Money?.self, Bool.self
-        ).map { (lunch: $0.0, hasSubsidies: $0.1) } ?? (nil, false)
+        ) ?? (nil, false)
     }
 }

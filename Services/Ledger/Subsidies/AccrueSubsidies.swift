@@ -52,21 +52,23 @@ struct AccrueSubsidies: RepeatedWork {
         guard let (meals) = try transaction.first("select meals_id from subsidy where id = \(id)", as: UUID.self) else { return false }
         _ = try transaction.lock(accounts: [meals])
         guard
-            let (school, amount, every, startsOn, until, through, revoked, ended, title) = try transaction.first(
+            let subsidy = try transaction.record(
                 """
-                select school_id, amount, every, starts_on, valid_until, accrued_through, ended_by is not null,
-                    ended_at is not null, title
+                select school_id, amount, every, starts_on, valid_until, accrued_through, ended_by is not null as is_revoked,
+                    ended_at is not null as is_ended, title
                 from subsidy where id = \(id)
-                """,
-                as: UUID.self, Money.self, String.self, Day.self, Day.self, Day.self, Bool.self, Bool.self, String.self),
-            let rhythm = SubsidyRhythm(rawValue: every),
+                """, as: SubsidyToAccrue.self),
+            let rhythm = SubsidyRhythm(rawValue: subsidy.every),
             let (today) = try transaction.first(
-                "select (\(now) at time zone time_zone)::date from school_books where school_id = \(school)", as: Day.self),
-            !ended
+                "select (\(now) at time zone time_zone)::date from school_books where school_id = \(subsidy.schoolID)", as: Day.self),
+            !subsidy.isEnded
         else { return false }
-        let isOver = revoked || until < today
+        let (school, amount, title) = (subsidy.schoolID, subsidy.amount, subsidy.title)
+        let until = subsidy.validUntil
+        let through = subsidy.accruedThrough
+        let isOver = subsidy.isRevoked || until < today
         let municipality = try transaction.open(.municipality, of: school, at: now)
-        let schedule = SubsidySchedule(rhythm: rhythm, startsOn: startsOn, until: until)
+        let schedule = SubsidySchedule(rhythm: rhythm, startsOn: subsidy.startsOn, until: until)
         // The certificate gave the days of its term their money also when nobody looked until it was over; what was not
         // spent by then goes back in the same moment, so nothing is posted for days that can no more be paid for.
         let days = isOver ? [] : schedule.due(after: through, today: today, calendar: try transaction.calendar(of: school, from: through, to: today))
@@ -109,5 +111,30 @@ extension Transaction {
                 "select day, is_school_day from school_calendar where school_id = \(school) and day > \(from) and day <= \(to)",
                 as: Day.self, Bool.self),
             uniquingKeysWith: { $1 })
+    }
+}
+
+/// A subsidy as it stands once its child's account is locked.
+private struct SubsidyToAccrue: Record {
+    let schoolID: UUID
+    let amount: Money
+    let every: String
+    let startsOn: Day
+    let validUntil: Day
+    let accruedThrough: Day
+    let isRevoked: Bool
+    let isEnded: Bool
+    let title: String
+
+    init(row: DatabaseRow) throws {
+        schoolID = try row["school_id"]
+        amount = try row["amount"]
+        every = try row["every"]
+        startsOn = try row["starts_on"]
+        validUntil = try row["valid_until"]
+        accruedThrough = try row["accrued_through"]
+        isRevoked = try row["is_revoked"]
+        isEnded = try row["is_ended"]
+        title = try row["title"]
     }
 }

@@ -14,6 +14,14 @@ struct SubsidyMovement: Equatable {
     let balance: Money
 }
 
+extension SubsidyMovement: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            subsidy: row["id"], kind: row["kind"], at: row["made_at"], what: row["what"],
+            purchase: row["purchase", as: String?.self].flatMap(Purchase.init), amount: row["amount"], balance: row["balance"])
+    }
+}
+
 /// Which subsidies to read.
 enum SubsidyKey {
     case child(UUID)
@@ -32,26 +40,18 @@ extension Transaction {
                 order by s.ended_at is not null, s.valid_until, m.number, s.id
                 """
             }
-        return try rows(
+        return try records(
             """
             select s.id, m.person_id, s.school_id, m.number, m.pupil_code, s.title, s.certificate, s.issuer, s.valid_from,
-                s.valid_until, s.pays_for, s.amount, s.every, s.balance, s.ended_at, s.ended_by is not null
+                s.valid_until, s.pays_for, s.amount, s.every, s.balance, s.ended_at, s.ended_by is not null as is_revoked
             from subsidy s join meals_account m on m.id = s.meals_id
             where \(condition) limit 2000
-            """,
-            as: UUID.self, UUID.self, UUID.self, String.self, String.self, String.self, String.self, String.self, Day.self,
-            Day.self, String.self, Money.self, String.self, Money.self, Date?.self, Bool.self
-        ).map { row in
-            Subsidy(
-                id: row.0, child: row.1, schoolID: row.2, accountNumber: row.3, pupilCode: row.4, title: row.5, certificate: row.6,
-                issuer: row.7, validFrom: row.8, validUntil: row.9, purpose: SubsidyPurpose(rawValue: row.10) ?? .collective,
-                amount: row.11, rhythm: SubsidyRhythm(rawValue: row.12) ?? .once, balance: row.13, endedAt: row.14, isRevoked: row.15)
-        }
+            """, as: Subsidy.self)
     }
 
     /// The latest movements of a child's subsidies, newest first.
     func subsidyMovements(of subsidies: [UUID], most: Int) throws -> [SubsidyMovement] {
-        try rows(
+        try records(
             """
             select s.id, latest.kind, latest.made_at, latest.what, latest.amount, latest.balance, latest.purchase
             from unnest(\(subsidies)) as s(id)
@@ -62,11 +62,17 @@ extension Transaction {
                 order by e.position desc limit \(most)
             ) latest
             order by s.id, latest.position desc
-            """, as: UUID.self, String.self, Date.self, String.self, Money.self, Money.self, String?.self
-        ).map { subsidy, kind, at, what, amount, balance, purchase in
-            SubsidyMovement(
-                subsidy: subsidy, kind: kind, at: at, what: what, purchase: purchase.flatMap(Purchase.init), amount: amount,
-                balance: balance)
-        }
+            """, as: SubsidyMovement.self)
+    }
+}
+
+extension Subsidy: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], child: row["person_id"], schoolID: row["school_id"], accountNumber: row["number"], pupilCode: row["pupil_code"],
+            title: row["title"], certificate: row["certificate"], issuer: row["issuer"], validFrom: row["valid_from"],
+            validUntil: row["valid_until"], purpose: SubsidyPurpose(rawValue: row["pays_for"]) ?? .collective, amount: row["amount"],
+            rhythm: SubsidyRhythm(rawValue: row["every"]) ?? .once, balance: row["balance"], endedAt: row["ended_at"],
+            isRevoked: row["is_revoked"])
     }
 }

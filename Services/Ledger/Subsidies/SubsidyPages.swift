@@ -108,25 +108,32 @@ struct ChildSubsidiesPage: Page {
 }
 
 extension ChildSubsidiesPage {
+    private struct Reading: Sendable {
+        let account: Account?
+        let lunch: Money?
+        let subsidies: [Subsidy]
+        let movements: [SubsidyMovement]
+        let seesPurchases: Bool
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
-        let (account, lunch, subsidies, movements, seesPurchases) = try await database.read { tx in
+        let read = try await database.read { tx in
             let subsidies = try tx.subsidies(.child(child))
-            return (
-                try tx.account(of: child, at: visit.now), try tx.usualLunch(of: Account.id(of: child)), subsidies,
-                try tx.subsidyMovements(of: subsidies.map(\.id), most: 60), try visit.may(.seePurchases, child, in: tx)
-            )
+            return try Reading(
+                account: tx.account(of: child, at: visit.now), lunch: tx.usualLunch(of: Account.id(of: child)), subsidies: subsidies,
+                movements: tx.subsidyMovements(of: subsidies.map(\.id), most: 60), seesPurchases: visit.may(.seePurchases, child, in: tx))
         }
-        guard let account else { throw Problem.notFound }
-        let shown = movements.map { movement -> SubsidyMovement in
+        guard let account = read.account else { throw Problem.notFound }
+        let shown = read.movements.map { movement -> SubsidyMovement in
             var movement = movement
-            movement.what = visit.words(movement.what, of: movement.purchase, seesPurchases: seesPurchases)
+            movement.what = visit.words(movement.what, of: movement.purchase, seesPurchases: read.seesPurchases)
             return movement
         }
         let bySubsidy = Dictionary(grouping: shown, by: \.subsidy)
         self.init(
-            title: visit.tr("Subsidies"), purse: Purse(account, lunch: lunch, for: visit),
-            subsidies: subsidies.map { SubsidyShown($0, bySubsidy[$0.id] ?? [], for: visit) }, isEmpty: subsidies.isEmpty)
+            title: visit.tr("Subsidies"), purse: Purse(account, lunch: read.lunch, for: visit),
+            subsidies: read.subsidies.map { SubsidyShown($0, bySubsidy[$0.id] ?? [], for: visit) }, isEmpty: read.subsidies.isEmpty)
     }
 }
 
