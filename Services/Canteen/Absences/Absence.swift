@@ -13,16 +13,20 @@ struct Absence: Sendable, Equatable {
     let until: TimeOfDay?
 
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Absence] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
             select n.person_id, n.reason, a.is_in_time, n.away_from, n.away_until
             from absence_note n left join absence a on a.person_id = n.person_id and a.day = \(day) and a.note_id = n.id
             where n.person_id = any(\(children)) and (a.day is not null
                 or not n.ended and not n.is_whole and \(day) between n.from_on and n.until_on)
             order by a.day is null, n.told_at desc
-            """, as: UUID.self, String.self, Bool?.self, TimeOfDay?.self, TimeOfDay?.self)
-        return Dictionary(
-            rows.map { ($0.0, Absence(reason: AbsenceNoteReason(rawValue: $0.1) ?? .other, isInTime: $0.2, from: $0.3, until: $0.4)) },
-            uniquingKeysWith: { first, _ in first })
+            """
+        ) { row in
+            let absence = try Absence(
+                reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, isInTime: row["is_in_time"], from: row["away_from"],
+                until: row["away_until"])
+            return (try row["person_id", as: UUID.self], absence)
+        }
+        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
     }
 }

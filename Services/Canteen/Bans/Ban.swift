@@ -64,8 +64,8 @@ extension Bans {
     static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Bans] {
         let rows = try transaction.rows(
             "select person_id, scope, name from ban where person_id = any(\(children))", as: UUID.self, String.self, String.self)
-        return Dictionary(grouping: rows, by: \.0).mapValues { bans in
-            Bans(bans.compactMap { ban in BanScope(rawValue: ban.1).map { Ban(scope: $0, name: ban.2) } })
+        return Dictionary(grouping: rows) { person, _, _ in person }.mapValues { bans in
+            Bans(bans.compactMap { _, scope, name in BanScope(rawValue: scope).map { Ban(scope: $0, name: name) } })
         }
     }
 
@@ -84,11 +84,12 @@ struct SetBan: Sendable, Equatable {
 
     /// Groups before products, by name.
     static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> [SetBan] {
-        try transaction.rows(
-            "select id, scope, name, set_by, set_at from ban where person_id = \(child) order by scope, name, id",
-            as: UUID.self, String.self, String.self, UUID.self, Date.self
-        ).compactMap { id, scope, name, by, at in
-            BanScope(rawValue: scope).map { SetBan(id: id, ban: Ban(scope: $0, name: name), by: by, at: at) }
-        }
+        try transaction.records(
+            "select id, scope, name, set_by, set_at from ban where person_id = \(child) order by scope, name, id"
+        ) { row in
+            try BanScope(rawValue: row["scope"]).map {
+                try SetBan(id: row["id"], ban: Ban(scope: $0, name: row["name"]), by: row["set_by"], at: row["set_at"])
+            }
+        }.compactMap(\.self)
     }
 }

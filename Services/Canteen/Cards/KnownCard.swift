@@ -6,30 +6,36 @@ import Postgres
 
 /// Access's cards as far as the till needs them: whose number it is.
 enum KnownCard {
+    private struct Card: Record {
+        let holder: UUID
+        let number: CardNumber
+
+        init(row: DatabaseRow) throws {
+            holder = try row["person_id"]
+            number = try CardNumber(
+                value: UInt64(bitPattern: row["value", as: Int64.self]), mask: UInt64(bitPattern: row["mask", as: Int64.self]))
+        }
+    }
+
     /// Whose card this is; nil when nobody's, or when the reader saw too little to tell two cards apart.
     static func holder(of number: CardNumber, in transaction: borrowing Transaction) throws -> UUID? {
-        let cards = try transaction.rows(
+        let cards = try transaction.records(
             """
             select person_id, value, mask from known_card
             where low16 = \(number.low16) and status = 'active' and (valid_until is null or valid_until >= current_date - 1)
-            """, as: UUID.self, Int64.self, Int64.self)
-        let people = Set(
-            cards.filter {
-                CardNumber(value: UInt64(bitPattern: $0.1), mask: UInt64(bitPattern: $0.2)).matches(number)
-            }.map { $0.0 })
+            """, as: Card.self)
+        let people = Set(cards.filter { $0.number.matches(number) }.map(\.holder))
         return people.count == 1 ? people.first : nil
     }
 
     /// The numbers of these people's cards, for a till that will have to tell them by itself.
     static func numbers(of people: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [String]] {
-        let cards = try transaction.rows(
+        let cards = try transaction.records(
             """
             select person_id, value, mask from known_card
             where person_id = any(\(people)) and status = 'active' and (valid_until is null or valid_until >= current_date - 1) order by id
-            """, as: UUID.self, Int64.self, Int64.self)
-        return Dictionary(grouping: cards, by: \.0).mapValues {
-            $0.map { CardNumber(value: UInt64(bitPattern: $0.1), mask: UInt64(bitPattern: $0.2)).text }
-        }
+            """, as: Card.self)
+        return Dictionary(grouping: cards, by: \.holder).mapValues { $0.map(\.number.text) }
     }
 
     /// Keeps the newest state of each card.

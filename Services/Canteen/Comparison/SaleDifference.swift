@@ -88,18 +88,20 @@ struct SaleDifference: Sendable, Equatable {
 
     /// A school's differences: the open ones first, then the newest.
     static func list(of school: UUID, limit: Int, in transaction: borrowing Transaction) throws -> [Listed] {
-        try transaction.rows(
+        try transaction.records(
             """
-            select kind, sale_id, charge_id, person_id, day, what, amount_kopecks, settled_at is not null, checked_at is not null
+            select kind, sale_id, charge_id, person_id, day, what, amount_kopecks, settled_at is not null as is_settled,
+                checked_at is not null as is_checked
             from sale_difference where school_id = \(school) order by (\(isOpen)) desc, found_at desc, sale_id, kind limit \(limit)
-            """, as: String.self, UUID.self, UUID.self, UUID.self, Day.self, String.self, Money.self, Bool.self, Bool.self
-        ).compactMap { kind, sale, charge, person, day, what, amount, isSettled, isChecked in
-            Kind(rawValue: kind).map {
-                Listed(
+            """
+        ) { row in
+            try Kind(rawValue: row["kind"]).map {
+                try Listed(
                     difference: SaleDifference(
-                        kind: $0, saleID: sale, chargeID: charge, personID: person, schoolID: school, day: day, what: what, amount: amount),
-                    isSettled: isSettled, isChecked: isChecked)
+                        kind: $0, saleID: row["sale_id"], chargeID: row["charge_id"], personID: row["person_id"], schoolID: school,
+                        day: row["day"], what: row["what"], amount: row["amount_kopecks"]),
+                    isSettled: row["is_settled"], isChecked: row["is_checked"])
             }
-        }
+        }.compactMap(\.self)
     }
 }

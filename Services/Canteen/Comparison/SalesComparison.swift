@@ -101,16 +101,19 @@ struct SalesComparison {
             """, as: Date.self)
         let from = cut ?? since
         var queried = Queried()
-        queried.attempts = try transaction.rows(
+        queried.attempts = try transaction.records(
             """
-            select a.charge_id, a.sale_id, a.state, s.amount_kopecks, s.class_id is null and not s.is_offline
-            from attempt a join sale s on s.id = a.sale_id where a.asked_at >= \(from) and a.asked_at < \(until) order by a.sale_id, a.number
-            """, as: UUID.self, UUID.self, String.self, Money.self, Bool.self
-        ).compactMap { charge, sale, state, amount, isAwaited in
-            ComparedAttempt.State(rawValue: state).map {
-                ComparedAttempt(chargeID: charge, saleID: sale, state: $0, amount: amount, isAwaited: isAwaited)
+            select a.charge_id, a.sale_id, a.state, s.amount_kopecks, s.class_id is null and not s.is_offline as is_awaited
+            from attempt a join sale s on s.id = a.sale_id where a.asked_at >= \(from) and a.asked_at < \(until)
+            order by a.sale_id, a.number
+            """
+        ) { row in
+            try ComparedAttempt.State(rawValue: row["state"]).map {
+                try ComparedAttempt(
+                    chargeID: row["charge_id"], saleID: row["sale_id"], state: $0, amount: row["amount_kopecks"],
+                    isAwaited: row["is_awaited"])
             }
-        }
+        }.compactMap(\.self)
         queried.unknownCharges = try transaction.rows(
             "select id from unknown_charge where charged_at >= \(from) and charged_at < \(until) order by charged_at desc limit \(pageSize)",
             as: UUID.self)
@@ -132,7 +135,7 @@ struct SalesComparison {
             """, as: Date?.self, Date?.self)
         try transaction.execute(
             "delete from sales_comparison where due_at < now() - interval '90 days' and finished_at < now() - interval '90 days'")
-        guard let from = lost?.0, let until = lost?.1 else { return }
+        guard case (let from?, let until?)? = lost else { return }
         // A class's meal belongs to a day up to a week before it was sold; the second on each side covers the rounding in messages.
         let kept = try transaction.rows(
             """

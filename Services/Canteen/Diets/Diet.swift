@@ -20,16 +20,11 @@ struct Diet: Sendable, Equatable {
     let isConfirmed: Bool
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Diet] {
-        try transaction.rows(
+        try transaction.records(
             """
-            select id, person_id, kind, what, until_on, said_by, said_at, confirmed_at is not null from diet
+            select id, person_id, kind, what, until_on, said_by, said_at, confirmed_at is not null as is_confirmed from diet
             where ended_at is null and \(condition) order by kind, said_at, id
-            """, as: UUID.self, UUID.self, String.self, String.self, Day?.self, UUID.self, Date.self, Bool.self
-        ).map {
-            Diet(
-                id: $0.0, personID: $0.1, kind: Kind(rawValue: $0.2) ?? .diet, what: $0.3, until: $0.4, saidBy: $0.5, saidAt: $0.6,
-                isConfirmed: $0.7)
-        }
+            """, as: Diet.self)
     }
 
     /// What holds for these children on a day, as far as the school may know it.
@@ -51,6 +46,14 @@ struct Diet: Sendable, Equatable {
     func words(_ visit: Visit) -> String {
         let text = kind == .allergy ? visit.tr("allergy: %@", what) : visit.tr("diet: %@", what)
         return isConfirmed ? text : visit.tr("%@ (as the parents say)", text)
+    }
+}
+
+extension Diet: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], personID: row["person_id"], kind: Kind(rawValue: row["kind"]) ?? .diet, what: row["what"],
+            until: row["until_on"], saidBy: row["said_by"], saidAt: row["said_at"], isConfirmed: row["is_confirmed"])
     }
 }
 

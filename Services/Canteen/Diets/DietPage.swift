@@ -32,6 +32,14 @@ struct DietPage: Page {
 }
 
 extension DietPage {
+    private struct Reading: Sendable {
+        let child: ChildRecord
+        let diets: [Diet]
+        let people: [UUID: PersonRecord]
+        let mayChange: Bool
+        let isNurse: Bool
+    }
+
     static func noConsent(_ visit: Visit) -> String {
         visit.tr("The consent to information about health is taken back: the school reads of no diet or allergy, and menus mark no dishes.")
     }
@@ -40,7 +48,7 @@ extension DietPage {
         let child = try visit.uuid("child")
         let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), DietForm.inputs)
         let isWithheld = try await database.read { try HealthConsent.isTakenBack(for: child, in: $0) }
-        let read = try await database.read { tx -> (ChildRecord, [Diet], [UUID: PersonRecord], mayChange: Bool, isNurse: Bool)? in
+        let read = try await database.read { tx -> Reading? in
             guard let record = try Directory.child(child, in: tx) else { return nil }
             let own = try Directory.children(of: visit.viewer, .seeDiet, at: visit.now, in: tx).map(\.id) + [visit.viewer.personID]
             let diets =
@@ -49,30 +57,29 @@ extension DietPage {
             func may(_ permission: Permission, _ tx: borrowing Transaction) throws -> Bool {
                 try Directory.decide(visit.viewer, permission, about: .child(child), on: visit.today, in: tx) == .allowed
             }
-            return (
-                record, diets, try Directory.people(Array(Set(diets.map(\.saidBy))), in: tx), try may(.setDiet, tx),
-                try may(.confirmDiets, tx)
-            )
+            return try Reading(
+                child: record, diets: diets, people: Directory.people(Array(Set(diets.map(\.saidBy))), in: tx),
+                mayChange: may(.setDiet, tx), isNurse: may(.confirmDiets, tx))
         }
-        guard let (record, all, people, mayChange, isNurse) = read else { throw Problem.notFound }
+        guard let read else { throw Problem.notFound }
         let address = "/canteen/children/\(child.text)/diet"
         title = visit.tr("Diet and allergies")
-        name = record.name?.given ?? record.pupilCode
-        accent = record.accent.rawValue
+        name = read.child.name?.given ?? read.child.pupilCode
+        accent = read.child.accent.rawValue
         self.address = address
-        self.mayChange = mayChange && !isWithheld
+        self.mayChange = read.mayChange && !isWithheld
         withheld = isWithheld ? Self.noConsent(visit) : nil
-        diets = all.map { diet in
+        diets = read.diets.map { diet in
             let said = visit.format.date(visit.zone.day(of: diet.saidAt), thisYear: visit.today.year)
             return Row(
                 what: diet.kind == .allergy ? visit.tr("allergy: %@", diet.what) : visit.tr("diet: %@", diet.what),
                 detail: [
                     diet.until.map { visit.tr("until %@", visit.format.date($0, thisYear: visit.today.year)) }, said,
-                    people[diet.saidBy]?.name.short,
+                    read.people[diet.saidBy]?.name.short,
                 ].compactMap(\.self).joined(separator: ", "),
                 state: diet.isConfirmed ? .plain(visit.tr("confirmed by the nurse")) : .wait(visit.tr("waits for the nurse")),
-                confirmation: isNurse && !diet.isConfirmed ? "\(address)/\(diet.id.text)/confirmation" : nil,
-                end: mayChange
+                confirmation: read.isNurse && !diet.isConfirmed ? "\(address)/\(diet.id.text)/confirmation" : nil,
+                end: read.mayChange
                     ? Confirmation(
                         id: "end-\(diet.id.text)", button: visit.tr("It is over"), heading: diet.what,
                         sentence: visit.tr("Kitchen, class and till will read of it no more."), action: "\(address)/\(diet.id.text)/end",

@@ -13,7 +13,7 @@ struct FederalForm {
         let validFrom = Input.day("valid", .tr("The menu holds from")).optional
         let questions = FoodIndexFile.rows.compactMap { row in row.question.map { Self.answer("C\(row.row)", .tr($0)) } }
         let waste = Input<String>.choice(
-            "waste", .tr("How much is thrown away"), among: FoodIndexFile.waste.map { ("\($0.0)", "\($0.0)", nil) }
+            "waste", .tr("How much is thrown away"), among: FoodIndexFile.waste.map { ("\($0.row)", "\($0.row)", nil) }
         ).or("")
 
         private static func answer(_ name: String, _ label: Phrase) -> Input<String> { Input.line(name, label, maximumLength: 300).or("") }

@@ -81,7 +81,7 @@ extension FederalPage {
         pauseFields = [form.field(pause.first), form.field(pause.last)]
         func field(_ input: Input<String>) -> Field { form.field(input, read.index[input.name]) }
         approval = [field(inputs.position), field(inputs.approver), form.field(inputs.validFrom, read.index["from"].flatMap { Day($0) })]
-        let shares = FoodIndexFile.waste.map { (value: "\($0.0)", title: $0.1) }
+        let shares = FoodIndexFile.waste.map { (value: "\($0.row)", title: $0.title) }
         questions = inputs.questions.map(field) + [form.field(inputs.waste, read.index[inputs.waste.name], among: shares, blank: "–")]
         isIndexRefused = (approval + questions).contains { $0.wrong != nil }
     }

@@ -17,7 +17,7 @@ struct FoodIndex: Sendable, Equatable {
         try transaction.first(
             "select answers, changed_at from food_index where school_id = \(school)", as: JSON<[String: String]>.self, Date.self
         )
-        .map { FoodIndex(answers: $0.0.value, changedOn: zone.day(of: $0.1)) } ?? FoodIndex()
+        .map { answers, changedAt in FoodIndex(answers: answers.value, changedOn: zone.day(of: changedAt)) } ?? FoodIndex()
     }
 
     func save(for school: UUID, by person: UUID, in transaction: borrowing Transaction, at now: Date) throws {

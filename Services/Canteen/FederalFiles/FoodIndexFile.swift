@@ -61,7 +61,9 @@ struct FoodIndexFile: Sendable {
     ]
 
     /// How much is thrown away: by the row in which the plus stands.
-    static let waste = [(28, "20 % и менее"), (29, "30 %"), (30, "40 %"), (31, "50 % и более"), (32, "Не ведется")]
+    static let waste: [(row: Int, title: String)] = [
+        (28, "20 % и менее"), (29, "30 %"), (30, "40 %"), (31, "50 % и более"), (32, "Не ведется"),
+    ]
 
     var sheet: FormSheet {
         typealias Cell = FormSheet.Cell

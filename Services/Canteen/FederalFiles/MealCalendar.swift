@@ -24,12 +24,14 @@ struct MealCalendar: Sendable, Equatable {
     }
 
     static func of(_ school: UUID, from first: Day, through last: Day, in transaction: borrowing Transaction) throws -> MealCalendar {
-        let breaks = try transaction.rows(
-            "select from_on, until_on from meal_break where school_id = \(school) and until_on >= \(first) and from_on <= \(last) order by from_on",
-            as: Day.self, Day.self)
+        let breaks = try transaction.records(
+            "select from_on, until_on from meal_break where school_id = \(school) and until_on >= \(first) and from_on <= \(last) order by from_on"
+        ) { row in
+            try Break(first: row["from_on"], last: row["until_on"])
+        }
         let days = try transaction.rows(
             "select day from menu where school_id = \(school) and day between \(first) and \(last)", as: Day.self)
-        return MealCalendar(breaks: breaks.map { Break(first: $0.0, last: $0.1) }, served: Set(days))
+        return MealCalendar(breaks: breaks, served: Set(days))
     }
 
     static func add(_ new: Break, for school: UUID, by person: UUID, in transaction: borrowing Transaction, at now: Date) throws {

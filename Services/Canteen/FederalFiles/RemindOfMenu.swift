@@ -68,11 +68,13 @@ struct RemindOfMenu: RepeatedWork {
 
     /// A page of all, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MenuDue] {
-        try transaction.rows(
+        try transaction.records(
             """
             select school_id, version, day, until, ended from menu_due
             where \(after)::uuid is null or school_id > \(after)::uuid order by school_id limit \(limit)
-            """, as: UUID.self, Int64.self, Day.self, Date.self, Bool.self
-        ).map { MenuDue(schoolID: $0.0, version: $0.1, day: $0.2, until: $0.3, ended: $0.4) }
+            """
+        ) { row in
+            try MenuDue(schoolID: row["school_id"], version: row["version"], day: row["day"], until: row["until"], ended: row["ended"])
+        }
     }
 }

@@ -12,18 +12,19 @@ struct KnownDishes: Sendable {
     let names: [String]
 
     init(of school: UUID, _ cycle: CyclicMenu, before day: Day, in transaction: borrowing Transaction) throws {
-        let served = try transaction.rows(
+        let served = try transaction.records(
             """
             select distinct on (dish.name) dish.name, yield_grams, kilocalories, protein_grams, fat_grams, carbohydrate_grams, recipe,
                 allergens
             from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
             where school_id = \(school) and day between \(day - Self.remembered) and \(day)
             order by dish.name, day desc, meal.position
-            """, as: String.self, String.self, Double?.self, Double?.self, Double?.self, Double?.self, String.self, String.self
-        ).map { row in
-            DraftDish(
-                name: row.0, yieldGrams: row.1, kilocalories: DraftDish.possible(row.2), protein: DraftDish.possible(row.3),
-                fat: DraftDish.possible(row.4), carbohydrates: DraftDish.possible(row.5), recipe: row.6, allergens: row.7)
+            """
+        ) { row in
+            try DraftDish(
+                name: row["name"], yieldGrams: row["yield_grams"], kilocalories: DraftDish.possible(row["kilocalories"]),
+                protein: DraftDish.possible(row["protein_grams"]), fat: DraftDish.possible(row["fat_grams"]),
+                carbohydrates: DraftDish.possible(row["carbohydrate_grams"]), recipe: row["recipe"], allergens: row["allergens"])
         }
         let planned = cycle.days.sorted { $0.key < $1.key }.flatMap { $0.value.flatMap(\.dishes) }
         // What was served last is what is known best.

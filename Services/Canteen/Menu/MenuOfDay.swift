@@ -21,29 +21,29 @@ enum MenuOfDay {
     static func served(
         school: UUID, from first: Day, until last: Day, in transaction: borrowing Transaction
     ) throws -> [Day: [Served]] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
             select day, meal.id, meal.meal, ration, shift, dish.name, yield_grams, kilocalories, protein_grams,
                 fat_grams, carbohydrate_grams, recipe, price_kopecks, allergens
             from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
             where school_id = \(school) and day between \(first) and \(last)
             order by day, meal.position, dish.position
-            """, as: Day.self, UUID.self, String.self, String.self, String.self, String.self, String.self, Double?.self, Double?.self,
-            Double?.self, Double?.self, String.self, Money.self, String.self)
-        var dishes: [UUID: [ImportMenu.Dish]] = [:]
-        for row in rows {
-            dishes[row.1, default: []].append(
-                ImportMenu.Dish(
-                    name: row.5, yieldGrams: row.6, kilocalories: DraftDish.possible(row.7), protein: DraftDish.possible(row.8),
-                    fat: DraftDish.possible(row.9), carbohydrates: DraftDish.possible(row.10),
-                    recipe: row.11, price: row.12, allergens: row.13))
+            """
+        ) { row in
+            let dish = try ImportMenu.Dish(
+                name: row["name"], yieldGrams: row["yield_grams"], kilocalories: DraftDish.possible(row["kilocalories"]),
+                protein: DraftDish.possible(row["protein_grams"]), fat: DraftDish.possible(row["fat_grams"]),
+                carbohydrates: DraftDish.possible(row["carbohydrate_grams"]), recipe: row["recipe"], price: row["price_kopecks"],
+                allergens: row["allergens"])
+            return try DishOfMeal(dish, row: row)
         }
+        var dishes: [UUID: [ImportMenu.Dish]] = [:]
+        for row in rows { dishes[row.mealID, default: []].append(row.dish) }
         var served: [Day: [Served]] = [:]
         for row in rows {
             // The first row of a meal brings all its dishes.
-            guard let own = dishes.removeValue(forKey: row.1) else { continue }
-            let meal = ImportMenu.Meal(kind: MealKind(rawValue: row.2) ?? .lunch, ration: row.3, shift: row.4, dishes: own)
-            served[row.0, default: []].append(Served(id: row.1, meal: meal))
+            guard let own = dishes.removeValue(forKey: row.mealID) else { continue }
+            served[row.day, default: []].append(row.served(own))
         }
         return served
     }
@@ -52,21 +52,23 @@ enum MenuOfDay {
     static func nutrition(
         school: UUID, from first: Day, until last: Day, in transaction: borrowing Transaction
     ) throws -> [Day: [Served]] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
-            select day, meal.id, meal.meal, ration, shift, sum(kilocalories), sum(protein_grams), sum(fat_grams), sum(carbohydrate_grams)
+            select day, meal.id, meal.meal, ration, shift, sum(kilocalories) as kilocalories, sum(protein_grams) as protein_grams,
+                sum(fat_grams) as fat_grams, sum(carbohydrate_grams) as carbohydrate_grams
             from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
             where school_id = \(school) and day between \(first) and \(last)
             group by day, meal.id order by day, meal.position
-            """, as: Day.self, UUID.self, String.self, String.self, String.self, Double?.self, Double?.self, Double?.self, Double?.self)
-        var served: [Day: [Served]] = [:]
-        for row in rows {
-            let all = ImportMenu.Dish(
-                name: "", yieldGrams: "", kilocalories: DraftDish.possible(row.5), protein: DraftDish.possible(row.6),
-                fat: DraftDish.possible(row.7), carbohydrates: DraftDish.possible(row.8), recipe: "", price: .zero)
-            let meal = ImportMenu.Meal(kind: MealKind(rawValue: row.2) ?? .lunch, ration: row.3, shift: row.4, dishes: [all])
-            served[row.0, default: []].append(Served(id: row.1, meal: meal))
+            """
+        ) { row in
+            let dish = try ImportMenu.Dish(
+                name: "", yieldGrams: "", kilocalories: DraftDish.possible(row["kilocalories"]),
+                protein: DraftDish.possible(row["protein_grams"]), fat: DraftDish.possible(row["fat_grams"]),
+                carbohydrates: DraftDish.possible(row["carbohydrate_grams"]), recipe: "", price: .zero)
+            return try DishOfMeal(dish, row: row)
         }
+        var served: [Day: [Served]] = [:]
+        for row in rows { served[row.day, default: []].append(row.served([row.dish])) }
         return served
     }
 
@@ -78,12 +80,11 @@ enum MenuOfDay {
     static func neighbours(
         school: UUID, day: Day, in transaction: borrowing Transaction
     ) throws -> (before: Day?, after: Day?) {
-        let found = try transaction.first(
+        try transaction.first(
             """
             select max(day) filter (where day < \(day)), min(day) filter (where day > \(day))
             from menu where school_id = \(school)
-            """, as: Day?.self, Day?.self)
-        return (found?.0, found?.1)
+            """, as: Day?.self, Day?.self) ?? (nil, nil)
     }
 
     /// The first day from one on that has a menu.
@@ -122,9 +123,33 @@ enum MenuOfDay {
             """
             select id, version, school_id, day from menu where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
             """, as: UUID.self, Int64.self, UUID.self, Day.self
-        ).map { row in
+        ).map { menu, version, school, day in
             try told(
-                row.0, version: row.1, school: row.2, day: row.3, meals: meals(school: row.2, day: row.3, in: transaction), in: transaction)
+                menu, version: version, school: school, day: day, meals: meals(school: school, day: day, in: transaction), in: transaction)
         }
+    }
+}
+
+/// A dish with the meal and the day that it belongs to.
+private struct DishOfMeal {
+    let day: Day
+    let mealID: UUID
+    let kind: MealKind
+    let ration: String
+    let shift: String
+    let dish: ImportMenu.Dish
+
+    init(_ dish: ImportMenu.Dish, row: DatabaseRow) throws {
+        day = try row["day"]
+        mealID = try row["id"]
+        kind = try MealKind(rawValue: row["meal"]) ?? .lunch
+        ration = try row["ration"]
+        shift = try row["shift"]
+        self.dish = dish
+    }
+
+    /// Its meal, made of these dishes.
+    func served(_ dishes: [ImportMenu.Dish]) -> MenuOfDay.Served {
+        MenuOfDay.Served(id: mealID, meal: ImportMenu.Meal(kind: kind, ration: ration, shift: shift, dishes: dishes))
     }
 }

@@ -10,12 +10,11 @@ struct Product: Sendable, Equatable {
     let price: Money
 
     static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [Product] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, name, product_group, price_kopecks from product where school_id = \(school) and not ended
             order by product_group, name
-            """, as: UUID.self, String.self, String.self, Money.self
-        ).map { Product(id: $0.0, name: $0.1, group: $0.2, price: $0.3) }
+            """, as: Product.self)
     }
 
     /// Puts a product on sale or changes its price; true when anything changed.
@@ -24,11 +23,13 @@ struct Product: Sendable, Equatable {
     static func put(
         _ name: String, group: String, price: Money, school: UUID, in transaction: borrowing Transaction
     ) throws -> Bool {
-        let same = try transaction.rows(
-            "select id, name, ended from product where school_id = \(school) order by ended, id for update", as: UUID.self, String.self, Bool.self
-        ).filter { key($0.1) == key(name) }
-        let (id, name) = same.first.map { ($0.0, $0.1) } ?? (UUID.derived(from: school, "product \(name)"), name)
-        let doubles = same.dropFirst().filter { !$0.2 }.map(\.0)
+        let same = try transaction.records(
+            "select id, name, ended from product where school_id = \(school) order by ended, id for update"
+        ) { row in
+            try (id: row["id", as: UUID.self], name: row["name", as: String.self], isEnded: row["ended", as: Bool.self])
+        }.filter { key($0.name) == key(name) }
+        let (id, name) = same.first.map { ($0.id, $0.name) } ?? (UUID.derived(from: school, "product \(name)"), name)
+        let doubles = same.dropFirst().filter { !$0.isEnded }.map(\.id)
         if !doubles.isEmpty { try transaction.execute("update product set ended = true where id = any(\(doubles))") }
         return try transaction.execute(
             """
@@ -45,5 +46,11 @@ struct Product: Sendable, Equatable {
     /// Takes a product off sale.
     static func end(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("update product set ended = true where id = \(id) and school_id = \(school)")
+    }
+}
+
+extension Product: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(id: row["id"], name: row["name"], group: row["product_group"], price: row["price_kopecks"])
     }
 }

@@ -65,7 +65,7 @@ struct PriceList: Sendable, Equatable {
         try transaction.first(
             "select day, items, made_at from price_list where id = \(id) and school_id = \(school)", as: Day.self, JSON<[Item]>.self,
             Date.self
-        ).map { (PriceList(school: school, day: $0.0, items: $0.1.value), $0.2) }
+        ).map { day, items, madeAt in (PriceList(school: school, day: day, items: items.value), madeAt) }
     }
 
     /// A basket at these prices.

@@ -28,30 +28,48 @@ extension ShiftPage {
         let (day, sums) = try await database.read { tx in
             guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else { throw Problem.notFound }
             let day = school.zone.day(of: visit.now)
-            let sums = try tx.rows(
+            let sums = try tx.records(
                 """
-                select till_name, count(*) filter (where state = 'completed'),
-                    coalesce(sum(amount_kopecks) filter (where state = 'completed'), 0)::bigint,
-                    count(*) filter (where state in ('completed', 'pending') and is_offline), count(*) filter (where state = 'undone')
+                select till_name, count(*) filter (where state = 'completed') as completed,
+                    coalesce(sum(amount_kopecks) filter (where state = 'completed'), 0)::bigint as amount,
+                    count(*) filter (where state in ('completed', 'pending') and is_offline) as offline,
+                    count(*) filter (where state = 'undone') as undone
                 from sale
                 where school_id = \(school.id) and sold_by = \(visit.viewer.personID) and class_id is null and day = \(day)
                 group by till_name order by till_name
-                """, as: String.self, Int.self, Money.self, Int.self, Int.self)
+                """, as: TillTotals.self)
             return (day, sums)
         }
         title = visit.tr("End of the shift")
         self.day = visit.format.longDate(day)
-        rows = sums.map { till, count, amount, offline, undone in
+        rows = sums.map { sum in
             let parts = [
-                visit.trn(count, "%d sale", "%d sales"), offline == 0 ? nil : visit.tr("without the network: %@", offline),
-                undone == 0 ? nil : visit.tr("taken back: %@", undone),
+                visit.trn(sum.completed, "%d sale", "%d sales"), sum.offline == 0 ? nil : visit.tr("without the network: %@", sum.offline),
+                sum.undone == 0 ? nil : visit.tr("taken back: %@", sum.undone),
             ]
             return Row(
-                till: till.isEmpty ? visit.tr("Till") : till, sales: parts.compactMap(\.self).joined(separator: " · "),
-                amount: visit.format.money(amount))
+                till: sum.till.isEmpty ? visit.tr("Till") : sum.till, sales: parts.compactMap(\.self).joined(separator: " · "),
+                amount: visit.format.money(sum.amount))
         }
         hasRows = !rows.isEmpty
-        total = visit.format.money(sums.map(\.2).total)
+        total = visit.format.money(sums.map(\.amount).total)
         nothing = .empty(visit.tr("Nothing was sold today"), visit.tr("What you sell stands here, till by till."))
+    }
+}
+
+/// What a cashier sold at one till on a day: the numbers of sales, and the sum of the completed ones.
+private struct TillTotals: Record {
+    let till: String
+    let completed: Int
+    let amount: Money
+    let offline: Int
+    let undone: Int
+
+    init(row: DatabaseRow) throws {
+        till = try row["till_name"]
+        completed = try row["completed"]
+        amount = try row["amount"]
+        offline = try row["offline"]
+        undone = try row["undone"]
     }
 }

@@ -28,7 +28,7 @@ enum BookedCharges {
         _ school: UUID, on day: Day, in zone: SchoolZone, _ transaction: borrowing Transaction
     ) throws -> [DayReport.Difference] {
         guard let until = try untilWhenAllAreNamed(school, on: day, in: transaction) else { return [] }
-        return try transaction.rows(
+        return try transaction.records(
             """
             with booked as (
                 select charge_id, sale_id, person_id, sum(amount_kopecks)::bigint as amount, min(what) as what
@@ -42,22 +42,26 @@ enum BookedCharges {
                 from booked b full join told t on t.charge_id = b.charge_id
                 where coalesce(b.amount, 0) <> coalesce(t.amount, 0)
             )
-            select o.sale_id, o.person_id, o.booked, o.told, o.what, s.state, case when s.class_id is null then s.till_name end, s.sold_at,
-                s.day, s.amount_kopecks, elsewhere.day, elsewhere.amount
+            select o.sale_id, o.person_id, o.booked, o.told, o.what, s.state, case when s.class_id is null then s.till_name end as place,
+                s.sold_at, s.day as sold_on, s.amount_kopecks, elsewhere.day as other_day, elsewhere.amount as other_amount
             from other o left join sale s on s.id = o.sale_id
             left join lateral (
                 select min(e.day) as day, sum(e.amount_kopecks)::bigint as amount
                 from booked_charge e where e.charge_id = o.charge_id and e.day <> \(day)
             ) elsewhere on true
             order by s.sold_at, o.charge_id
-            """, as: UUID.self, UUID.self, Money?.self, Money?.self, String.self, String?.self, String?.self, Date?.self, Day?.self,
-            Money?.self, Day?.self, Money?.self
-        ).map { row in
-            let (sale, person, booked, told, what, state, place, soldAt, soldOn, amount, otherDay, otherAmount) = row
-            let other = otherDay.map { (day: $0, amount: otherAmount ?? .zero) }
-            let found = kind(booked, told, other, state.flatMap(Sale.State.init(rawValue:)), soldOn == day ? nil : soldOn, what)
-            return DayReport.Difference(
-                kind: found, sale: state == nil ? nil : sale, person: person, place: place, soldAt: soldAt, sold: amount, charged: booked)
+            """
+        ) { row in
+            let booked = try row["booked", as: Money?.self]
+            let state = try row["state", as: String?.self]
+            let soldOn = try row["sold_on", as: Day?.self]
+            let otherAmount = try row["other_amount", as: Money?.self] ?? .zero
+            let other = try row["other_day", as: Day?.self].map { (day: $0, amount: otherAmount) }
+            let found = try kind(
+                booked, row["told"], other, state.flatMap(Sale.State.init(rawValue:)), soldOn == day ? nil : soldOn, row["what"])
+            return try DayReport.Difference(
+                kind: found, sale: state == nil ? nil : row["sale_id", as: UUID.self], person: row["person_id"], place: row["place"],
+                soldAt: row["sold_at"], sold: row["amount_kopecks"], charged: booked)
         }
     }
 

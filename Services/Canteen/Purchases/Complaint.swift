@@ -32,14 +32,9 @@ struct Complaint: Sendable, Equatable {
     let answeredAt: Date?
 
     private static func found(_ rest: SQL, in transaction: borrowing Transaction) throws -> [Complaint] {
-        try transaction.rows(
+        try transaction.records(
             "select id, sale_id, person_id, about, words, said_by, said_at, state, answer, answered_at from complaint where \(rest)",
-            as: UUID.self, UUID.self, UUID.self, String.self, String.self, UUID.self, Date.self, String.self, String?.self, Date?.self
-        ).map {
-            Complaint(
-                id: $0.0, saleID: $0.1, personID: $0.2, about: About(rawValue: $0.3) ?? .other, words: $0.4, saidBy: $0.5, saidAt: $0.6,
-                state: State(rawValue: $0.7) ?? .said, answer: $0.8, answeredAt: $0.9)
-        }
+            as: Complaint.self)
     }
 
     /// Oldest first, by their sales.
@@ -67,6 +62,15 @@ struct Complaint: Sendable, Equatable {
         case .taken: .wait(visit.tr("the canteen looks into it"))
         case .answered: .plain(visit.tr("answered"))
         }
+    }
+}
+
+extension Complaint: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], saleID: row["sale_id"], personID: row["person_id"], about: About(rawValue: row["about"]) ?? .other,
+            words: row["words"], saidBy: row["said_by"], saidAt: row["said_at"], state: State(rawValue: row["state"]) ?? .said,
+            answer: row["answer"], answeredAt: row["answered_at"])
     }
 }
 

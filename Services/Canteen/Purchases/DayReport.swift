@@ -67,29 +67,30 @@ struct DayReport: Sendable, Equatable {
 
     init(school: UUID, day: Day, in transaction: borrowing Transaction) throws {
         // Around midnight the two may have different days; a sale without the network has the till's.
-        let sales = try transaction.rows(
+        let sales = try transaction.records(
             """
-            select s.id, s.person_id, case when s.class_id is null then s.till_name end, s.sold_at, s.day, s.amount_kopecks, s.state,
-                a.state, a.charged_on, a.charged_kopecks
+            select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.day, s.amount_kopecks,
+                s.state, a.state as attempt_state, a.charged_on, a.charged_kopecks
             from sale s left join attempt a on a.sale_id = s.id and s.state = 'completed' and a.state in ('accepted', 'withdrawing')
             where s.school_id = \(school) and s.day between \(day - 1) and \(day + 1) and (s.day = \(day) or a.charged_on = \(day))
                 and s.state in ('pending', 'completed')
             order by s.sold_at, s.id
-            """, as: UUID.self, UUID.self, String?.self, Date.self, Day.self, Money.self, String.self, String?.self, Day?.self, Money?.self)
+            """, as: SaleWithCharge.self)
         var places: [Place: OfPlace] = [:]
         var differences: [Difference] = []
-        for (sale, person, place, soldAt, soldOn, amount, state, attempt, toldOn, told) in sales {
+        for sale in sales {
+            let (place, soldOn, amount) = (sale.place, sale.soldOn, sale.amount)
             func differs(_ kind: Difference.Kind) {
                 differences.append(
                     Difference(
-                        kind: kind, sale: sale, person: person, place: place, soldAt: soldAt, sold: amount,
-                        charged: kind == .notAnswered ? nil : told ?? amount))
+                        kind: kind, sale: sale.id, person: sale.person, place: place, soldAt: sale.soldAt, sold: amount,
+                        charged: kind == .notAnswered ? nil : sale.charged ?? amount))
             }
-            guard state == Sale.State.completed.rawValue else {
+            guard sale.state == Sale.State.completed.rawValue else {
                 differs(.notAnswered)
                 continue
             }
-            let (chargedOn, charged) = (toldOn ?? soldOn, told ?? amount)
+            let (chargedOn, charged) = (sale.chargedOn ?? soldOn, sale.charged ?? amount)
             var sums = places[place] ?? OfPlace(place: place)
             if soldOn == day {
                 sums.count += 1
@@ -97,37 +98,45 @@ struct DayReport: Sendable, Equatable {
             }
             if chargedOn == day { sums.charged += charged }
             places[place] = sums
-            if attempt == "withdrawing" { differs(.takenBack) }
+            if sale.attemptState == "withdrawing" { differs(.takenBack) }
             if soldOn != day { differs(.soldOn(soldOn)) } else if chargedOn != day { differs(.chargedOn(chargedOn)) }
             if charged != amount { differs(.charged(charged)) }
         }
         let unknown = try transaction.rows(
             "select person_id, amount_kopecks, what from unknown_charge where school_id = \(school) and day = \(day) order by id",
             as: UUID.self, Money.self, String.self)
-        differences += unknown.map {
-            Difference(kind: .unknown($0.2), sale: nil, person: $0.0, place: nil, soldAt: nil, sold: nil, charged: $0.1)
+        differences += unknown.map { person, amount, what in
+            Difference(kind: .unknown(what), sale: nil, person: person, place: nil, soldAt: nil, sold: nil, charged: amount)
         }
-        let returned = try transaction.rows(
+        let returned = try transaction.records(
             """
-            select s.id, s.person_id, case when s.class_id is null then s.till_name end, s.sold_at, s.amount_kopecks,
-                sum(r.amount_kopecks)::bigint
+            select s.id, s.person_id, case when s.class_id is null then s.till_name end as place, s.sold_at, s.amount_kopecks,
+                sum(r.amount_kopecks)::bigint as refunded
             from sale s join attempt a on a.sale_id = s.id join known_refund r on r.charge_id = a.charge_id
             where s.school_id = \(school) and s.day = \(day) group by s.id order by s.sold_at, s.id
-            """, as: UUID.self, UUID.self, String?.self, Date.self, Money.self, Money.self)
-        differences += returned.map {
-            Difference(kind: .returned($0.5), sale: $0.0, person: $0.1, place: $0.2, soldAt: $0.3, sold: $0.4, charged: $0.4 - $0.5)
+            """
+        ) { row in
+            let sold = try row["amount_kopecks", as: Money.self]
+            let refunded = try row["refunded", as: Money.self]
+            return try Difference(
+                kind: .returned(refunded), sale: row["id", as: UUID.self], person: row["person_id"], place: row["place"],
+                soldAt: row["sold_at", as: Date.self], sold: sold, charged: sold - refunded)
         }
+        differences += returned
         let zone = try Directory.school(school, in: transaction)?.zone ?? .moscow
         self.differences = Self.joined(differences, try BookedCharges.differences(school, on: day, in: zone, transaction))
         // Tills by their names, and the classes after them.
         self.places = places.values.sorted { ($0.place == nil ? 1 : 0, $0.place ?? "") < ($1.place == nil ? 1 : 0, $1.place ?? "") }
-        let counted = try transaction.rows(
+        let counted = try transaction.records(
             """
             select till_name, local_sequence from sale
             where school_id = \(school) and day = \(day) and till_id is not null and local_sequence is not null
-            """, as: String.self, Int64.self)
-        missing = Dictionary(grouping: counted, by: \.0).compactMap { till, numbers in
-            let numbers = Self.missing(among: numbers.map(\.1))
+            """
+        ) { row in
+            try (till: row["till_name", as: String.self], number: row["local_sequence", as: Int64.self])
+        }
+        missing = Dictionary(grouping: counted, by: \.till).compactMap { till, numbers in
+            let numbers = Self.missing(among: numbers.map(\.number))
             return numbers.isEmpty ? nil : Missing(till: till, numbers: numbers)
         }.sorted { $0.till < $1.till }
     }
@@ -161,5 +170,32 @@ enum KnownCharges {
                 \(refunds.map(\.postedAt)))
             on conflict (id) do nothing
             """)
+    }
+}
+
+/// A sale with the day and the amount of its charge as Ledger's answer had them; those are nil without an accepted attempt.
+private struct SaleWithCharge: Record {
+    let id: UUID
+    let person: UUID
+    let place: String?
+    let soldAt: Date
+    let soldOn: Day
+    let amount: Money
+    let state: String
+    let attemptState: String?
+    let chargedOn: Day?
+    let charged: Money?
+
+    init(row: DatabaseRow) throws {
+        id = try row["id"]
+        person = try row["person_id"]
+        place = try row["place"]
+        soldAt = try row["sold_at"]
+        soldOn = try row["day"]
+        amount = try row["amount_kopecks"]
+        state = try row["state"]
+        attemptState = try row["attempt_state"]
+        chargedOn = try row["charged_on"]
+        charged = try row["charged_kopecks"]
     }
 }

@@ -58,6 +58,14 @@ struct PurchasesPage: Page {
 }
 
 extension PurchasesPage {
+    private struct Reading: Sendable {
+        let child: ChildRecord?
+        let sales: [Sale]
+        let complaints: [UUID: [Complaint]]
+        let seesBans: Bool
+        let mayComplain: Bool
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
@@ -65,15 +73,16 @@ extension PurchasesPage {
         let first = Day(year: asked.year, month: asked.month, day: 1) ?? today
         let next = Self.month(after: first)
         let viewer = visit.viewer
-        let (record, sales, complaints, decision, mayComplain) = try await database.read { tx in
+        let read = try await database.read { tx in
             let sales = try Purchases.of(child, from: first, to: next - 1, isForPupil: viewer.isPupil, in: tx)
             let mayComplain = try Directory.decide(viewer, .complainOfPurchases, about: .child(child), on: today, in: tx) == .allowed
-            return (
-                try Directory.child(child, in: tx), sales, try mayComplain ? Complaint.about(sales.map(\.id), in: tx) : [:],
-                try Directory.decide(viewer, .seeBans, about: .child(child), on: today, in: tx), mayComplain
-            )
+            return try Reading(
+                child: Directory.child(child, in: tx), sales: sales,
+                complaints: mayComplain ? Complaint.about(sales.map(\.id), in: tx) : [:],
+                seesBans: Directory.decide(viewer, .seeBans, about: .child(child), on: today, in: tx) == .allowed, mayComplain: mayComplain)
         }
-        guard let record else { throw Problem.notFound }
+        guard let record = read.child else { throw Problem.notFound }
+        let sales = read.sales
         let byDay = Dictionary(grouping: sales, by: \.day).sorted { $0.key > $1.key }
         title = visit.tr("Purchases")
         name = record.name?.given ?? record.pupilCode
@@ -87,15 +96,15 @@ extension PurchasesPage {
             return DayGroup(
                 day: visit.format.longDate(day), sum: visit.format.money(paid),
                 purchases: sales.map { sale in
-                    let complaint = complaints[sale.id]?.last
+                    let complaint = read.complaints[sale.id]?.last
                     // Nobody remembers last month's soup; what was said of it stays to be read.
-                    let isFresh = mayComplain && (day > today - 14 || complaint != nil)
+                    let isFresh = read.mayComplain && (day > today - 14 || complaint != nil)
                     return Purchase(
                         sale, complaint, visit, address: isFresh ? "/canteen/children/\(child.text)/purchases/\(sale.id.text)" : nil)
                 })
         }
         isEmpty = sales.isEmpty
-        bans = decision == .allowed ? "/canteen/children/\(child.text)/bans" : nil
+        bans = read.seesBans ? "/canteen/children/\(child.text)/bans" : nil
         total = visit.format.money(sales.filter { $0.state == .completed }.reduce(Money.zero) { $0 + $1.amount })
     }
 

@@ -27,17 +27,18 @@ extension ClassRationsPage {
         let schoolClass = try visit.uuid("class")
         let today = visit.today
         let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), RationsForm.inputs)
-        let read = try await database.read { tx -> (ClassRecord, [ServedRation], ServedRation?, [(ChildRecord, String?)]) in
+        let read = try await database.read { tx -> (ClassRecord, [ServedRation], ServedRation?, [(child: ChildRecord, ration: String?)]) in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let pupils = try Directory.pupils(of: schoolClass, in: tx)
-            let own = try tx.rows(
-                "select person_id, ration from child_ration where person_id = any(\(pupils.map(\.id)))", as: UUID.self, String.self)
-            let ofClass = try tx.first(
-                "select ration, shift from class_ration where class_id = \(schoolClass)", as: String.self, String.self)
+            let own = try Dictionary(
+                tx.rows(
+                    "select person_id, ration from child_ration where person_id = any(\(pupils.map(\.id)))", as: UUID.self, String.self),
+                uniquingKeysWith: { first, _ in first })
+            let ofClass = try ServedRation.chosen(for: schoolClass, in: tx)
             return (
                 record, try ServedRation.all(of: record.schoolID, around: today, in: tx),
-                ofClass.map { ServedRation(ration: $0.0, shift: $0.1) },
-                pupils.map { pupil in (pupil, own.first { $0.0 == pupil.id }?.1) }
+                ofClass,
+                pupils.map { pupil in (pupil, own[pupil.id]) }
             )
         }
         let (record, served, ofClass, own) = read
@@ -47,7 +48,7 @@ extension ClassRationsPage {
         let choices = served + [ofClass].compactMap(\.self).filter { !served.contains($0) }
         self.ofClass = form.field(
             inputs.ofClass, ofClass?.key, among: choices.map { ($0.key, $0.title) }, blank: visit.tr("by the names of the rations"))
-        let rations = Set(served.map(\.ration) + own.compactMap(\.1)).filter { !$0.isEmpty }.sorted()
+        let rations = Set(served.map(\.ration) + own.compactMap(\.ration)).filter { !$0.isEmpty }.sorted()
         pupils = own.map { child, ration in
             let choice = form.field(
                 inputs.ofChild.row(child.id.text), ration, among: rations.map { ($0, $0) }, blank: visit.tr("as the class"),

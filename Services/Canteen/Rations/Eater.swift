@@ -21,9 +21,9 @@ struct Eater: Sendable, Hashable {
     /// What was said, where the menu has it; else the ration that is named after his grade; else one that is for everybody.
     private func ration(among names: [String]) -> String? {
         if let said = rations.first(where: names.contains) { return said }
-        let known = names.map { ($0, RationName.of($0)) }.filter { !$0.1.isForFew }
-        let ofGrade = known.first { name in grade.map { name.1.grades?.contains($0) ?? false } ?? false }
-        return (ofGrade ?? known.first { $0.1.grades == nil })?.0
+        let known = names.map { (name: $0, meaning: RationName.of($0)) }.filter { !$0.meaning.isForFew }
+        let ofGrade = known.first { ration in grade.map { ration.meaning.grades?.contains($0) ?? false } ?? false }
+        return (ofGrade ?? known.first { $0.meaning.grades == nil })?.name
     }
 }
 
@@ -31,21 +31,23 @@ extension Eater {
     /// How these children eat on a day; their class is today's.
     static func of(_ children: [ChildRecord], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Eater] {
         guard !children.isEmpty else { return [:] }
-        let ofClass = try transaction.rows(
-            "select class_id, ration, shift from class_ration where class_id = any(\(Array(Set(children.compactMap(\.classID)))))",
-            as: UUID.self, String.self, String.self)
+        let ofClass = try transaction.records(
+            "select class_id, ration, shift from class_ration where class_id = any(\(Array(Set(children.compactMap(\.classID)))))"
+        ) { row in
+            try (row["class_id", as: UUID.self], ServedRation(row: row))
+        }
         let ofChild = try transaction.rows(
             "select person_id, ration from child_ration where person_id = any(\(children.map(\.id)))", as: UUID.self, String.self)
         let subsidised = try KnownSubsidy.rations(of: children.map(\.id), on: day, in: transaction)
-        let classes = Dictionary(ofClass.map { ($0.0, $0) }, uniquingKeysWith: { $1 })
-        let own = Dictionary(ofChild.map { ($0.0, $0.1) }, uniquingKeysWith: { $1 })
+        let classes = Dictionary(ofClass, uniquingKeysWith: { $1 })
+        let own = Dictionary(ofChild, uniquingKeysWith: { $1 })
         return Dictionary(
             children.map { child in
                 let home = child.classID.flatMap { classes[$0] }
                 return (
                     child.id,
                     Eater(
-                        rations: [own[child.id], subsidised[child.id], home?.1].compactMap(\.self), shift: home?.2,
+                        rations: [own[child.id], subsidised[child.id], home?.ration].compactMap(\.self), shift: home?.shift,
                         grade: child.className?.grade)
                 )
             }, uniquingKeysWith: { $1 })

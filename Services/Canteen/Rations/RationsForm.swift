@@ -26,9 +26,7 @@ struct RationsForm {
             let served = try ServedRation.all(of: record.schoolID, around: today, in: tx)
             var errors = FieldErrors()
             // What stands already may stay, whether the menu has it today or not.
-            let standing = try tx.first(
-                "select ration, shift from class_ration where class_id = \(schoolClass)", as: String.self, String.self
-            ).map { ServedRation(ration: $0.0, shift: $0.1) }
+            let standing = try ServedRation.chosen(for: schoolClass, in: tx)
             let key = (reader.has(inputs.ofClass) ? reader.read(inputs.ofClass, noting: &errors) : standing?.key) ?? ""
             let ofClass = (served + [standing].compactMap(\.self)).first { $0.key == key }
             if ofClass == nil, !key.isEmpty { errors[inputs.ofClass] = gone }

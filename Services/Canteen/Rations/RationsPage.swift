@@ -36,18 +36,26 @@ extension RationsPage {
                     select coalesce(min(day) filter (where day >= \(today)), max(day)) from menu where school_id = \(school.id)
                     """, as: Day?.self) ?? nil
             let served = try day.map { try MenuOfDay.served(school: school.id, day: $0, in: tx) } ?? []
-            let said = try tx.rows(
-                "select class_id, ration, shift from class_ration where school_id = \(school.id)", as: UUID.self, String.self, String.self)
-            let others = try tx.rows(
+            let said = try tx.records(
+                "select class_id, ration, shift from class_ration where school_id = \(school.id)"
+            ) { row in
+                try (classID: row["class_id", as: UUID.self], ration: ServedRation(row: row))
+            }
+            let others = try tx.records(
                 """
-                select p.class_id, count(*) from child_ration c join \(Directory.pupilsInClasses) p on p.person_id = c.person_id group by 1
-                """, as: UUID.self, Int.self)
+                select p.class_id, count(*) as children
+                from child_ration c join \(Directory.pupilsInClasses) p on p.person_id = c.person_id group by 1
+                """
+            ) { row in
+                try (classID: row["class_id", as: UUID.self], children: row["children", as: Int.self])
+            }
             let classes = try Directory.classes(ofSchool: school.id, in: tx).map { record in
-                let own = said.first { $0.0 == record.id }
-                let eater = Eater(rations: [own?.1].compactMap(\.self), shift: own?.2, grade: record.name.grade)
+                let own = said.first { $0.classID == record.id }?.ration
+                let eater = Eater(rations: [own?.ration].compactMap(\.self), shift: own?.shift, grade: record.name.grade)
                 let meal = eater.meals(of: served).first?.meal
                 return (
-                    record, meal.map { ServedRation(ration: $0.ration, shift: $0.shift) }, others.first { $0.0 == record.id }?.1 ?? 0
+                    record, meal.map { ServedRation(ration: $0.ration, shift: $0.shift) },
+                    others.first { $0.classID == record.id }?.children ?? 0
                 )
             }
             let rations = Set(try ServedRation.all(of: school.id, around: today, in: tx).map(\.ration)).filter { !$0.isEmpty }.sorted()

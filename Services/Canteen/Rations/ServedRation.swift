@@ -12,17 +12,27 @@ struct ServedRation: Sendable, Hashable {
 
     /// What the school's menus have had for a month and will have.
     static func all(of school: UUID, around day: Day, in transaction: borrowing Transaction) throws -> [ServedRation] {
-        try transaction.rows(
+        try transaction.records(
             """
             select ration, shift from menu join meal on meal.menu_id = menu.id
             where school_id = \(school) and day >= \(day - 30)
             group by ration, shift order by min(position), ration, shift
-            """, as: String.self, String.self
-        ).map { ServedRation(ration: $0.0, shift: $0.1) }
+            """, as: ServedRation.self)
+    }
+}
+
+extension ServedRation: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(ration: row["ration"], shift: row["shift"])
     }
 }
 
 extension ServedRation {
+    /// The ration that was chosen for a class; nil when none was.
+    static func chosen(for schoolClass: UUID, in transaction: borrowing Transaction) throws -> ServedRation? {
+        try transaction.record("select ration, shift from class_ration where class_id = \(schoolClass)", as: ServedRation.self)
+    }
+
     /// How a form names it.
     var key: String { "\(ration)|\(shift)" }
 }

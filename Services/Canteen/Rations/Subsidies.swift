@@ -37,13 +37,15 @@ struct SubsidyRation: Sendable, Equatable {
     let ration: String?
 
     static func all(of school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [SubsidyRation] {
-        try transaction.rows(
+        try transaction.records(
             """
             select distinct s.title, r.ration from known_subsidy s
             left join subsidy_ration r on r.school_id = s.school_id and r.title = s.title
             where s.school_id = \(school) and not s.ended and s.valid_until >= \(day) order by 1
-            """, as: String.self, String?.self
-        ).map { SubsidyRation(title: $0.0, ration: $0.1) }
+            """
+        ) { row in
+            try SubsidyRation(title: row["title"], ration: row["ration"])
+        }
     }
 
     func save(for school: UUID, by person: UUID, in transaction: borrowing Transaction, at now: Date) throws {

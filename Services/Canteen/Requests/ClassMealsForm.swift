@@ -29,8 +29,8 @@ struct ClassMealsForm {
         let (reader, inputs) = (try await visit.formReader(), Self.inputs)
         guard let day = reader[inputs.day] else { throw Problem.badRequest }
         let isStanding = reader[inputs.isStanding] ?? false
-        let ticks = try reader.read(inputs.eats, inputs.was, inputs.seen)
-        let (eats, was, seen) = (Set(ticks.0), Set(ticks.1), Set(ticks.2))
+        let (ticked, tickedBefore, shown) = try reader.read(inputs.eats, inputs.was, inputs.seen)
+        let (eats, was, seen) = (Set(ticked), Set(tickedBefore), Set(shown))
         let everybody: MealKind? = reader[inputs.forEverybody]
         let closed = FieldErrors(["form": visit.tr("It is too late to change this day: the kitchen cooks already.")])
         try await database.transaction { tx in

@@ -80,7 +80,7 @@ struct ConfirmMeal {
             returning sale_id
             """, as: UUID.self)
         let isAsked = Set(asked)
-        return zip(ids, places).filter { isAsked.contains($0.0) }.map { id, place in
+        return zip(ids, places).filter { id, _ in isAsked.contains(id) }.map { id, place in
             charge(of: id, number: 1, child: place.child.id, amount: place.served.meal.price, at: now)
         }
     }

@@ -71,11 +71,11 @@ extension EatenPage {
             places.meals.map { .init(visit.tr($0.title), "\(path)/eaten?day=\(day)&meal=\($0.rawValue)", isCurrent: $0 == meal) })
         let ticked: [UUID]? = form.reader.map { $0[inputs.eaten] ?? [] }
         let rows = places.of(meal).map { place in
-            (place, Row(place, isTicked: ticked?.contains(place.child.id) ?? place.isExpected, visit))
+            (place: place, row: Row(place, isTicked: ticked?.contains(place.child.id) ?? place.isExpected, visit))
         }
         // Who was charged has eaten, ordered or not.
-        ordered = rows.filter { $0.0.isOrdered || $0.0.bill != nil }.map(\.1)
-        others = rows.filter { !$0.0.isOrdered && $0.0.bill == nil }.map(\.1)
+        ordered = rows.filter { $0.place.isOrdered || $0.place.bill != nil }.map(\.row)
+        others = rows.filter { !$0.place.isOrdered && $0.place.bill == nil }.map(\.row)
         (hasOrdered, hasOthers) = (!ordered.isEmpty, !others.isEmpty)
         let bills = places.of(meal).compactMap(\.bill)
         let (paid, refused, waiting) = (
@@ -89,7 +89,7 @@ extension EatenPage {
                 waiting == 0 ? nil : visit.tr("being charged: %@", waiting),
             ].compactMap(\.self).joined(separator: ", ")
         hasRefused = refused > 0
-        hasOpen = rows.contains { $0.1.isOpen }
+        hasOpen = rows.contains { $0.row.isOpen }
         isUneatenPaid = rules.isUneatenPaid
         alarm = wrong.line
     }

@@ -15,10 +15,11 @@ struct OrderRules: Sendable, Equatable {
     static let usual = OrderRules(closesAt: TimeOfDay.midnight.adding(minutes: 9 * 60), isDayBefore: false)
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> OrderRules {
-        try transaction.first(
-            "select closes_at, is_day_before, is_uneaten_paid from order_rules where school_id = \(school)", as: TimeOfDay.self, Bool.self,
-            Bool.self
-        ).map { OrderRules(closesAt: $0.0, isDayBefore: $0.1, isUneatenPaid: $0.2) } ?? usual
+        try transaction.record(
+            "select closes_at, is_day_before, is_uneaten_paid from order_rules where school_id = \(school)"
+        ) { row in
+            try OrderRules(closesAt: row["closes_at"], isDayBefore: row["is_day_before"], isUneatenPaid: row["is_uneaten_paid"])
+        } ?? usual
     }
 
     func deadline(for day: Day, in zone: SchoolZone) -> Date {

@@ -57,16 +57,22 @@ struct Places: Sendable {
         let wishes = try Wishes(of: ids, school: school, on: day, in: transaction)
         let absences = try Absence.of(ids, on: day, in: transaction)
         let diets = try Diet.of(ids, on: day, in: transaction)
-        let bills = try transaction.rows(
+        let bills = try transaction.records(
             """
             select person_id, meal, id, state, reason from sale
             where school_id = \(school) and day = \(day) and class_id is not null and person_id = any(\(ids))
-            """, as: UUID.self, String?.self, UUID.self, String.self, String?.self)
+            """
+        ) { row in
+            let bill = try Place.Bill(
+                sale: row["id"], state: Sale.State(rawValue: row["state"]) ?? .pending,
+                reason: row["reason", as: String?.self].flatMap(DeclineReason.init))
+            return try (child: row["person_id", as: UUID.self], meal: row["meal", as: String?.self], bill: bill)
+        }
         let money = try transaction.rows(
             "select person_id, balance_kopecks - held_kopecks, is_open from account_hint where person_id = any(\(ids))", as: UUID.self,
             Money.self, Bool.self)
-        let billOf = Dictionary(grouping: bills, by: \.0)
-        let free = Dictionary(money.map { ($0.0, $0.2 ? $0.1 : .zero) }, uniquingKeysWith: { $1 })
+        let billOf = Dictionary(grouping: bills, by: \.child)
+        let free = Dictionary(money.map { child, free, isOpen in (child, isOpen ? free : .zero) }, uniquingKeysWith: { $1 })
         // A school has many children and few ways to eat.
         var mealsOf: [Eater: [MenuOfDay.Served]] = [:]
         for eater in Set(eaters.values) { mealsOf[eater] = eater.meals(of: served) }
@@ -76,13 +82,11 @@ struct Places: Sendable {
             let own = eaters[child.id].flatMap { mealsOf[$0] } ?? []
             if own.isEmpty { unserved.append(child) }
             all += own.map { one in
-                let bill = billOf[child.id]?.first { $0.1 == one.meal.kind.rawValue }
+                let bill = billOf[child.id]?.first { $0.meal == one.meal.kind.rawValue }?.bill
                 return Place(
                     child: child, served: one, wish: wishes[child.id, one.meal.kind], absence: absences[child.id],
                     diets: diets[child.id] ?? [],
-                    bill: bill.map {
-                        .init(sale: $0.2, state: Sale.State(rawValue: $0.3) ?? .pending, reason: $0.4.flatMap(DeclineReason.init))
-                    }, canPay: free[child.id].map { $0 >= one.meal.price })
+                    bill: bill, canPay: free[child.id].map { $0 >= one.meal.price })
             }
         }
         self.all = all

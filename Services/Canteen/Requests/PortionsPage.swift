@@ -146,16 +146,15 @@ extension Portions {
 extension PortionsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), OrderRulesForm.inputs)
-        let read = try await database.read { tx -> (SchoolRecord, Day, (before: Day?, after: Day?), OrderRules, Portions) in
+        let (day, neighbours, rules, portions) = try await database.read { tx -> (Day, (before: Day?, after: Day?), OrderRules, Portions) in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let today = school.zone.day(of: visit.now)
             let day = try visit.query(CanteenInputs.day) ?? MenuOfDay.next(school: school.id, from: today, in: tx) ?? today
             return (
-                school, day, try MenuOfDay.neighbours(school: school.id, day: day, in: tx), try OrderRules.of(school.id, in: tx),
+                day, try MenuOfDay.neighbours(school: school.id, day: day, in: tx), try OrderRules.of(school.id, in: tx),
                 try Portions(school: school, day: day, in: tx, visit)
             )
         }
-        let (_, day, neighbours, rules, portions) = read
         title = visit.tr("Portions to cook")
         days = MealsPage.pager(visit, day, neighbours)
         now = portions

@@ -44,12 +44,11 @@ struct Basket: Sendable, Equatable {
     ) throws -> Priced {
         guard !lines.isEmpty else { throw Refused.empty }
         let ids = lines.map(\.item)
-        let products = try transaction.rows(
+        let products = try transaction.records(
             """
             select id, name, product_group, price_kopecks from product
             where id = any(\(ids)) and school_id = \(school) and not ended
-            """, as: UUID.self, String.self, String.self, Money.self
-        ).map { Product(id: $0.0, name: $0.1, group: $0.2, price: $0.3) }
+            """, as: Product.self)
         let product = Dictionary(products.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
         // Most of what is sold between meals needs no menu.
         let isBuffet = ids.allSatisfy { product[$0] != nil }

@@ -34,7 +34,7 @@ struct Sale: Sendable, Equatable {
     /// Why the cashier took it back.
     var undoneBecause: String?
 
-    /// In the order in which a row is read.
+    /// The columns that a sale is read from.
     static let list: SQL = """
         id, school_id, till_id, till_name, person_id, kind, meal, amount_kopecks, items, sold_at, day, state, reason,
         available_kopecks, limit_left_kopecks, banned, undone_because
@@ -42,20 +42,12 @@ struct Sale: Sendable, Equatable {
     static let columns: SQL = "select \(list) from sale"
 
     static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [Sale] {
-        try transaction.rows(
-            sql, as: UUID.self, UUID.self, UUID?.self, String.self, UUID.self, String.self, String?.self, Money.self,
-            JSON<[SoldItem]>.self, Date.self, Day.self, String.self, String?.self, Money?.self, Money?.self, JSON<[BannedGood]>?.self,
-            String?.self
-        ).map(Sale.init(row:))
+        try transaction.records(sql, as: Sale.self)
     }
 
     /// The sale as it stands now, read by itself in one round trip.
     static func sale(_ id: UUID, _ database: Database) async throws -> Sale? {
-        try await database.rows(
-            "\(columns) where id = \(id)", as: UUID.self, UUID.self, UUID?.self, String.self, UUID.self, String.self,
-            String?.self, Money.self, JSON<[SoldItem]>.self, Date.self, Day.self, String.self, String?.self, Money?.self,
-            Money?.self, JSON<[BannedGood]>?.self, String?.self
-        ).first.map(Sale.init(row:))
+        try await database.records("\(columns) where id = \(id)", as: Sale.self).first
     }
 
     static func sale(_ id: UUID, in transaction: borrowing Transaction) throws -> Sale? {
@@ -67,19 +59,16 @@ struct Sale: Sendable, Equatable {
     }
 }
 
-extension Sale {
-    typealias Row = (
-        UUID, UUID, UUID?, String, UUID, String, String?, Money, JSON<[SoldItem]>, Date, Day, String, String?, Money?, Money?,
-        JSON<[BannedGood]>?, String?
-    )
-
-    init(row: Row) {
-        self.init(
-            id: row.0, schoolID: row.1, tillID: row.2, tillName: row.3, personID: row.4,
-            kind: PurchaseKind(rawValue: row.5) ?? .personal, meal: row.6, amount: row.7, items: row.8.value,
-            soldAt: row.9, day: row.10, state: State(rawValue: row.11) ?? .pending,
-            reason: row.12.flatMap(DeclineReason.init(rawValue:)), available: row.13, limitLeft: row.14,
-            banned: row.15?.value ?? [], undoneBecause: row.16)
+extension Sale: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], tillID: row["till_id"], tillName: row["till_name"], personID: row["person_id"],
+            kind: PurchaseKind(rawValue: row["kind"]) ?? .personal, meal: row["meal"], amount: row["amount_kopecks"],
+            items: row["items", as: JSON<[SoldItem]>.self].value, soldAt: row["sold_at"], day: row["day"],
+            state: State(rawValue: row["state"]) ?? .pending,
+            reason: row["reason", as: String?.self].flatMap(DeclineReason.init(rawValue:)), available: row["available_kopecks"],
+            limitLeft: row["limit_left_kopecks"], banned: row["banned", as: JSON<[BannedGood]>?.self]?.value ?? [],
+            undoneBecause: row["undone_because"])
     }
 }
 

@@ -89,13 +89,18 @@ struct TillAPI {
             guard let person = try chosen ?? number.flatMap({ try KnownCard.holder(of: $0, in: tx) }),
                 case .one(let child) = try FindBuyer.person(person, school: till.schoolID, in: tx)
             else { return nil }
-            let hint = try tx.first(
-                "select balance_kopecks, balance_kopecks - held_kopecks, heard_at from account_hint where person_id = \(person)",
-                as: Money.self, Money.self, Date.self)
+            let hint = try tx.record(
+                "select balance_kopecks, balance_kopecks - held_kopecks as free_kopecks, heard_at from account_hint where person_id = \(person)"
+            ) { row in
+                try (
+                    balance: row["balance_kopecks", as: Money.self], free: row["free_kopecks", as: Money.self],
+                    heardAt: row["heard_at", as: Date.self])
+            }
             let day = try Directory.zone(of: till.schoolID, in: tx).day(of: visit.now)
             return Buyer(
                 person: person, name: child.name?.listed ?? child.pupilCode, className: child.className?.description ?? "",
-                balance: hint?.0, free: hint?.1, asOf: hint?.2, banned: try Self.banned(for: person, school: till.schoolID, in: tx),
+                balance: hint?.balance, free: hint?.free, asOf: hint?.heardAt,
+                banned: try Self.banned(for: person, school: till.schoolID, in: tx),
                 meals: try Eater.of(child, on: day, in: tx).meals(of: MenuOfDay.served(school: till.schoolID, day: day, in: tx)).map(\.id),
                 diets: try Diet.of([person], on: day, in: tx)[person]?.map { $0.words(visit) } ?? [])
         }

@@ -20,44 +20,44 @@ struct Till: Sendable, Equatable {
 
     /// The till that presents a key, nil for a stranger.
     static func presenting(_ key: String, in transaction: borrowing Transaction) throws -> Till? {
-        try transaction.first(
-            "select id, school_id, name from till where key_hash = \(hash(key)) and not ended",
-            as: UUID.self, UUID.self, String.self
-        ).map { Till(id: $0.0, schoolID: $0.1, name: $0.2) }
+        try transaction.record("select id, school_id, name from till where key_hash = \(hash(key)) and not ended", as: Till.self)
     }
 
     /// Read by itself in one round trip.
     static func till(_ id: UUID, _ database: Database) async throws -> Till? {
-        try await database.rows(
-            "select id, school_id, name from till where id = \(id) and not ended", as: UUID.self, UUID.self, String.self
-        ).first.map { Till(id: $0.0, schoolID: $0.1, name: $0.2) }
+        try await database.records("select id, school_id, name from till where id = \(id) and not ended", as: Till.self).first
     }
 
     static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [Till] {
-        try transaction.rows(
-            "select id, school_id, name from till where school_id = \(school) and not ended order by name",
-            as: UUID.self, UUID.self, String.self
-        ).map { Till(id: $0.0, schoolID: $0.1, name: $0.2) }
+        try transaction.records(
+            "select id, school_id, name from till where school_id = \(school) and not ended order by name", as: Till.self)
     }
 
     static func working(_ id: UUID, in transaction: borrowing Transaction) throws -> Till? {
-        try transaction.first("select id, school_id, name from till where id = \(id) and not ended", as: UUID.self, UUID.self, String.self)
-            .map { Till(id: $0.0, schoolID: $0.1, name: $0.2) }
+        try transaction.record("select id, school_id, name from till where id = \(id) and not ended", as: Till.self)
     }
 
     /// Those that have ended too: what one of them sold may come in late.
     static func everyone(of school: UUID, in transaction: borrowing Transaction) throws -> [Till] {
         try transaction.rows("select id, name from till where school_id = \(school)", as: UUID.self, String.self)
-            .map { Till(id: $0.0, schoolID: school, name: $0.1) }
+            .map { id, name in Till(id: id, schoolID: school, name: name) }
     }
 
     /// As the others hear of them, those that have ended too, in the order of their ids, for republishing.
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [TillChanged] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, version, school_id, name, ended from till
             where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
-            """, as: UUID.self, Int64.self, UUID.self, String.self, Bool.self
-        ).map { TillChanged(tillID: $0.0, version: $0.1, schoolID: $0.2, name: $0.3, ended: $0.4) }
+            """
+        ) { row in
+            try TillChanged(tillID: row["id"], version: row["version"], schoolID: row["school_id"], name: row["name"], ended: row["ended"])
+        }
+    }
+}
+
+extension Till: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(id: row["id"], schoolID: row["school_id"], name: row["name"])
     }
 }

@@ -249,17 +249,22 @@ struct AccountHint: Sendable, Equatable {
     }
 
     static func of(_ people: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: AccountHint] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
             select person_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day, heard_at from account_hint
             where person_id = any(\(people))
-            """, as: UUID.self, Money.self, Money.self, Money?.self, Money.self, Day.self, Date.self)
-        return Dictionary(
-            rows.map { person, balance, held, limit, spent, spentOn, heardAt in
-                // What was spent on another day has nothing to do with today's limit.
-                let left = limit.map { max(.zero, $0 - (spentOn == day ? spent : .zero)) }
-                return (person, AccountHint(balance: balance, free: balance - held, limit: limit, limitLeft: left, heardAt: heardAt))
-            }, uniquingKeysWith: { first, _ in first })
+            """
+        ) { row in
+            let balance = try row["balance_kopecks", as: Money.self]
+            let limit = try row["daily_limit_kopecks", as: Money?.self]
+            // What was spent on another day has nothing to do with today's limit.
+            let spent = try row["day", as: Day.self] == day ? row["spent_kopecks", as: Money.self] : .zero
+            let hint = try AccountHint(
+                balance: balance, free: balance - row["held_kopecks", as: Money.self], limit: limit,
+                limitLeft: limit.map { max(.zero, $0 - spent) }, heardAt: row["heard_at"])
+            return (try row["person_id", as: UUID.self], hint)
+        }
+        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
     }
 }
 
