@@ -109,7 +109,7 @@ extension CardDeskPage.Line {
         let payment = read.payment
         let (words, tone) = visit.deskWords(read)
         self.init(
-            id: payment.id, path: "/ledger/schools/\(read.schoolID.text)/card-payments/\(payment.id.text)",
+            id: payment.id, path: Routes.address("/ledger/schools/{school}/card-payments/{payment}", read.schoolID, payment.id),
             when: visit.format.moment(payment.madeAt, now: visit.now), account: read.accountNumber.spacedNumber, card: payment.card,
             state: payment.state.rawValue, stateText: words, tone: tone, amount: payment.amount, amountText: visit.plain(payment.amount))
     }
@@ -195,13 +195,12 @@ extension CardDeskPaymentPage {
         let (words, tone) = visit.deskWords(found)
         let left = AskCardRefund.left(of: payment, after: refunds)
         let most = max(.zero, min(left, account.available))
-        let path = "/ledger/schools/\(school.text)/card-payments/\(id.text)"
         var form: Form?
         if payment.state == .credited, settle != nil, !found.isReturning, most > .zero {
             form = Form(
                 // What is wrong with the id is over with a new one.
                 id: wrong["id"] == nil ? typed?["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
-                action: path + "/refunds",
+                action: Routes.address("/ledger/schools/{school}/card-payments/{payment}/refunds", school, id),
                 amount: .money(
                     "amount", visit.tr("How much goes back"), value: typed?["amount"] ?? most.typed,
                     hint: payment.fee > .zero && most == left
@@ -223,7 +222,8 @@ extension CardDeskPaymentPage {
             card: payment.card, state: payment.state.rawValue, stateText: words, tone: tone,
             reason: payment.state == .credited ? nil : found.reason, amount: payment.amount, amountText: visit.money(payment.amount),
             fee: payment.fee, feeText: visit.money(payment.fee), totalText: visit.money(payment.total),
-            deskPath: "/ledger/desk?code=\(account.number)", backs: refunds.map { Back($0, visit) }, hasBacks: !refunds.isEmpty,
+            deskPath: Routes.address("/ledger/desk", query: ["code": account.number]), backs: refunds.map { Back($0, visit) },
+            hasBacks: !refunds.isEmpty,
             wrong: wrong["id"], form: form, closed: form == nil ? visit.whyNothingGoesBack(found, left, settle != nil) : nil)
     }
 }
@@ -282,7 +282,7 @@ struct CardRefundForm: Sendable {
         } catch let refusal as CardRefundRefused {
             throw try Self.errors(refusal, visit)
         }
-        return .seeOther("/ledger/schools/\(school.text)/card-payments/\(payment.text)")
+        return .seeOther(Routes.address("/ledger/schools/{school}/card-payments/{payment}", school, payment))
     }
 
     private static func errors(_ refusal: CardRefundRefused, _ visit: Visit) throws -> FieldErrors {

@@ -29,7 +29,7 @@ struct CardForm: Sendable {
         do {
             let payment = try await database.transaction { try start.run(in: $0, at: visit.now) }
             if payment.state == .asked { try await settle.run(payment.id, at: visit.now) }
-            return .seeOther(payment.path + "?go=1")
+            return .seeOther(payment.path(goesToAcquirer: true))
         } catch let refusal as CardPaymentRefused {
             switch refusal {
             case .noAccount, .notTaken: throw Problem.notFound
@@ -65,7 +65,7 @@ struct CardForm: Sendable {
         if isJustMade, payment.state == .open, let address = payment.payAt { return answer.with(.refresh, "0; url=\(address)") }
         if payment.state.isEnd { return answer }
         // Whoever has not been at the bank yet goes there as soon as there is an address.
-        return answer.with(.refresh, "3; url=\(payment.path)\(isJustMade && payment.state == .asked ? "?go=1" : "")")
+        return answer.with(.refresh, "3; url=\(payment.path(goesToAcquirer: isJustMade && payment.state == .asked))")
     }
 
     /// A notification is a hint and never a proof: it only makes us ask. It is always taken, so that nobody repeats it.

@@ -75,7 +75,7 @@ extension CardPage {
         let form = wrong == nil ? nil : try await visit.form()
         let typed = form?["amount"] ?? visit.query("amount") ?? ""
         let sum = Self.amount(typed)
-        let path = "/ledger/children/\(child.text)/top-up"
+        let path = Routes.address("/ledger/children/{child}/top-up", child)
         let isTaken = takesCards && terms.isOpen && account.isOpen
         var offer: Offer?
         if let sum, isTaken, wrong?["amount"] == nil {
@@ -97,7 +97,10 @@ extension CardPage {
                 : visit.tr(
                     "The bank's fee of %@ is added; you see it before you pay. The money can be spent at once.", "\(terms.feePercent)\u{a0}%"),
             presets: CardRules.presets.map { preset in
-                Preset(title: visit.money(preset), path: "\(path)?amount=\(preset.typed)", isCurrent: preset == sum)
+                Preset(
+                    title: visit.money(preset),
+                    path: Routes.address("/ledger/children/{child}/top-up", child, query: ["amount": preset.typed]),
+                    isCurrent: preset == sum)
             },
             amount: .money(
                 "amount", visit.tr("Sum"), value: typed,
@@ -106,7 +109,7 @@ extension CardPage {
             offer: offer,
             waiting: read.waiting.map {
                 Waiting(
-                    id: $0.id, path: "/ledger/children/\(child.text)/payments/\($0.id.text)",
+                    id: $0.id, path: Routes.address("/ledger/children/{child}/payments/{payment}", child, $0.id),
                     text: visit.tr("%@, begun %@", visit.money($0.total), visit.format.moment($0.madeAt, now: visit.now)))
             },
             hasWaiting: !read.waiting.isEmpty,
@@ -158,7 +161,8 @@ extension CardPaymentPage {
             isWaiting: !payment.state.isEnd, isCredited: payment.state == .credited, isTrouble: isTrouble, heading: heading,
             sentence: sentence, amount: payment.amount, fee: payment.fee, total: payment.total,
             payAt: payment.state == .open ? payment.payAt : nil,
-            again: isTrouble && account.isOpen ? "/ledger/children/\(payment.child.text)/top-up?amount=\(payment.amount.typed)" : nil,
+            again: isTrouble && account.isOpen
+                ? Routes.address("/ledger/children/{child}/top-up", payment.child, query: ["amount": payment.amount.typed]) : nil,
             purse: Purse(account, lunch: lunch, for: visit))
     }
 }

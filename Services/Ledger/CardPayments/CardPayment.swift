@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// An attempt to top up by card, as it stands.
 struct CardPayment: Equatable, Sendable {
@@ -54,7 +55,12 @@ struct CardPayment: Equatable, Sendable {
     }
 
     /// The page that says how it stands.
-    var path: String { "/ledger/children/\(child.text)/payments/\(id.text)" }
+    var path: String { path(goesToAcquirer: false) }
+
+    /// - Parameter goesToAcquirer: the page sends the payer on as soon as there is an address to pay at.
+    func path(goesToAcquirer: Bool) -> String {
+        Routes.address("/ledger/children/{child}/payments/{payment}", child, id, query: ["go": goesToAcquirer ? "1" : nil])
+    }
 }
 
 extension CardPayment: Record {

@@ -105,7 +105,7 @@ extension CashOutPage {
             )
         }
         guard let account else { throw Problem.notFound }
-        let path = "/ledger/children/\(child.text)/cash-outs"
+        let path = Routes.address("/ledger/children/{child}/cash-outs", child)
         self.init(
             title: visit.tr("Take money back"), purse: Purse(account, lunch: lunch, for: visit),
             id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
@@ -126,7 +126,7 @@ extension CashOutPage {
                     id: request.id, state: request.state, amount: request.amount, amountText: visit.money(request.amount),
                     text: visit.words(request), way: visit.words(request.way), answer: request.answer, dueOn: request.dueOn,
                     isWaiting: request.state == .asked, isOverdue: request.state == .asked && request.dueOn < account.today,
-                    withdrawPath: path + "/\(request.id.text)/withdrawal")
+                    withdrawPath: Routes.address("/ledger/children/{child}/cash-outs/{request}/withdrawal", child, request.id))
             }, hasRequests: !requests.isEmpty)
     }
 }
@@ -174,14 +174,18 @@ struct CashOutForm {
         let ask = AskCashOut(
             id: try await FormKey.cashOut.of(form, child: child, visit, database), child: child, amount: amount, way: way,
             details: way == .bank ? details : "", by: visit.viewer.personID)
-        return try await run(visit, then: "/ledger/children/\(child.text)/cash-outs") { try ask.run(in: $0, outbox, at: visit.now) }
+        return try await run(visit, then: Routes.address("/ledger/children/{child}/cash-outs", child)) {
+            try ask.run(in: $0, outbox, at: visit.now)
+        }
     }
 
     func withdraw(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let end = EndCashOut(
             id: try await FormKey.cashOut.named("request", visit, database), end: .withdrawn, by: visit.viewer.personID, child: child)
-        return try await run(visit, then: "/ledger/children/\(child.text)/cash-outs") { try end.run(in: $0, outbox, at: visit.now) }
+        return try await run(visit, then: Routes.address("/ledger/children/{child}/cash-outs", child)) {
+            try end.run(in: $0, outbox, at: visit.now)
+        }
     }
 
     func pay(_ visit: Visit) async throws -> Answer {

@@ -66,7 +66,6 @@ extension CashOutsPage {
             )
         }
         let shown = requests.map { request in
-            let path = "/ledger/schools/\(request.schoolID.text)/cash-outs/\(request.id.text)"
             let isWrong = request.id == wrongID
             return (
                 isWaiting: request.state == .asked,
@@ -75,7 +74,8 @@ extension CashOutsPage {
                     amount: request.amount, amountText: visit.money(request.amount), text: visit.words(request),
                     way: visit.words(request.way), details: request.details,
                     isOverdue: request.state == .asked && request.dueOn < visit.today, answer: request.answer,
-                    payPath: path + "/payment", refusePath: path + "/refusal",
+                    payPath: Routes.address("/ledger/schools/{school}/cash-outs/{request}/payment", request.schoolID, request.id),
+                    refusePath: Routes.address("/ledger/schools/{school}/cash-outs/{request}/refusal", request.schoolID, request.id),
                     paperField: .text(
                         "paper", visit.tr("Number of the order"), value: isWrong ? typed?["paper"] ?? "" : "",
                         wrong: isWrong ? wrong["paper"] : nil, most: 40, id: "paper-\(request.id.text)"),

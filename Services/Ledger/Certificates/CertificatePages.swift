@@ -141,8 +141,8 @@ extension CertificatesPage {
             caps: schools.map { school in
                 Cap(
                     school: school.id, name: school.name, isReached: reached.contains(school.id),
-                    path: "/ledger/schools/\(school.id.text)/certificate-cap",
-                    regulation: "/ledger/schools/\(school.id.text)/certificate-regulation")
+                    path: Routes.address("/ledger/schools/{school}/certificate-cap", school.id),
+                    regulation: Routes.address("/ledger/schools/{school}/certificate-regulation", school.id))
             },
             rows: rows, isEmpty: rows.isEmpty)
     }
@@ -183,7 +183,7 @@ struct CertificateForm {
             child: account.personID, school: account.schoolID, year: year, number: number, nominal: nominal, programmes: programmes,
             chosenOn: chosenOn, by: visit.viewer.personID)
         try await database.transaction { [outbox] in try enter.run(in: $0, outbox, at: visit.now) }
-        return .seeOther("/ledger/certificates?year=\(year)")
+        return .seeOther(Routes.address("/ledger/certificates", query: ["year": year]))
     }
 
     func noteCap(_ visit: Visit) async throws -> Answer {
@@ -192,6 +192,6 @@ struct CertificateForm {
         guard (2000...2100).contains(year) else { throw Problem.badRequest }
         let note = NoteCap(school: try visit.uuid("school"), year: year, isReached: form["reached"] == "true", by: visit.viewer.personID)
         try await database.transaction { [outbox] in try note.run(in: $0, outbox, at: visit.now) }
-        return .seeOther("/ledger/certificates?year=\(year)")
+        return .seeOther(Routes.address("/ledger/certificates", query: ["year": year]))
     }
 }

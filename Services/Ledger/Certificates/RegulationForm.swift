@@ -25,6 +25,6 @@ struct RegulationForm {
         let (excerpt, contact) = try await visit.formReader().read(Self.inputs.excerpt, Self.inputs.contact)
         let regulation = Regulation(excerpt: excerpt, contact: contact)
         try await database.transaction { try regulation.save(for: school, by: visit.viewer.personID, at: visit.now, in: $0) }
-        return .seeOther("/ledger/schools/\(school.text)/certificate-regulation?saved=1")
+        return .seeOther(Routes.address("/ledger/schools/{school}/certificate-regulation", school, query: ["saved": 1]))
     }
 }

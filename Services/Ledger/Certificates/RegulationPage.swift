@@ -24,7 +24,7 @@ extension RegulationPage {
         }
         title = visit.tr("Regulation of certificates")
         self.name = name
-        address = "/ledger/schools/\(school.text)/certificate-regulation"
+        address = Routes.address("/ledger/schools/{school}/certificate-regulation", school)
         fields = [form.field(inputs.excerpt, regulation.excerpt), form.field(inputs.contact, regulation.contact)]
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }

@@ -65,7 +65,8 @@ extension ClassBalancesPage {
             title: visit.tr("Balances of a class"),
             classes: classes.map {
                 .init(
-                    title: $0.name.text, path: "/ledger/class-balances?class=\($0.id.text)", isCurrent: $0.id == chosen?.id, accent: nil)
+                    title: $0.name.text, path: Routes.address("/ledger/class-balances", query: ["class": $0.id]),
+                    isCurrent: $0.id == chosen?.id, accent: nil)
             },
             hasClasses: classes.count > 1, className: chosen?.name.text,
             summary: short == 0 ? visit.tr("Everybody has enough.") : visit.trn(short, "The money of one child is short.", "The money of %d children is short."),

@@ -150,12 +150,12 @@ extension DeskDayPage {
     init(for visit: Visit, _ database: Database) async throws {
         let day = visit.day("day") ?? visit.today
         let days = try await database.read { tx in try tx.deskSchools(of: visit.viewer).map { try tx.deskDay(day, of: $0) } }
-        let path = "/ledger/desk/day"
         self.init(
             title: visit.tr("Day of the desk"), day: day, dayTitle: visit.dayTitle(day),
             pager: Pager(
-                visit.tr("Day"), visit.dayTitle(day), before: "\(path)?day=\(day + (-1))", visit.tr("Earlier day"),
-                after: day < visit.today ? "\(path)?day=\(day + 1)" : nil, visit.tr("Later day")),
+                visit.tr("Day"), visit.dayTitle(day), before: Routes.address("/ledger/desk/day", query: ["day": day - 1]),
+                visit.tr("Earlier day"),
+                after: day < visit.today ? Routes.address("/ledger/desk/day", query: ["day": day + 1]) : nil, visit.tr("Later day")),
             sheets: days.map { read in
                 let total = read.sums.map(\.amount).total
                 let cash = read.sums.filter { $0.method == .cashDesk }.map(\.amount).total
@@ -173,7 +173,7 @@ extension DeskDayPage {
                     close: Confirmation(
                         id: "close-\(read.schoolID.text)", button: visit.tr("Close the day"), heading: visit.tr("Close the day?"),
                         sentence: visit.tr("In the drawer there should be %@. After that the desk takes nothing more on this day.", visit.money(cash)),
-                        action: "\(path)/\(read.schoolID.text)/\(day)", decision: visit.tr("Close the day")))
+                        action: Routes.address("/ledger/desk/day/{school}/{day}", read.schoolID, day), decision: visit.tr("Close the day")))
             })
     }
 }
@@ -207,6 +207,6 @@ struct DeskDayForm {
         let close = CloseDeskDay(schoolID: school, day: day, by: visit.viewer.personID)
         let isClosed = try await database.transaction { try close.run(in: $0, at: visit.now) }
         guard isClosed else { throw Problem.notFound }
-        return .seeOther("/ledger/desk/day?day=\(day)")
+        return .seeOther(Routes.address("/ledger/desk/day", query: ["day": day]))
     }
 }

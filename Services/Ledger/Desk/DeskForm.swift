@@ -49,7 +49,7 @@ struct DeskForm {
             }
             return try await again(visit, child, typed)
         }
-        return .seeOther("/ledger/desk?done=\(topUp.id.text)")
+        return .seeOther(Routes.address("/ledger/desk", query: ["done": topUp.id]))
     }
 
     private func again(_ visit: Visit, _ child: UUID, _ typed: DeskPage.Typed) async throws -> Answer {

@@ -79,7 +79,7 @@ extension DeskPage {
             codeError: !code.isEmpty && purse == nil
                 ? visit.tr("No account has this number or code. Check the digits on the contract.") : nil,
             purse: purse, form: typed ?? Typed(id: .v7(at: visit.now)),
-            formPath: purse.flatMap { $0.isOpen ? "/ledger/children/\($0.child.text)/top-ups" : nil },
+            formPath: purse.flatMap { $0.isOpen ? Routes.address("/ledger/children/{child}/top-ups", $0.child) : nil },
             done: read.done.map {
                 visit.tr("%@ put on account %@, receipt no. %@.", visit.money($0.amount), $0.number.spacedNumber, $0.receipt)
             },

@@ -36,7 +36,7 @@ struct TransferForm {
         } catch let refusal as TransferRefused {
             throw Self.errors(refusal, visit)
         }
-        return .seeOther("/ledger/children/\(child.text)/statement#line-\(transfer.id.text)")
+        return .seeOther(Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(transfer.id.text)"))
     }
 
     private static func errors(_ refusal: TransferRefused, _ visit: Visit) -> FieldErrors {

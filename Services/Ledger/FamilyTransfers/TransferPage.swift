@@ -43,7 +43,8 @@ extension TransferPage {
         let token: UUID? = wrong[inputs.token] == nil ? form.reader?[inputs.token] : nil
         self.init(
             title: visit.tr("Transfer to another child"), purse: purse, id: token ?? .v7(at: visit.now),
-            action: "/ledger/children/\(child.text)/transfers", to: form.field(inputs.to, visit.query(inputs.to), among: receivers),
+            action: Routes.address("/ledger/children/{child}/transfers", child),
+            to: form.field(inputs.to, visit.query(inputs.to), among: receivers),
             amount: form.field(
                 inputs.amount, hint: visit.tr("Up to %@. No fee; the money can be spent at once.", visit.money(account.available))),
             hasOthers: !others.isEmpty, available: account.available, availableText: visit.money(account.available),

@@ -36,9 +36,9 @@ extension LimitPage {
             low: .money(
                 "below", visit.tr("Tell us when less is left than"), value: typed ?? below?.typed ?? "",
                 hint: visit.tr("Empty: no notice. It comes once each time a purchase takes the balance under this sum."), wrong: wrong["below"]),
-            lowPath: "/ledger/children/\(purse.child.text)/low-balance",
+            lowPath: Routes.address("/ledger/children/{child}/low-balance", purse.child),
             bans: bans.map { $0.scope == .group ? visit.tr("The whole group «%@»", $0.name) : $0.name }, hasBans: !bans.isEmpty,
-            bansPath: "/canteen/children/\(purse.child.text)/bans")
+            bansPath: Routes.address("/canteen/children/{child}/bans", purse.child))
     }
 }
 
@@ -62,7 +62,7 @@ struct LimitForm {
         let change = SetDailyLimit(child: child, limit: limit, by: visit.viewer.personID)
         let changed = try await database.transaction { [outbox] in try change.run(in: $0, outbox, at: visit.now) }
         guard changed != nil else { throw Problem.notFound }
-        return .seeOther("/ledger/children/\(child.text)/statement")
+        return .seeOther(Routes.address("/ledger/children/{child}/statement", child))
     }
 }
 
@@ -80,7 +80,7 @@ extension LimitForm {
         let change = SetLowBalance(child: child, below: below)
         let isKnown = try await database.transaction { try change.run(in: $0) }
         guard isKnown else { throw Problem.notFound }
-        return .seeOther("/ledger/children/\(child.text)/limit")
+        return .seeOther(Routes.address("/ledger/children/{child}/limit", child))
     }
 }
 

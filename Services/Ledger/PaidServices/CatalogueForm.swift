@@ -38,7 +38,7 @@ struct CatalogueForm {
         } catch let refusal as ServiceRefused {
             throw try Self.errors(refusal, visit)
         }
-        return .seeOther("/ledger/schools/\(school.text)/services/\(offer.id.text)")
+        return .seeOther(Routes.address("/ledger/schools/{school}/services/{service}", school, offer.id))
     }
 
     func changePrice(_ visit: Visit) async throws -> Answer {
@@ -84,7 +84,8 @@ struct CatalogueForm {
     }
 
     private func back(_ visit: Visit) throws -> Answer {
-        .seeOther("/ledger/schools/\(try visit.parameter("school"))/services/\(try visit.parameter("service"))")
+        .seeOther(
+            Routes.address("/ledger/schools/{school}/services/{service}", try visit.parameter("school"), try visit.parameter("service")))
     }
 
     private func price(_ form: Form, _ visit: Visit, _ wrong: inout FieldErrors) -> Money? {

@@ -62,9 +62,11 @@ extension CataloguePage {
         self.init(
             title: visit.tr("Paid services"),
             schools: read.schools.map {
-                .init(title: $0.name, path: "/ledger/catalogue?school=\($0.id.text)", isCurrent: $0.id == school.id, accent: nil)
+                .init(
+                    title: $0.name, path: Routes.address("/ledger/catalogue", query: ["school": $0.id]), isCurrent: $0.id == school.id,
+                    accent: nil)
             },
-            hasSchools: read.schools.count > 1, action: "/ledger/schools/\(school.id.text)/services",
+            hasSchools: read.schools.count > 1, action: Routes.address("/ledger/schools/{school}/services", school.id),
             id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
             name: .text(
                 "title", visit.tr("What it is called"), value: form["title"] ?? "", wrong: wrong["title"], most: OfferService.longestTitle,
@@ -106,7 +108,7 @@ extension CataloguePage.Service {
                 ?? visit.trn(service.subscribers, "one subscriber", "%d subscribers"),
             count: service.subscribers,
             coming: service.coming(after: today).map { visit.tr("From %@ on it costs %@.", visit.date($0.from), visit.words($0.price, service.rhythm)) },
-            isClosed: service.isClosed, path: "/ledger/schools/\(service.schoolID.text)/services/\(service.id.text)")
+            isClosed: service.isClosed, path: Routes.address("/ledger/schools/{school}/services/{service}", service.schoolID, service.id))
     }
 }
 
@@ -217,9 +219,9 @@ extension CatalogueServicePage {
                 return Subscriber(
                     accountNumber: subscription.accountNumber.spacedNumber, pupilCode: subscription.pupilCode,
                     since: visit.date(subscription.startsOn), state: state, isWaiting: owed != nil,
-                    path: read.opensChildren ? "/ledger/children/\(subscription.child.text)/services" : nil)
+                    path: read.opensChildren ? Routes.address("/ledger/children/{child}/services", subscription.child) : nil)
             },
             hasSubscribers: !subscriptions.isEmpty, taken: read.taken, takenText: visit.money(read.taken),
-            backPath: "/ledger/catalogue?school=\(school.text)")
+            backPath: Routes.address("/ledger/catalogue", query: ["school": school]))
     }
 }

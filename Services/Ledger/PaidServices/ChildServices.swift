@@ -88,7 +88,7 @@ extension ServiceShown {
             places: service.placesLeft.map { $0 == 0 ? visit.tr("no places left") : visit.trn($0, "one place left", "%d places left") },
             state: alive.map { visit.state(of: $0, service, owed, reading) },
             next: alive.flatMap { visit.next(of: $0, service, owed, reading) }, isWaiting: owed != nil,
-            path: "/ledger/children/\(reading.account.personID.text)/services/\(service.id.text)")
+            path: Routes.address("/ledger/children/{child}/services/{service}", reading.account.personID, service.id))
     }
 }
 
@@ -161,11 +161,12 @@ extension ChildServices {
         let subscribed = reading.services.filter { alive.contains($0.id) }
         let offers = reading.services.filter { !alive.contains($0.id) && reading.isOpen($0) }
         let claim = visit.viewer.children.first { $0.id == account.personID }
-        let path = "/ledger/children/\(account.personID.text)"
         self.init(
             child: account.personID, title: visit.childName(account), accent: claim?.accent.rawValue ?? "sea",
-            accountNumberText: account.number.spacedNumber, balanceText: visit.money(account.balance), path: "\(path)/services",
-            statementPath: "\(path)/statement", subscribed: subscribed.map { ServiceShown($0, reading, for: visit) },
+            accountNumberText: account.number.spacedNumber, balanceText: visit.money(account.balance),
+            path: Routes.address("/ledger/children/{child}/services", account.personID),
+            statementPath: Routes.address("/ledger/children/{child}/statement", account.personID),
+            subscribed: subscribed.map { ServiceShown($0, reading, for: visit) },
             hasSubscribed: !subscribed.isEmpty, offers: offers.map { ServiceShown($0, reading, for: visit) }, hasOffers: !offers.isEmpty)
     }
 }

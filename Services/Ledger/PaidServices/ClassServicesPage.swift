@@ -40,7 +40,7 @@ extension ClassServicesPage {
                     classes: classes.map {
                         .init(
                             title: "\($0.name.text) · \($0.count)",
-                            path: "/ledger/classes/\($0.id.text)/services/\(service.id.text)")
+                            path: Routes.address("/ledger/classes/{class}/services/{service}", $0.id, service.id))
                     }, hasClasses: !classes.isEmpty)
             }
         }
@@ -145,7 +145,8 @@ extension ClassServicePage {
         }
         let (paid, refused) = (children.count(where: \.isPaid), children.count(where: \.isRefused))
         self.init(
-            title: service.title, className: schoolClass.name.text, namesPath: "/journal/classes/\(classID.text)/people", action: visit.path, day: day,
+            title: service.title, className: schoolClass.name.text, namesPath: Routes.address("/journal/classes/{class}/people", classID),
+            action: visit.path, day: day,
             dayField: .day("day", visit.tr("Day of the lesson"), value: day.iso, wrong: wrong["day"], isRequired: true),
             dayTitle: visit.dayTitle(day), priceText: visit.words(service.price(on: day) ?? .zero, service.rhythm),
             wrong: wrong["child"] ?? wrong["day"], children: children, hasChildren: !children.isEmpty, hasOpen: children.contains(where: \.isOpen),
@@ -190,6 +191,8 @@ struct ClassServiceForm {
         } catch ServiceRefused.notByVisit {
             throw Problem.notFound
         }
-        return .seeOther("\(visit.path)?day=\(day.iso)")
+        return .seeOther(
+            try Routes.address(
+                "/ledger/classes/{class}/services/{service}", visit.uuid("class"), visit.uuid("service"), query: ["day": day]))
     }
 }

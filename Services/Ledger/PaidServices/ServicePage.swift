@@ -60,7 +60,6 @@ extension ServicePage {
         let form = try await visit.form()
         let today = reading.account.today
         let running = known.flatMap { $0.endsOn == nil ? $0 : nil }
-        let path = "/ledger/children/\(child.text)/services/\(id.text)"
         let isFull = service.placesLeft == 0 && !(known?.isAlive(on: today) ?? false)
         let charges = reading.dues.filter { $0.serviceID == id }
         let closed: String? =
@@ -73,7 +72,7 @@ extension ServicePage {
             } else {
                 visit.tr("One cannot subscribe to this service now.")
             }
-        let leave = running.flatMap { maySubscribe ? Self.leave($0, service, reading, path, visit) : nil }
+        let leave = running.flatMap { maySubscribe ? Self.leave($0, service, reading, visit) : nil }
         self.init(
             title: service.title, child: visit.childName(reading.account),
             accent: visit.viewer.children.first { $0.id == child }?.accent.rawValue ?? "sea",
@@ -82,14 +81,14 @@ extension ServicePage {
                 visit.tr("From %@ on it costs %@.", visit.date($0.from), visit.words($0.price, service.rhythm))
             },
             offer: closed == nil && running == nil
-                ? Self.offer(service, known, reading, form["id"].flatMap(UUID.init(uuidString:)), wrong, path, visit) : nil,
+                ? Self.offer(service, known, reading, form["id"].flatMap(UUID.init(uuidString:)), wrong, visit) : nil,
             leave: leave, closed: closed, wrong: wrong["id"] ?? wrong["agreed"] ?? wrong["service"],
             charges: charges.map { ServiceChargeShown($0, reading, mayAskRefund: mayAskRefund, for: visit) }, hasCharges: !charges.isEmpty,
-            backPath: "/ledger/children/\(child.text)/services", balanceText: visit.money(reading.account.balance))
+            backPath: Routes.address("/ledger/children/{child}/services", child), balanceText: visit.money(reading.account.balance))
     }
 
     private static func offer(
-        _ service: PaidService, _ known: Subscription?, _ reading: ServicesReading, _ typed: UUID?, _ wrong: FieldErrors, _ path: String,
+        _ service: PaidService, _ known: Subscription?, _ reading: ServicesReading, _ typed: UUID?, _ wrong: FieldErrors,
         _ visit: Visit
     ) -> Offer {
         let today = reading.account.today
@@ -118,12 +117,14 @@ extension ServicePage {
                 visit.tr("There is not enough on the account: %@ can be spent. Top it up first.", visit.money(max(reading.account.available, .zero))))
         }
         return Offer(
-            id: wrong.messages.isEmpty ? typed ?? .v7(at: visit.now) : .v7(at: visit.now), action: "\(path)/subscription", now: now, nowTyped: now.typed, lines: lines,
+            id: wrong.messages.isEmpty ? typed ?? .v7(at: visit.now) : .v7(at: visit.now),
+            action: Routes.address("/ledger/children/{child}/services/{service}/subscription", reading.account.personID, service.id),
+            now: now, nowTyped: now.typed, lines: lines,
             isAffordable: now <= reading.account.available)
     }
 
     private static func leave(
-        _ subscription: Subscription, _ service: PaidService, _ reading: ServicesReading, _ path: String, _ visit: Visit
+        _ subscription: Subscription, _ service: PaidService, _ reading: ServicesReading, _ visit: Visit
     ) -> Leave? {
         let lines: [String]
         switch Leaving(service.rhythm, paidUntil: reading.paidUntil(service.id), today: reading.account.today) {
@@ -135,7 +136,10 @@ extension ServicePage {
             ]
         case .atOnce: lines = [visit.tr("Nothing is owed: the service ends at once, and nothing is charged any more.")]
         }
-        return Leave(action: "\(path)/subscriptions/\(subscription.id.text)/end", lines: lines)
+        return Leave(
+            action: Routes.address(
+                "/ledger/children/{child}/services/{service}/subscriptions/{subscription}/end", reading.account.personID, service.id,
+                subscription.id), lines: lines)
     }
 }
 
@@ -155,7 +159,7 @@ struct SubscriptionForm {
         } catch let refusal as SubscriptionRefused {
             throw try Self.errors(refusal, visit)
         }
-        return .seeOther("/ledger/children/\(child.text)/services/\(subscribe.service.text)")
+        return .seeOther(Routes.address("/ledger/children/{child}/services/{service}", child, subscribe.service))
     }
 
     func end(_ visit: Visit) async throws -> Answer {
@@ -167,7 +171,7 @@ struct SubscriptionForm {
         } catch let refusal as SubscriptionRefused {
             throw try Self.errors(refusal, visit)
         }
-        return .seeOther("/ledger/children/\(child.text)/services/\(try visit.parameter("service"))")
+        return .seeOther(Routes.address("/ledger/children/{child}/services/{service}", child, try visit.parameter("service")))
     }
 
     private static func errors(_ refusal: SubscriptionRefused, _ visit: Visit) throws -> FieldErrors {

@@ -55,7 +55,7 @@ extension ServiceChargeShown {
             id: due.id, when: visit.format.moment(due.endedAt ?? due.madeAt, now: visit.now), what: due.what, amount: due.amount,
             amountText: visit.money(due.amount), state: state, isPaid: due.state == .paid, isWaiting: due.state == .due,
             refundPath: mayAskRefund && due.state == .paid && due.refunded < due.amount
-                ? due.chargeID.map { "/ledger/children/\(reading.account.personID.text)/charges/\($0.text)/refund" } : nil)
+                ? due.chargeID.map { Routes.address("/ledger/children/{child}/charges/{charge}/refund", reading.account.personID, $0) } : nil)
     }
 }
 
@@ -82,6 +82,6 @@ extension ChildServicesPage {
             title: visit.tr("Services"), services: ChildServices(reading, for: visit),
             charges: reading.dues.map { ServiceChargeShown($0, reading, mayAskRefund: mayAskRefund, for: visit) },
             hasCharges: !reading.dues.isEmpty,
-            backPath: isFamily ? "/ledger/services" : "/ledger/children/\(child.text)/statement")
+            backPath: isFamily ? "/ledger/services" : Routes.address("/ledger/children/{child}/statement", child))
     }
 }

@@ -71,7 +71,7 @@ struct ReconciliationForm: Sendable {
         if isOthers {
             throw FieldErrors([place: visit.tr("It speaks of accounts of other schools too: the operator brings it in by a command.")])
         }
-        return .seeOther("/ledger/desk/registers?lines=\(register.lines.count)")
+        return .seeOther(Routes.address("/ledger/desk/registers", query: ["lines": register.lines.count]))
     }
 
     func credit(_ visit: Visit) async throws -> Answer {
@@ -98,6 +98,6 @@ extension RegisterDifference {
     /// Where it is put on its account; nil where that is not for us to decide.
     var creditPath: String? {
         guard ours == nil, !isCancelled, isOpen, let schoolID else { return nil }
-        return "/ledger/schools/\(schoolID.text)/registers/\(number)/credit"
+        return Routes.address("/ledger/schools/{school}/registers/{number}/credit", schoolID, number)
     }
 }

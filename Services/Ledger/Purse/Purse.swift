@@ -57,7 +57,6 @@ extension Purse {
     init(_ account: Account, lunch: Money?, for visit: Visit) {
         let claim = visit.viewer.children.first { $0.id == account.personID }
         let figure = visit.format.parts(account.balance)
-        let path = "/ledger/children/\(account.personID.text)"
         let rule = account.limit
         self.init(
             child: account.personID, title: claim?.name ?? account.number.spacedNumber, accent: claim?.accent.rawValue ?? "sea",
@@ -74,8 +73,10 @@ extension Purse {
                     percent: "\(rule.percent ?? 0)%", isUsedUp: left == .zero,
                     label: visit.tr("Spent today %@ of %@", visit.money(account.spentToday), visit.money(limit)))
             },
-            statementPath: path + "/statement", limitPath: path + "/limit", balancePath: path + "/balance",
-            topUpPath: path + "/top-up")
+            statementPath: Routes.address("/ledger/children/{child}/statement", account.personID),
+            limitPath: Routes.address("/ledger/children/{child}/limit", account.personID),
+            balancePath: Routes.address("/ledger/children/{child}/balance", account.personID),
+            topUpPath: Routes.address("/ledger/children/{child}/top-up", account.personID))
     }
 }
 

@@ -166,7 +166,8 @@ extension RefundFormPage {
                 most: AskRefund.longestReason, isRequired: true),
             wrong: wrong["id"], isOpen: left > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
-            backPath: seesMoney ? "/ledger/children/\(child.text)/statement#line-\(charge.id.text)" : "/ledger/refunds")
+            backPath: seesMoney
+                ? Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(charge.id.text)") : "/ledger/refunds")
     }
 }
 

@@ -86,7 +86,6 @@ extension RefundsPage {
                 mayWatch: try !Directory.places(of: visit.viewer, .watchBalances, in: tx).isEmpty)
         }
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
-            let path = "/ledger/children/\(request.child.text)/refunds/\(request.id.text)"
             return Waiting(
                 id: request.id, child: request.child, accountNumber: request.accountNumber.spacedNumber, pupilCode: request.pupilCode,
                 what: request.what, charged: visit.tr("charged %@ on %@", visit.money(request.chargeAmount), visit.format.moment(request.chargedAt, now: visit.now)),
@@ -94,7 +93,9 @@ extension RefundsPage {
                 amountText: visit.money(request.amount),
                 askedBy: request.askedBy == visit.viewer.personID
                     ? visit.tr("you") : read.roles[request.askedBy].map { visit.words($0) } ?? visit.tr("a guardian"),
-                mayDecide: read.decidable.contains(request.id), confirmPath: path + "/confirmation", refusePath: path + "/refusal",
+                mayDecide: read.decidable.contains(request.id),
+                confirmPath: Routes.address("/ledger/children/{child}/refunds/{refund}/confirmation", request.child, request.id),
+                refusePath: Routes.address("/ledger/children/{child}/refunds/{refund}/refusal", request.child, request.id),
                 answer: .text(
                     "answer", visit.tr("Why not"), value: request.id == wrongID ? typed ?? "" : "",
                     wrong: request.id == wrongID ? wrong["answer"] : nil, most: AskRefund.longestReason,
@@ -110,7 +111,7 @@ extension RefundsPage {
             Sale(
                 id: sale.id, time: visit.format.moment(sale.at, now: visit.now), accountNumber: sale.number.spacedNumber,
                 pupilCode: sale.code, what: sale.what, amountText: visit.plain(sale.amount),
-                askPath: "/ledger/children/\(sale.child.text)/charges/\(sale.id.text)/refund")
+                askPath: Routes.address("/ledger/children/{child}/charges/{charge}/refund", sale.child, sale.id))
         }
         self.init(
             title: visit.tr("Mistaken charges"), waiting: waiting, hasWaiting: !waiting.isEmpty, decided: decided,

@@ -86,18 +86,19 @@ extension SettlementPage {
                 Line(title: visit.words($0), count: $0.count, amount: $0.amount, amountText: visit.signed($0.amount))
             }
         }
-        let path = "/ledger/settlement?school=\(read.school.text)"
         self.init(
             title: visit.tr("Settlement"), school: read.school, schoolName: read.names[read.school] ?? "",
             schools: read.schools.map { school in
                 .init(
-                    title: read.names[school] ?? "", path: "/ledger/settlement?school=\(school.text)&month=\(month.iso)",
+                    title: read.names[school] ?? "",
+                    path: Routes.address("/ledger/settlement", query: ["school": school, "month": month.iso]),
                     isCurrent: school == read.school, accent: nil)
             },
             hasSchools: read.schools.count > 1, month: month.iso, monthTitle: visit.monthTitle(month),
-            earlierPath: "\(path)&month=\(month.previous.iso)",
-            laterPath: month < Month(of: read.today) ? "\(path)&month=\(month.next.iso)" : nil,
-            sheetPath: "/ledger/settlement.xlsx?school=\(read.school.text)&month=\(month.iso)",
+            earlierPath: Routes.address("/ledger/settlement", query: ["school": read.school, "month": month.previous.iso]),
+            laterPath: month < Month(of: read.today)
+                ? Routes.address("/ledger/settlement", query: ["school": read.school, "month": month.next.iso]) : nil,
+            sheetPath: Routes.address("/ledger/settlement.xlsx", query: ["school": read.school, "month": month.iso]),
             came: lines { !$0.isSupplied && $0.amount > .zero }, went: lines { !$0.isSupplied && $0.amount < .zero },
             supplied: lines(\.isSupplied), providers: settlement.dueToProviders.map { .init(name: $0.name, amount: $0.amount, amountText: visit.money($0.amount)) }, cameTotal: settlement.came, cameText: visit.money(settlement.came),
             wentTotal: settlement.went, wentText: visit.money(settlement.went), dueToSupplier: settlement.dueToSupplier,

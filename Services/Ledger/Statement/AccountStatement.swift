@@ -111,14 +111,6 @@ struct StatementFilter: Equatable {
         guard let method else { return true }
         return line.happening == .topUp(method) || line.happening == .returned(method)
     }
-
-    /// As it stands behind the question mark of an address.
-    func query(kind: StatementKind? = nil, anyMethod: Bool = false) -> String {
-        var parts = month.map { ["month=\($0.iso)"] } ?? ["from=\(first.iso)", "to=\(last.iso)"]
-        parts.append("kind=\((kind ?? self.kind).rawValue)")
-        if let method, !anyMethod, kind == nil || kind == .all || kind == .topUps { parts.append("method=\(method.rawValue)") }
-        return parts.joined(separator: "&")
-    }
 }
 
 /// A period of an account, every movement and refusal in it, newest first.

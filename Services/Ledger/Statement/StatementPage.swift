@@ -132,7 +132,6 @@ extension StatementPage {
     init(_ read: Reading, for visit: Visit) {
         let purse = Purse(read.account, lunch: read.lunch, for: visit)
         let filter = read.filter
-        let path = purse.statementPath
         let picture = filter.month.map {
             MonthPicture(
                 month: $0, statement: read.statement, zone: read.account.zone, today: read.account.today, lunch: read.lunch,
@@ -142,13 +141,14 @@ extension StatementPage {
         let sums = MonthPicture.DaySums(of: read.statement)
         let kids = visit.viewer.children.map {
             Choice(
-                title: $0.name, path: "/ledger/children/\($0.id.text)/statement", isCurrent: $0.id == purse.child,
+                title: $0.name, path: Routes.address("/ledger/children/{child}/statement", $0.id), isCurrent: $0.id == purse.child,
                 accent: $0.accent.rawValue)
         }
         let length = filter.first.days(until: filter.last) + 1
-        let narrowed = "&kind=\(filter.kind.rawValue)" + (filter.method.map { "&method=\($0.rawValue)" } ?? "")
         func address(_ month: Month?, or first: Day) -> String {
-            path + (month.map { "?month=\($0.iso)" } ?? "?from=\(first.iso)&to=\((first + (length - 1)).iso)") + narrowed
+            Routes.address(
+                "/ledger/children/{child}/statement", purse.child,
+                query: StatementFilter.query(month, or: first, first + (length - 1), kind: filter.kind, method: filter.method))
         }
         let ways = Self.ways(read, for: visit)
         self.init(
@@ -161,7 +161,10 @@ extension StatementPage {
             laterPath: filter.last >= read.account.today ? nil : address(filter.month?.next, or: filter.first + length),
             picture: picture.map { $0.svg(visit.pictureWords($0, opening: read.statement.opening, sums)) },
             filters: StatementKind.allCases.map {
-                Choice(title: visit.name(of: $0), path: "\(path)?\(filter.query(kind: $0))", isCurrent: $0 == filter.kind, accent: nil)
+                Choice(
+                    title: visit.name(of: $0),
+                    path: Routes.address("/ledger/children/{child}/statement", purse.child, query: filter.query(kind: $0)),
+                    isCurrent: $0 == filter.kind, accent: nil)
             },
             from: .day("from", visit.tr("From"), value: filter.first.iso),
             to: .day("to", visit.tr("To"), value: filter.last.iso),
@@ -169,8 +172,12 @@ extension StatementPage {
                 "method", visit.tr("How it came"),
                 [Field.Choice("", visit.tr("in any way"), isChosen: filter.method == nil)]
                     + TopUpMethod.allCases.map { Field.Choice($0.rawValue, visit.words($0), isChosen: filter.method == $0) }),
-            kind: filter.kind, shown: visit.shown(filter), everythingPath: "\(path)?\(filter.query(kind: .all, anyMethod: true))",
-            hasUsedForm: filter.method != nil || filter.month == nil, sheetPath: "\(path).xlsx?\(filter.query())", opening: read.statement.opening,
+            kind: filter.kind, shown: visit.shown(filter),
+            everythingPath: Routes.address(
+                "/ledger/children/{child}/statement", purse.child, query: filter.query(kind: .all, anyMethod: true)),
+            hasUsedForm: filter.method != nil || filter.month == nil,
+            sheetPath: Routes.address("/ledger/children/{child}/statement.xlsx", purse.child, query: filter.query()),
+            opening: read.statement.opening,
             openingText: visit.money(read.statement.opening), closing: read.statement.closing,
             closingText: visit.money(read.statement.closing), days: days, isEmpty: days.isEmpty, topUps: visit.money(sums.topUps),
             collective: visit.money(sums.collective), personal: visit.money(sums.personal),
@@ -178,14 +185,15 @@ extension StatementPage {
     }
 
     private static func ways(_ read: Reading, for visit: Visit) -> [Link] {
-        let path = "/ledger/children/\(read.account.personID.text)"
+        let child = read.account.personID
         var ways: [Link] = []
-        ways.append(Link(title: visit.tr("Services"), path: path + "/services"))
-        if read.hasSubsidies { ways.append(Link(title: visit.tr("Subsidies"), path: path + "/subsidies")) }
-        if read.mayMove { ways.append(Link(title: visit.tr("Transfer to another child"), path: path + "/transfers")) }
-        if read.mayTakeOut { ways.append(Link(title: visit.tr("Take money back"), path: path + "/cash-outs")) }
+        func add(_ title: String, _ path: String) { ways.append(Link(title: title, path: path)) }
+        add(visit.tr("Services"), Routes.address("/ledger/children/{child}/services", child))
+        if read.hasSubsidies { add(visit.tr("Subsidies"), Routes.address("/ledger/children/{child}/subsidies", child)) }
+        if read.mayMove { add(visit.tr("Transfer to another child"), Routes.address("/ledger/children/{child}/transfers", child)) }
+        if read.mayTakeOut { add(visit.tr("Take money back"), Routes.address("/ledger/children/{child}/cash-outs", child)) }
         if read.seesCertificate {
-            ways.append(Link(title: visit.tr("Certificate of supplementary education"), path: path + "/certificate"))
+            add(visit.tr("Certificate of supplementary education"), Routes.address("/ledger/children/{child}/certificate", child))
         }
         return ways
     }
@@ -238,5 +246,20 @@ extension Visit {
     /// Whether the reader holds a permission about a child today.
     func may(_ permission: Permission, _ child: UUID, in transaction: borrowing Transaction) throws -> Bool {
         try Directory.decide(viewer, permission, about: .child(child), on: today, in: transaction) == .allowed
+    }
+}
+
+extension StatementFilter {
+    fileprivate typealias Query = KeyValuePairs<String, (any AddressValue)?>
+
+    /// The query of this filter, or of the same period with another kind. The method stays only with kinds that show top-ups.
+    fileprivate func query(kind: StatementKind? = nil, anyMethod: Bool = false) -> Query {
+        let keepsMethod = !anyMethod && (kind == nil || kind == .all || kind == .topUps)
+        return Self.query(month, or: first, last, kind: kind ?? self.kind, method: keepsMethod ? method : nil)
+    }
+
+    fileprivate static func query(_ month: Month?, or first: Day, _ last: Day, kind: StatementKind, method: TopUpMethod?) -> Query {
+        guard let month else { return ["from": first, "to": last, "kind": kind.rawValue, "method": method?.rawValue] }
+        return ["month": month.iso, "kind": kind.rawValue, "method": method?.rawValue]
     }
 }

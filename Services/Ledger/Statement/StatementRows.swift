@@ -153,12 +153,14 @@ struct StatementRows {
     }
 
     private func links(_ line: StatementLine) -> [StatementPage.Link] {
-        let path = "/ledger/children/\(read.account.personID.text)"
         switch line.happening {
         case .charge, .subsidised:
             var links = [line.happening == .charge(.service) ? service(line) : purchase(line)]
             if read.mayAskRefund, !line.isReversed, line.subsidised - line.amount > line.refunded {
-                links.append(.init(title: visit.tr("A mistake?"), path: "\(path)/charges/\(line.id.text)/refund"))
+                links.append(
+                    .init(
+                        title: visit.tr("A mistake?"),
+                        path: Routes.address("/ledger/children/{child}/charges/{charge}/refund", read.account.personID, line.id)))
             }
             return links.compactMap(\.self)
         case .refusal(.service, _): return [service(line)].compactMap(\.self)
@@ -172,10 +174,14 @@ struct StatementRows {
                 return [
                     .init(
                         title: visit.tr("the other account"),
-                        path: "/ledger/children/\(account.personID.text)/statement?month=\(month)#line-\(line.id.text)")
+                        path: Routes.address(
+                            "/ledger/children/{child}/statement", account.personID, query: ["month": month],
+                            fragment: "line-\(line.id.text)"))
                 ]
             } ?? []
-        case .payout: return [.init(title: visit.tr("the request"), path: "\(path)/cash-outs#cash-out-\(line.id.text)")]
+        case .payout:
+            let path = Routes.address("/ledger/children/{child}/cash-outs", read.account.personID, fragment: "cash-out-\(line.id.text)")
+            return [.init(title: visit.tr("the request"), path: path)]
         case .topUp: return []
         }
     }
@@ -183,7 +189,9 @@ struct StatementRows {
     /// The child's paid services, at what this line paid for.
     private func service(_ line: StatementLine) -> StatementPage.Link? {
         line.saleID.map {
-            .init(title: visit.tr("the service"), path: "/ledger/children/\(read.account.personID.text)/services#due-\($0.text)")
+            .init(
+                title: visit.tr("the service"),
+                path: Routes.address("/ledger/children/{child}/services", read.account.personID, fragment: "due-\($0.text)"))
         }
     }
 
@@ -193,7 +201,9 @@ struct StatementRows {
         return line.saleID.map {
             .init(
                 title: visit.tr("the purchase"),
-                path: "/canteen/children/\(read.account.personID.text)/purchases?month=\(Month(of: line.day).iso)#sale-\($0.text)")
+                path: Routes.address(
+                    "/canteen/children/{child}/purchases", read.account.personID, query: ["month": Month(of: line.day).iso],
+                    fragment: "sale-\($0.text)"))
         }
     }
 }

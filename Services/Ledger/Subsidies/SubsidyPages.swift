@@ -66,7 +66,7 @@ extension SubsidyShown {
             schedule: visit.words(subsidy.amount, subsidy.rhythm), amount: subsidy.amount, paysFor: visit.words(subsidy.purpose),
             balance: subsidy.balance, balanceText: visit.money(subsidy.balance), state: state, isValid: isValid, isEnded: isEnded,
             accountNumber: subsidy.accountNumber.spacedNumber, pupilCode: subsidy.pupilCode, movements: shown, hasMovements: !shown.isEmpty,
-            endPath: "/ledger/schools/\(subsidy.schoolID.text)/subsidies/\(subsidy.id.text)/end")
+            endPath: Routes.address("/ledger/schools/{school}/subsidies/{subsidy}/end", subsidy.schoolID, subsidy.id))
     }
 }
 
@@ -245,7 +245,7 @@ struct SubsidyForm {
         } catch is SubsidyRefused {
             throw Problem.badRequest
         }
-        return .seeOther("/ledger/subsidies#subsidy-\(grant.id.text)")
+        return .seeOther(Routes.address("/ledger/subsidies", fragment: "subsidy-\(grant.id.text)"))
     }
 
     func end(_ visit: Visit) async throws -> Answer {
