@@ -72,12 +72,11 @@ extension BansPage {
                 mayChange: try Directory.decide(visit.viewer, .setBans, about: .child(child), on: visit.today, in: tx) == .allowed)
         }
         guard let read else { throw Problem.notFound }
-        let path = "/canteen/children/\(child.text)"
         let standing = Bans(read.bans.map(\.ban))
         title = visit.tr("Bans at the buffet")
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
-        address = path + "/bans"
+        address = Routes.address("/canteen/children/{child}/bans", child)
         mayChange = read.mayChange
         self.wrong = wrong.messages.sorted { $0.key < $1.key }.first?.value
         bans = read.bans.map { set in
@@ -88,15 +87,15 @@ extension BansPage {
                 since: visit.format.date(visit.zone.day(of: set.at), thisYear: visit.today.year),
                 by: read.people[set.by]?.name.short,
                 note: read.products.contains { alone.ban(on: $0) != nil } ? nil : visit.tr("the buffet sells none now"),
-                liftAddress: read.mayChange ? path + "/bans/\(set.id.text)/end" : nil)
+                liftAddress: read.mayChange ? Routes.address("/canteen/children/{child}/bans/{ban}/end", child, set.id) : nil)
         }
         hasBans = !bans.isEmpty
         shelves = Self.shelves(read.products, standing, mayChange: read.mayChange, visit)
         hasShelves = !shelves.isEmpty
         nothing = .empty(
             visit.tr("The buffet sells nothing yet"), visit.tr("As soon as the kitchen puts goods on sale, they can be banned here."))
-        purchases = path + "/purchases"
-        limit = "/ledger/children/\(child.text)/limit"
+        purchases = Routes.address("/canteen/children/{child}/purchases", child)
+        limit = Routes.address("/ledger/children/{child}/limit", child)
     }
 
     private static func shelves(_ products: [Product], _ bans: Bans, mayChange: Bool, _ visit: Visit) -> [Shelf] {
@@ -166,7 +165,7 @@ struct BansForm {
                 throw tooMany
             }
         }
-        return .seeOther("/canteen/children/\(child.text)/bans")
+        return .seeOther(Routes.address("/canteen/children/{child}/bans", child))
     }
 
     func lift(_ visit: Visit) async throws -> Answer {
@@ -174,6 +173,6 @@ struct BansForm {
         let lift = ChangeBans(child: child, change: .lift(try visit.uuid("ban")), by: visit.viewer.personID)
         // What the other parent has lifted meanwhile is lifted.
         try await database.transaction { [outbox] in _ = try lift.run(in: $0, outbox, at: visit.now) }
-        return .seeOther("/canteen/children/\(child.text)/bans")
+        return .seeOther(Routes.address("/canteen/children/{child}/bans", child))
     }
 }

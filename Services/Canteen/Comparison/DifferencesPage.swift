@@ -73,7 +73,8 @@ extension DifferencesPage.Row {
         who = names.compactMap(\.self).joined(separator: ", ")
         what = facts.compactMap(\.self).joined(separator: " · ")
         words = "\(difference.kind.finding(visit)) \(outcome)"
-        address = listed.isSettled || listed.isChecked ? nil : "\(DifferencesPage.path)/\(difference.saleID.text)/checked"
+        address =
+            listed.isSettled || listed.isChecked ? nil : Routes.address("/canteen/sales/differences/{sale}/checked", difference.saleID)
     }
 }
 

@@ -41,20 +41,20 @@ struct DietForm {
                 throw FieldErrors(Self.inputs.what, DietPage.noConsent(visit))
             }
         }
-        return .seeOther("/canteen/children/\(child.text)/diet")
+        return .seeOther(Routes.address("/canteen/children/{child}/diet", child))
     }
 
     func confirm(_ visit: Visit) async throws -> Answer {
         let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
         try await database.transaction { tx in try keep(child, visit, in: tx).confirm(diet, in: tx, at: visit.now) }
         let isFromList = (try? await visit.formReader())?[Self.isFromList] == true || visit.isAsked(Self.isFromList)
-        return .seeOther(isFromList ? "/canteen/diets" : "/canteen/children/\(child.text)/diet")
+        return .seeOther(isFromList ? "/canteen/diets" : Routes.address("/canteen/children/{child}/diet", child))
     }
 
     func end(_ visit: Visit) async throws -> Answer {
         let (child, diet) = (try visit.uuid("child"), try visit.uuid("diet"))
         try await database.transaction { tx in try keep(child, visit, in: tx).end(diet, in: tx, at: visit.now) }
-        return .seeOther("/canteen/children/\(child.text)/diet")
+        return .seeOther(Routes.address("/canteen/children/{child}/diet", child))
     }
 
     private func keep(_ child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> KeepDiet {

@@ -62,11 +62,10 @@ extension DietPage {
                 mayChange: may(.setDiet, tx), isNurse: may(.confirmDiets, tx))
         }
         guard let read else { throw Problem.notFound }
-        let address = "/canteen/children/\(child.text)/diet"
         title = visit.tr("Diet and allergies")
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
-        self.address = address
+        address = Routes.address("/canteen/children/{child}/diet", child)
         self.mayChange = read.mayChange && !isWithheld
         withheld = isWithheld ? Self.noConsent(visit) : nil
         diets = read.diets.map { diet in
@@ -78,11 +77,13 @@ extension DietPage {
                     read.people[diet.saidBy]?.name.short,
                 ].compactMap(\.self).joined(separator: ", "),
                 state: diet.isConfirmed ? .plain(visit.tr("confirmed by the nurse")) : .wait(visit.tr("waits for the nurse")),
-                confirmation: read.isNurse && !diet.isConfirmed ? "\(address)/\(diet.id.text)/confirmation" : nil,
+                confirmation: read.isNurse && !diet.isConfirmed
+                    ? Routes.address("/canteen/children/{child}/diet/{diet}/confirmation", child, diet.id) : nil,
                 end: read.mayChange
                     ? Confirmation(
                         id: "end-\(diet.id.text)", button: visit.tr("It is over"), heading: diet.what,
-                        sentence: visit.tr("Kitchen, class and till will read of it no more."), action: "\(address)/\(diet.id.text)/end",
+                        sentence: visit.tr("Kitchen, class and till will read of it no more."),
+                        action: Routes.address("/canteen/children/{child}/diet/{diet}/end", child, diet.id),
                         decision: visit.tr("It is over")) : nil)
         }
         hasDiets = !diets.isEmpty

@@ -38,8 +38,10 @@ extension DietsPage {
                 Row(
                     name: child.name?.listed ?? child.pupilCode, className: child.className?.text ?? "",
                     what: diet.kind == .allergy ? visit.tr("allergy: %@", diet.what) : visit.tr("diet: %@", diet.what),
-                    address: "/canteen/children/\(child.id.text)/diet",
-                    confirmation: diet.isConfirmed ? nil : "/canteen/children/\(child.id.text)/diet/\(diet.id.text)/confirmation?from=all")
+                    address: Routes.address("/canteen/children/{child}/diet", child.id),
+                    confirmation: diet.isConfirmed
+                        ? nil
+                        : Routes.address("/canteen/children/{child}/diet/{diet}/confirmation", child.id, diet.id, query: ["from": "all"]))
             }
         }
         waiting = rows.filter { $0.confirmation != nil }

@@ -31,7 +31,7 @@ struct FederalForm {
                 .init(first: days.lowerBound, last: days.upperBound), for: school(visit, in: tx).id, by: visit.viewer.personID, in: tx,
                 at: visit.now)
         }
-        return .seeOther(FederalPage.path + "?saved=1")
+        return .seeOther(Routes.address("/canteen/kitchen/federal", query: ["saved": 1]))
     }
 
     func endPause(_ visit: Visit) async throws -> Answer {
@@ -52,7 +52,7 @@ struct FederalForm {
         try await database.transaction { tx in
             try index.save(for: school(visit, in: tx).id, by: visit.viewer.personID, in: tx, at: visit.now)
         }
-        return .seeOther(FederalPage.path + "?saved=1")
+        return .seeOther(Routes.address("/canteen/kitchen/federal", query: ["saved": 1]))
     }
 
     private func school(_ visit: Visit, in tx: borrowing Transaction) throws -> SchoolRecord {

@@ -66,7 +66,7 @@ extension FederalPage {
                     ? .alarm(visit.tr("missing")) : .wait(visit.tr("due: %@", visit.format.moment(one.deadline, now: visit.now)))
             return Row(
                 day: visit.format.longDate(one.day), state: state, files: one.groups.map { file("\(one.day)\($0.rawValue).xlsx") },
-                write: one.isPublished || isOver ? nil : "\(DraftPage.path)?day=\(one.day)")
+                write: one.isPublished || isOver ? nil : Routes.address("/canteen/kitchen/day", query: ["day": one.day]))
         }
         hasRows = !rows.isEmpty
         let missing = read.days.count { !$0.isPublished && $0.deadline <= visit.now }
@@ -74,7 +74,9 @@ extension FederalPage {
         files = read.files.map(file)
         hasFiles = !files.isEmpty
         pauses = read.breaks.map {
-            Pause(days: visit.format.days($0.first, $0.last), endAddress: "\(Self.path)/breaks/\($0.first)/end")
+            Pause(
+                days: visit.format.days($0.first, $0.last),
+                endAddress: Routes.address("/canteen/kitchen/federal/breaks/{day}/end", $0.first))
         }
         hasPauses = !pauses.isEmpty
         let pause = FederalForm.pause

@@ -22,7 +22,7 @@ enum FoodFolder {
         return .bytes(try sheet.xlsx(), type: Spreadsheet.type)
     }
 
-    static func path(_ name: String, of school: UUID) -> String { "/canteen/food/\(school.text)/\(name)" }
+    static func path(_ name: String, of school: UUID) -> String { Routes.address("/canteen/food/{school}/{file}", school, name) }
 
     private static func sheet(_ name: String, of school: SchoolRecord, in tx: borrowing Transaction) throws -> FormSheet? {
         if let found = name.wholeMatch(of: /(\d{4}-\d\d-\d\d)(-sm|-ss)?\.xlsx/), let day = Day(String(found.output.1)) {

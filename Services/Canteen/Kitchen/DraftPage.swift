@@ -85,8 +85,8 @@ extension DraftPage {
         self.day = day.iso
         // A draft may be written for any day.
         days = Pager(
-            visit.tr("Day"), visit.format.longDate(day), before: "\(Self.path)?day=\(day - 1)", visit.tr("The day before"),
-            after: "\(Self.path)?day=\(day + 1)", visit.tr("The day after"))
+            visit.tr("Day"), visit.format.longDate(day), before: Routes.address("/canteen/kitchen/day", query: ["day": day - 1]),
+            visit.tr("The day before"), after: Routes.address("/canteen/kitchen/day", query: ["day": day + 1]), visit.tr("The day after"))
         dayField = fresh.field(Self.query.day.optional, day, label: visit.tr("Another day"))
         isOver = day < today
         let meals = read.draft?.meals ?? read.published
@@ -115,7 +115,8 @@ extension DraftPage {
             ? nil
             : Confirmation(
                 id: "discard", button: visit.tr("Drop the draft"), heading: visit.tr("Drop what was changed?"),
-                sentence: visit.tr("The published menu stays as it is."), action: "\(Self.path)/\(day)/end", decision: visit.tr("Drop"))
+                sentence: visit.tr("The published menu stays as it is."), action: Routes.address("/canteen/kitchen/day/{day}/end", day),
+                decision: visit.tr("Drop"))
         saved =
             visit.isAsked(Self.query.published)
             ? visit.tr("Published: families and classes see it") : visit.isAsked(Self.query.saved) ? visit.tr("Saved in the draft") : nil

@@ -70,7 +70,8 @@ extension KitchenPage {
         products = read.products.map {
             Row(
                 name: $0.name, group: $0.group, price: visit.format.money($0.price),
-                changeAddress: "/canteen/kitchen?product=\($0.id.text)#new", endAddress: "/canteen/kitchen/products/\($0.id.text)/end")
+                changeAddress: Routes.address("/canteen/kitchen", query: ["product": $0.id], fragment: "new"),
+                endAddress: Routes.address("/canteen/kitchen/products/{product}/end", $0.id))
         }
         hasProducts = !products.isEmpty
         let chosen = typed == nil ? read.products.first { $0.id.text == visit.query("product")?.lowercased() } : nil

@@ -72,9 +72,9 @@ extension MealsPage {
         kids = read.children.map { child in
             Kid(
                 name: child.name?.given ?? child.pupilCode, accent: child.accent.rawValue,
-                purchases: "/canteen/children/\(child.id.text)/purchases",
-                bans: read.mayBan.contains(child.id) ? "/canteen/children/\(child.id.text)/bans" : nil,
-                diet: "/canteen/children/\(child.id.text)/diet")
+                purchases: Routes.address("/canteen/children/{child}/purchases", child.id),
+                bans: read.mayBan.contains(child.id) ? Routes.address("/canteen/children/{child}/bans", child.id) : nil,
+                diet: Routes.address("/canteen/children/{child}/diet", child.id))
         }
         hasKids = !kids.isEmpty
         tables = read.served.isEmpty ? [] : Self.tables(read, visit)

@@ -38,7 +38,7 @@ struct ComplaintForm {
         } catch Complain.Refused.waits {
             // The other parent was quicker: the page says what is being done.
         }
-        return .seeOther("/canteen/children/\(child.text)/purchases/\(sale.text)")
+        return .seeOther(Routes.address("/canteen/children/{child}/purchases/{sale}", child, sale))
     }
 
     /// The canteen's manager takes a complaint, or answers it.

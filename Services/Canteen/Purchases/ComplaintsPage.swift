@@ -62,7 +62,7 @@ extension ComplaintsPage {
                 .joined(separator: " · "),
                 when: visit.format.moment(one.saidAt, now: visit.now), words: one.words.isEmpty ? nil : one.words, state: one.tag(visit),
                 answer: one.answer, isOpen: one.state != .answered, isTaken: one.state == .taken,
-                address: "/canteen/complaints/\(one.id.text)",
+                address: Routes.address("/canteen/complaints/{complaint}", one.id),
                 field: (one.id == refused ? form : fresh).field(ComplaintForm.answer.text, id: "answer-\(one.id.text)"))
         }
         hasRows = !rows.isEmpty

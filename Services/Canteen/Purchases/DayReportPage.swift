@@ -103,7 +103,7 @@ extension DayReportPage {
             return Difference(
                 who: [child?.name?.listed ?? child?.pupilCode, child?.className?.text].compactMap(\.self).joined(separator: ", "),
                 what: place.compactMap(\.self).joined(separator: " · "), sums: "\(sold) · \(charged)", words: one.kind.words(visit),
-                path: isPurchase ? one.sale.map { "/canteen/children/\(one.person.text)/purchases/\($0.text)" } : nil)
+                path: isPurchase ? one.sale.map { Routes.address("/canteen/children/{child}/purchases/{sale}", one.person, $0) } : nil)
         }
         hasDifferences = !differences.isEmpty
         missing = report.missing.map { one in
@@ -122,7 +122,7 @@ extension DayReportPage {
             : unheardOf > .zero
                 ? visit.tr("%@ more are booked than the canteen has been told of.", visit.format.money(unheardOf))
                 : visit.tr("%@ less are booked than the canteen has been told of.", visit.format.money(-unheardOf))
-        books = read.keepsBooks ? "/ledger/settlement?month=\(day.iso.prefix(7))" : nil
+        books = read.keepsBooks ? Routes.address("/ledger/settlement", query: ["month": String(day.iso.prefix(7))]) : nil
         isRight = hasRows && differences.isEmpty && missing.isEmpty && unheard == nil
         nothing = .empty(
             visit.tr("Nothing was sold on this day"), visit.tr("What tills and classes sell stands here, beside what was charged."))

@@ -43,7 +43,8 @@ extension PurchasePage {
         title = visit.tr("Purchase")
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
-        back = "/canteen/children/\(child.text)/purchases?month=\(read.sale.day.iso.prefix(7))#sale-\(id.text)"
+        let month = String(read.sale.day.iso.prefix(7))
+        back = Routes.address("/canteen/children/{child}/purchases", child, query: ["month": month], fragment: "sale-\(id.text)")
         purchase = PurchasesPage.Purchase(read.sale, nil, visit)
         complaints = read.complaints.map { one in
             Said(
@@ -54,9 +55,9 @@ extension PurchasePage {
         hasComplaints = !complaints.isEmpty
         let isSold = read.sale.state == .completed || read.sale.state == .undone
         mayComplain = read.mayComplain && isSold && read.complaints.allSatisfy { $0.state == .answered }
-        address = "/canteen/children/\(child.text)/purchases/\(id.text)"
+        address = Routes.address("/canteen/children/{child}/purchases/{sale}", child, id)
         fields = [form.field(inputs.about), form.field(inputs.words)]
-        refund = read.charge.map { "/ledger/children/\(child.text)/charges/\($0.text)/refund" }
+        refund = read.charge.map { Routes.address("/ledger/children/{child}/charges/{charge}/refund", child, $0) }
         contacts = read.contacts.map { MealsPage.Contact(question: $0.question, name: $0.name, phone: $0.phone.isEmpty ? nil : $0.phone) }
         hasContacts = !contacts.isEmpty
     }

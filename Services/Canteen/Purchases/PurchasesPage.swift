@@ -100,11 +100,12 @@ extension PurchasesPage {
                     // Nobody remembers last month's soup; what was said of it stays to be read.
                     let isFresh = read.mayComplain && (day > today - 14 || complaint != nil)
                     return Purchase(
-                        sale, complaint, visit, address: isFresh ? "/canteen/children/\(child.text)/purchases/\(sale.id.text)" : nil)
+                        sale, complaint, visit,
+                        address: isFresh ? Routes.address("/canteen/children/{child}/purchases/{sale}", child, sale.id) : nil)
                 })
         }
         isEmpty = sales.isEmpty
-        bans = read.seesBans ? "/canteen/children/\(child.text)/bans" : nil
+        bans = read.seesBans ? Routes.address("/canteen/children/{child}/bans", child) : nil
         total = visit.format.money(sales.filter { $0.state == .completed }.reduce(Money.zero) { $0 + $1.amount })
     }
 

@@ -43,7 +43,7 @@ extension ClassRationsPage {
         }
         let (record, served, ofClass, own) = read
         title = visit.tr("%@: rations", record.name.text)
-        address = "/canteen/classes/\(schoolClass.text)/rations"
+        address = Routes.address("/canteen/classes/{class}/rations", schoolClass)
         // What was chosen stays to be seen when the menu has it no more.
         let choices = served + [ofClass].compactMap(\.self).filter { !served.contains($0) }
         self.ofClass = form.field(

@@ -45,6 +45,6 @@ struct RationsForm {
                 schoolClass: schoolClass, school: record.schoolID, ofClass: ofClass, ofChildren: ofChildren, by: visit.viewer.personID
             ).run(in: tx, at: visit.now)
         }
-        return .seeOther("/canteen/classes/\(schoolClass.text)/rations?saved=1")
+        return .seeOther(Routes.address("/canteen/classes/{class}/rations", schoolClass, query: ["saved": 1]))
     }
 }

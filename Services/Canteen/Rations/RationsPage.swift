@@ -73,7 +73,7 @@ extension RationsPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         classes = read.classes.map { record, ration, others in
             Row(
-                name: record.name.text, address: "/canteen/classes/\(record.id.text)/rations",
+                name: record.name.text, address: Routes.address("/canteen/classes/{class}/rations", record.id),
                 ration: ration.map { $0.title.isEmpty ? visit.tr("the menu for everybody") : $0.title },
                 others: others == 0 ? nil : visit.trn(others, "%d child otherwise", "%d children otherwise"))
         }

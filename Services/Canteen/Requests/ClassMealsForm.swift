@@ -57,6 +57,7 @@ struct ClassMealsForm {
             }
         }
         await CanteenService.ordersChanged.tell(database)
-        return .seeOther("/canteen/classes/\(schoolClass.text)/meals?day=\(day)&saved=\(isStanding ? "all" : "day")")
+        return .seeOther(
+            Routes.address("/canteen/classes/{class}/meals", schoolClass, query: ["day": day, "saved": isStanding ? "all" : "day"]))
     }
 }

@@ -72,7 +72,7 @@ extension ClassMealsPage {
         let read = try await database.read { tx in try Reading(schoolClass, asked, visit, in: tx) }
         let places = read.places
         title = visit.tr("%@: meals", read.record.name.text)
-        address = "/canteen/classes/\(schoolClass.text)/meals"
+        address = Routes.address("/canteen/classes/{class}/meals", schoolClass)
         days = MealsPage.pager(visit, read.day, read.neighbours)
         day = read.day.iso
         let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
@@ -82,7 +82,7 @@ extension ClassMealsPage {
             return Column(
                 meal: meal.rawValue, title: visit.tr(meal.title), portions: visit.trn(ordered, "%d portion", "%d portions"),
                 eaten: read.mayConfirm && read.day <= visit.today
-                    ? "/canteen/classes/\(schoolClass.text)/eaten?day=\(read.day)&meal=\(meal.rawValue)" : nil)
+                    ? Routes.address("/canteen/classes/{class}/eaten", schoolClass, query: ["day": read.day, "meal": meal.rawValue]) : nil)
         }
         rows = read.pupils.enumerated().map { index, pupil in
             let name = pupil.name?.listed ?? pupil.pupilCode
@@ -103,7 +103,7 @@ extension ClassMealsPage {
         nothing = .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
         let closes = read.rules.closing(of: read.day, in: read.zone, visit)
         deadline = isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
-        rations = "/canteen/classes/\(schoolClass.text)/rations"
+        rations = Routes.address("/canteen/classes/{class}/rations", schoolClass)
         unserved =
             places.unserved.isEmpty || places.all.isEmpty
             ? nil : places.unserved.map { $0.name?.listed ?? $0.pupilCode }.joined(separator: ", ")

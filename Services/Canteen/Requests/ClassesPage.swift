@@ -55,7 +55,7 @@ extension ClassesPage {
                     nil
                 }
             return Row(
-                name: record.name.text, address: "/canteen/classes/\(record.id.text)/meals?day=\(read.day)",
+                name: record.name.text, address: Routes.address("/canteen/classes/{class}/meals", record.id, query: ["day": read.day]),
                 ordered: counts.isEmpty ? nil : counts.joined(separator: ", "), waits: waits, isDone: isConfirmed && refused == 0)
         }
         hasClasses = !classes.isEmpty

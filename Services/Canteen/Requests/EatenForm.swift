@@ -35,7 +35,7 @@ struct EatenForm {
         }
         if asked > 0 { try await settled(schoolClass, day) }
         await CanteenService.ordersChanged.tell(database)
-        return .seeOther("/canteen/classes/\(schoolClass.text)/eaten?day=\(day)&meal=\(meal.rawValue)")
+        return .seeOther(Routes.address("/canteen/classes/{class}/eaten", schoolClass, query: ["day": day, "meal": meal.rawValue]))
     }
 
     /// The tutor reads at once who could pay: Ledger mostly answers in a moment. If not, the page says that it is being charged.

@@ -59,16 +59,20 @@ extension EatenPage {
             )
         }
         let meal = sent[inputs.meal] ?? places.meals.first ?? .lunch
-        let path = "/canteen/classes/\(schoolClass.text)"
         title = "\(record.name.text): \(visit.tr(meal.title))"
-        address = path + "/eaten"
-        back = path + "/meals?day=\(day)"
+        address = Routes.address("/canteen/classes/{class}/eaten", schoolClass)
+        back = Routes.address("/canteen/classes/{class}/meals", schoolClass, query: ["day": day])
         self.day = day.iso
         dayWords = visit.format.longDate(day)
         self.meal = meal.rawValue
         meals = LinkRow(
             visit.tr("Meal"),
-            places.meals.map { .init(visit.tr($0.title), "\(path)/eaten?day=\(day)&meal=\($0.rawValue)", isCurrent: $0 == meal) })
+            places.meals.map {
+                .init(
+                    visit.tr($0.title),
+                    Routes.address("/canteen/classes/{class}/eaten", schoolClass, query: ["day": day, "meal": $0.rawValue]),
+                    isCurrent: $0 == meal)
+            })
         let ticked: [UUID]? = form.reader.map { $0[inputs.eaten] ?? [] }
         let rows = places.of(meal).map { place in
             (place: place, row: Row(place, isTicked: ticked?.contains(place.child.id) ?? place.isExpected, visit))

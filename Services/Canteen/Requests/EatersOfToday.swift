@@ -32,7 +32,7 @@ struct EatersOfToday: Encodable, Sendable {
                 return Meal(
                     title: visit.tr(meal.title), eaters: visit.tr("%@ of %@", own.count - others.count, own.count),
                     others: others.isEmpty || others.count > most ? nil : others.joined(separator: ", "))
-            }, address: "/canteen/classes/\(schoolClass.text)/meals")
+            }, address: Routes.address("/canteen/classes/{class}/meals", schoolClass))
         let text = today.meals.isEmpty ? nil : pages.render(today, template: "requests/eaters", language: visit.language)
         return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
     }

@@ -18,7 +18,7 @@ struct OrderButton: Encodable, Sendable, Equatable {
 
     init?(_ place: Place, _ day: Day, _ rules: OrderRules?, _ zone: SchoolZone, _ visit: Visit) {
         guard rules?.isOpen(day, at: visit.now, in: zone) == true, place.bill == nil, place.absence?.isInTime == nil else { return nil }
-        action = "/canteen/children/\(place.child.id.text)/orders"
+        action = Routes.address("/canteen/children/{child}/orders", place.child.id)
         self.day = day.iso
         meal = place.meal.rawValue
         let isOrder = !place.wish.isWanted
@@ -57,6 +57,6 @@ struct FamilyOrderForm {
             }
         }
         await CanteenService.ordersChanged.tell(database)
-        return .seeOther("/canteen/meals?day=\(day)")
+        return .seeOther(Routes.address("/canteen/meals", query: ["day": day]))
     }
 }

@@ -158,7 +158,7 @@ extension PortionsPage {
         title = visit.tr("Portions to cook")
         days = MealsPage.pager(visit, day, neighbours)
         now = portions
-        livePath = "/canteen/kitchen/portions/live?day=\(day)"
+        livePath = Routes.address("/canteen/kitchen/portions/live", query: ["day": day])
         closesAt = form.field(inputs.closesAt, rules.closesAt)
         dayBefore = form.field(inputs.isDayBefore, rules.isDayBefore)
         uneaten = form.field(inputs.isUneatenPaid, rules.isUneatenPaid)

@@ -136,7 +136,9 @@ extension TillPage {
         self.card = code
         self.person = read.child?.id.text ?? ""
         matches = read.matches.map {
-            Match(name: $0.name?.listed ?? $0.pupilCode, className: $0.className?.text ?? "", address: "/canteen/till?person=\($0.id.text)")
+            Match(
+                name: $0.name?.listed ?? $0.pupilCode, className: $0.className?.text ?? "",
+                address: Routes.address("/canteen/till", query: ["person": $0.id]))
         }
         hasMatches = !matches.isEmpty
         last = read.last.map { sale in
@@ -144,7 +146,7 @@ extension TillPage {
                 // A slip may be the goods or the child.
                 words: [read.lastBuyer?.name?.listed, sale.items.map(\.name).joined(separator: ", "), visit.format.money(sale.amount)]
                     .compactMap(\.self).joined(separator: ", "),
-                action: "/canteen/till/sales/\(sale.id.text)/undoing")
+                action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id))
         }
         cardField = .text(
             "card", visit.tr("Card"), value: read.child == nil ? code : "",
