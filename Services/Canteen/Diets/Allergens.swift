@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 
 extension Diet {
     /// Whether a dish has in it what this child must not eat, as far as its name and the kitchen's words tell.
@@ -20,7 +21,7 @@ extension Diet {
     ]
 
     private static func stems(_ text: String) -> [String] {
-        text.lowercased().replacing("ё", with: "е").split { !$0.isLetter }.map(String.init)
+        text.folded.split { !$0.isLetter }.map(String.init)
             .filter { $0.count > 2 && !fillers.contains($0) }
             // Endings change: «рыба», «рыбы», «рыбный».
             .map { String($0.prefix(max(3, $0.count - ($0.count > 5 ? 2 : 1)))) }

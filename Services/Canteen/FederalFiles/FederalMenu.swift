@@ -53,7 +53,7 @@ struct FederalMenu: Sendable, Equatable {
     private static func places(in header: [String]) -> [Column: Int] {
         var places: [Column: Int] = [:]
         for (place, cell) in header.enumerated() {
-            let title = words(cell).lowercased().replacing("ё", with: "е")
+            let title = cell.foldedLine
             guard let column = Column.allCases.first(where: { $0.titles.contains { title.hasPrefix($0) } }) else { continue }
             places[column] = places[column] ?? place
         }

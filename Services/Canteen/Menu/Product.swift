@@ -27,7 +27,7 @@ struct Product: Sendable, Equatable {
             "select id, name, ended from product where school_id = \(school) order by ended, id for update"
         ) { row in
             try (id: row["id", as: UUID.self], name: row["name", as: String.self], isEnded: row["ended", as: Bool.self])
-        }.filter { key($0.name) == key(name) }
+        }.filter { $0.name.foldedLine == name.foldedLine }
         let (id, name) = same.first.map { ($0.id, $0.name) } ?? (UUID.derived(from: school, "product \(name)"), name)
         let doubles = same.dropFirst().filter { !$0.isEnded }.map(\.id)
         if !doubles.isEmpty { try transaction.execute("update product set ended = true where id = any(\(doubles))") }
@@ -39,9 +39,6 @@ struct Product: Sendable, Equatable {
             where (known.product_group, known.price_kopecks, known.ended) is distinct from (excluded.product_group, excluded.price_kopecks, false)
             """) == 1 || !doubles.isEmpty
     }
-
-    /// By which names are compared.
-    private static func key(_ name: String) -> String { Ban.key(name).replacing("ё", with: "е") }
 
     /// Takes a product off sale.
     static func end(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws {

@@ -21,13 +21,13 @@ enum FindBuyer {
         {
             return .one(child)
         }
-        let words = text.lowercased().replacing("ё", with: "е").split(whereSeparator: \.isWhitespace)
+        let words = text.folded.split(whereSeparator: \.isWhitespace)
         let digits = text.groupedDigits
         guard let first = words.first, first.count > 1 || digits != nil else { return .nobody }
         let found = try Directory.pupils(ofSchool: school, in: transaction).filter { child in
             if child.accountNumber == digits || child.pupilCode.lowercased() == first { return true }
             guard let name = child.name else { return false }
-            let parts = [name.surname, name.given].map { $0.lowercased().replacing("ё", with: "е") }
+            let parts = [name.surname, name.given].map(\.folded)
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
         }
         switch found.count {
