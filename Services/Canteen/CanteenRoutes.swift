@@ -68,7 +68,7 @@ struct CanteenRoutes {
         }
         book.form(
             "/canteen/classes/{class}/rations", .requestClassMeals, about: .schoolClass(parameter: "class"), inputs: RationsForm.inputs,
-            again: { try await ClassRationsPage(for: $0, database, wrong: $1) }
+            again: { try await ClassRationsPage(for: $0, database, errors: $1) }
         ) { try await rations.choose($0) }
         requests(in: &book)
         drafts(in: &book)

@@ -110,7 +110,7 @@ extension LedgerRoutes {
         book.page(regulation, .manageSubsidies, about: school, inputs: Input.saved) { try await RegulationPage(for: $0, database) }
         book.form(
             regulation, .manageSubsidies, about: school, inputs: RegulationForm.inputs,
-            again: { try await RegulationPage(for: $0, database, wrong: $1) }
+            again: { try await RegulationPage(for: $0, database, errors: $1) }
         ) { try await RegulationForm(database: database).save($0) }
     }
 }

@@ -6,7 +6,7 @@ import Postgres
 /// What is known of a child's absence on a day.
 struct Absence: Sendable, Equatable {
     let reason: AbsenceNoteReason
-    /// The kitchen heard of it before it cooked; nil when he is away for a part of the day and may well eat.
+    /// Whether the note came before ordering closed; nil when he is away for a part of the day and may well eat.
     let isInTime: Bool?
     /// The part of the day; nil at an end that is open.
     let from: TimeOfDay?

@@ -11,8 +11,8 @@ import Postgres
 /// Which of both a day is follows from when the parent said it, not from when it was heard here, and is decided once. A part of a day
 /// changes nothing: the child may well eat, and his teacher reads of it.
 enum WhenChildIsAway {
-    /// A note is for days, not for years.
-    static let longest = 60
+    /// A note is cut off this many days after its first day.
+    static let maximumDays = 60
 
     static func react(
         to heard: Received<AbsenceNoteChanged>, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date = Date()
@@ -41,7 +41,7 @@ enum WhenChildIsAway {
         CanteenService.ordersChanged.note([note.schoolID])
     }
 
-    /// - Returns: false for what was heard before.
+    /// - Returns: false for a version of the note that is known already.
     private static func remember(
         _ note: AbsenceNoteChanged, _ version: Int64, in transaction: borrowing Transaction
     ) throws -> Bool {
@@ -49,7 +49,7 @@ enum WhenChildIsAway {
             """
             insert into absence_note as known
                 (id, person_id, from_on, until_on, away_from, away_until, is_whole, reason, told_at, ended, version)
-            values (\(note.noteID), \(note.personID), \(note.from), \(min(note.until, note.from + longest)), \(note.awayFrom),
+            values (\(note.noteID), \(note.personID), \(note.from), \(min(note.until, note.from + maximumDays)), \(note.awayFrom),
                 \(note.awayUntil), \(note.isWholeDays), \(note.reason.rawValue), \(note.at), \(note.ended), \(version))
             on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, away_from = excluded.away_from,
                 away_until = excluded.away_until, is_whole = excluded.is_whole, reason = excluded.reason, told_at = excluded.told_at,
@@ -80,7 +80,7 @@ enum WhenChildIsAway {
                 where a.person_id = \(note.personID) and a.note_id = \(note.noteID) order by a.day
                 """, as: Day.self, Bool.self)
             for (day, isInTime) in days {
-                let meals = try Places(of: [child], school: note.schoolID, on: day, in: transaction).all.filter(\.wish.isWanted).map {
+                let meals = try Places(of: [child], school: note.schoolID, on: day, in: transaction).all.filter(\.order.isWanted).map {
                     CancelledMeal(day: day, meal: $0.meal.rawValue, price: $0.served.meal.price)
                 }
                 if isInTime { saved += meals } else { late += meals }

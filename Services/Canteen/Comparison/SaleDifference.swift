@@ -39,10 +39,10 @@ struct SaleDifference: Sendable, Equatable {
     /// What is charged, or else what was sold.
     let amount: Money
 
-    /// Waits for Ledger or for the accountant.
+    /// The condition for a difference that still waits for Ledger or for the accountant.
     static let isOpen: SQL = "settled_at is null and checked_at is null"
 
-    /// Found again, it is the same difference; one that had been settled is open again.
+    /// Stores differences. One that is found again is not doubled, and is reopened if it had been settled.
     func save(in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
@@ -55,7 +55,7 @@ struct SaleDifference: Sendable, Equatable {
             """)
     }
 
-    /// Sale and charge agree now.
+    /// Marks differences as settled: sale and charge agree now.
     static func settle(_ charges: [UUID], _ kinds: [Kind], in transaction: borrowing Transaction) throws {
         guard !charges.isEmpty else { return }
         try transaction.execute(

@@ -140,7 +140,7 @@ struct SalesComparison {
         let kept = try transaction.rows(
             """
             select id from sale
-            where day >= \(SchoolZone.moscow.day(of: from) - ConfirmMeal.longest - 1) and sold_at between \(from - 1) and \(until + 1)
+            where day >= \(SchoolZone.moscow.day(of: from) - ConfirmMeal.daysToConfirm - 1) and sold_at between \(from - 1) and \(until + 1)
                 and state in ('pending', 'completed')
             union
             select sale_id from unknown_charge where charged_at >= \(since)

@@ -15,7 +15,7 @@ extension Diet {
         return Self.stems(what).contains { stem in known.contains { $0.hasPrefix(stem) || stem.hasPrefix($0) } }
     }
 
-    /// What people write around the thing itself.
+    /// Words that name no allergen and are ignored.
     private static let fillers: Set<String> = [
         "все", "без", "или", "для", "при", "любые", "аллергия", "непереносимость", "нельзя", "продукты",
     ]

@@ -57,11 +57,11 @@ extension Diet: Record {
     }
 }
 
-/// The family or the nurse says it, the nurse confirms it, either takes it back.
+/// Adds, confirms and ends diets: the family or the nurse adds one, the nurse confirms it, either ends it.
 struct KeepDiet {
-    /// More than this is no list that a cook reads.
-    static let most = 20
-    static let longest = 120
+    /// How many diets one child may have at a time.
+    static let maximumCount = 20
+    static let maximumLength = 120
 
     enum Refused: Error, Equatable {
         case tooMany
@@ -70,7 +70,7 @@ struct KeepDiet {
 
     let child: UUID
     let by: UUID
-    /// What a nurse enters is confirmed by that.
+    /// A diet that a nurse enters is confirmed at once.
     let isNurse: Bool
 
     /// - Throws: `Refused`.
@@ -79,7 +79,7 @@ struct KeepDiet {
     ) throws {
         guard try !HealthConsent.isTakenBack(for: child, in: transaction) else { throw Refused.noConsent }
         let count = try transaction.first("select count(*) from diet where person_id = \(child) and ended_at is null", as: Int.self) ?? 0
-        guard count < Self.most else { throw Refused.tooMany }
+        guard count < Self.maximumCount else { throw Refused.tooMany }
         try transaction.execute(
             """
             insert into diet (id, person_id, kind, what, until_on, said_by, said_at, confirmed_by, confirmed_at)

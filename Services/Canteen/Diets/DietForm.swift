@@ -13,7 +13,7 @@ struct DietForm {
             $0 == .allergy ? .tr("An allergy: must not eat") : .tr("A diet: eats otherwise")
         }
         let what = Input.line(
-            "what", .tr("Products or diet"), maximumLength: KeepDiet.longest,
+            "what", .tr("Products or diet"), maximumLength: KeepDiet.maximumLength,
             hint: .tr("In words that a cook and a cashier understand: nuts, gluten.")
         ).explained(.tr("Say what it is, in up to 120 letters."))
         let until = Input.day("until", .tr("Until when"), hint: .tr("Empty: for good."))
@@ -21,7 +21,7 @@ struct DietForm {
     }
 
     static let inputs = Fields()
-    /// The nurse confirms in her list of all diets, and returns there. It may stand behind the question mark too.
+    /// Set when the nurse confirms from her list of all diets, to return there. Read from the form or the query.
     static let isFromList = Input.tick("from", value: "all")
     let database: Database
 

@@ -26,7 +26,7 @@ struct DietPage: Page {
     let mayChange: Bool
     /// Why the school reads nothing, and nothing can be added; nil while it may.
     let withheld: String?
-    /// The number of the form: sent twice it says one thing.
+    /// The form's token: a form that is sent twice adds one diet.
     let once: String
     let fields: [Field]
 }
@@ -44,9 +44,9 @@ extension DietPage {
         visit.tr("The consent to information about health is taken back: the school reads of no diet or allergy, and menus mark no dishes.")
     }
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), DietForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), DietForm.inputs)
         let isWithheld = try await database.read { try HealthConsent.isTakenBack(for: child, in: $0) }
         let read = try await database.read { tx -> Reading? in
             guard let record = try Directory.child(child, in: tx) else { return nil }

@@ -14,7 +14,7 @@ extension CanteenRoutes {
         book.page("/canteen/children/{child}/diet", .seeDiet, about: child) { try await DietPage(for: $0, database) }
         book.form(
             "/canteen/children/{child}/diet", .setDiet, about: child, inputs: DietForm.inputs,
-            again: { try await DietPage(for: $0, database, wrong: $1) }
+            again: { try await DietPage(for: $0, database, errors: $1) }
         ) { try await form.say($0) }
         book.post("/canteen/children/{child}/diet/{diet}/confirmation", .confirmDiets, about: child, inputs: DietForm.isFromList) {
             try await form.confirm($0)

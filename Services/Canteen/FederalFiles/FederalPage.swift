@@ -50,8 +50,8 @@ extension FederalPage {
     /// Two weeks back, for what the robot compares, and a week ahead.
     private static let (back, ahead) = (14, 7)
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), FederalForm.index)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), FederalForm.index)
         let read = try await database.read { tx in try Reading(visit, in: tx) }
         title = visit.tr("Files for the monitoring")
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil

@@ -9,7 +9,7 @@ extension CanteenRoutes {
     func federal(in book: inout RouteBook) {
         let database = database
         let form = FederalForm(database: database)
-        let again: @Sendable (Visit, FieldErrors) async throws -> FederalPage = { try await FederalPage(for: $0, database, wrong: $1) }
+        let again: @Sendable (Visit, FieldErrors) async throws -> FederalPage = { try await FederalPage(for: $0, database, errors: $1) }
         book.open(.get, "/canteen/food/{school}/{file}") { try await FoodFolder.file($0, database) }
         book.page(FederalPage.path, .editMenu, about: .anySchool, inputs: Input.saved) { try await FederalPage(for: $0, database) }
         book.form(

@@ -60,7 +60,7 @@ struct FoodIndexFile: Sendable {
         Row(row: 27, number: 7, name: "Оценка количества пищевых отходов или объема несъедаемых блюд"),
     ]
 
-    /// How much is thrown away: by the row in which the plus stands.
+    /// The answers about food waste, each with the row of the form in which a plus marks it.
     static let waste: [(row: Int, title: String)] = [
         (28, "20 % и менее"), (29, "30 %"), (30, "40 %"), (31, "50 % и более"), (32, "Не ведется"),
     ]

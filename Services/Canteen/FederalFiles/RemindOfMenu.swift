@@ -35,7 +35,7 @@ struct RemindOfMenu: RepeatedWork {
         return count
     }
 
-    /// - Returns: whether something else is true than was said last.
+    /// - Returns: whether the reminder was published, changed or ended.
     static func check(_ school: SchoolRecord, at now: Date, in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
         guard let next = try FederalDays.missing(for: school, at: now, in: transaction), next.deadline - ahead <= now else {
             return try settle(school.id, in: transaction, outbox)

@@ -53,7 +53,7 @@ struct DraftPage: Page {
     /// Dishes that the kitchen has written before.
     let known: [String]
     let hasMeals: Bool
-    /// A day that is over is history.
+    /// The menu of a past day cannot be changed.
     let isOver: Bool
     let cycle: Field?
     let hint: String?
@@ -76,8 +76,8 @@ extension DraftPage {
 
     static let query = Query()
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let (form, fresh) = (try await FormRenderer(for: visit, errors: wrong), FormRenderer(for: visit, typed: nil))
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (form, fresh) = (try await FormRenderer(for: visit, errors: errors), FormRenderer(for: visit, typed: nil))
         let asked = form.reader?[Self.query.day] ?? visit.query(Self.query.day)
         let read = try await database.read { tx in try Reading(asked, visit, in: tx) }
         let (day, today) = (read.day, read.school.zone.day(of: visit.now))
@@ -120,7 +120,7 @@ extension DraftPage {
         saved =
             visit.isAsked(Self.query.published)
             ? visit.tr("Published: families and classes see it") : visit.isAsked(Self.query.saved) ? visit.tr("Saved in the draft") : nil
-        alarm = wrong["form"] ?? wrong[DraftForm.cycle.number]
+        alarm = errors["form"] ?? errors[DraftForm.cycle.number]
         let uploaded = edited == nil ? form : fresh
         upload = [uploaded.field(DraftForm.upload.ration, id: "cycle-ration")]
         list = uploaded.field(DraftForm.upload.list)

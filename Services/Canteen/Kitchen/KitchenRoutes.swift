@@ -9,7 +9,7 @@ extension CanteenRoutes {
     func drafts(in book: inout RouteBook) {
         let database = database
         let draft = DraftForm(database: database, outbox: outbox)
-        let again: @Sendable (Visit, FieldErrors) async throws -> DraftPage = { try await DraftPage(for: $0, database, wrong: $1) }
+        let again: @Sendable (Visit, FieldErrors) async throws -> DraftPage = { try await DraftPage(for: $0, database, errors: $1) }
         book.page(DraftPage.path, .editMenu, about: .anySchool, inputs: DraftPage.query) { try await DraftPage(for: $0, database) }
         book.form(DraftPage.path + "/cycle", .editMenu, about: .anySchool, inputs: DraftForm.cycle, again: again) {
             try await draft.compose($0)

@@ -74,9 +74,9 @@ extension DraftDish {
         return true
     }
 
-    /// What a dish can have of something; nil for what is no number.
+    /// Reads grams or kilocalories, with a comma or a point; nil for what is no possible figure.
     static func amount(_ text: String) -> Double? { possible(Double(text.replacing(",", with: "."))) }
 
-    /// A figure that no dish has counts as one that is not known.
+    /// Nil for a figure that is negative or too large for any dish.
     static func possible(_ figure: Double?) -> Double? { figure.flatMap { $0 >= 0 && $0 < 100_000 ? $0 : nil } }
 }

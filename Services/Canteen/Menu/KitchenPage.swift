@@ -134,8 +134,8 @@ struct KitchenForm {
 
     /// What a till may do while nobody can be asked.
     func lend(_ visit: Visit) async throws -> Answer {
-        guard let sum = Money(try await visit.form()["lend"] ?? ""), sum >= .zero, sum <= OfflineRules.most else {
-            throw FieldErrors(["lend": visit.tr("A sum from 0 to %@.", visit.format.money(OfflineRules.most))])
+        guard let sum = Money(try await visit.form()["lend"] ?? ""), sum >= .zero, sum <= OfflineRules.maximumLend else {
+            throw FieldErrors(["lend": visit.tr("A sum from 0 to %@.", visit.format.money(OfflineRules.maximumLend))])
         }
         try await database.transaction { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }

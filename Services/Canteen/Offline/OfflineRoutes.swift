@@ -26,7 +26,7 @@ struct OfflineSales {
     struct Request: Decodable, Sendable {
         struct Sold: Decodable, Sendable {
             let saleID: UUID
-            /// The till's own count.
+            /// The sale's number in the till's own sequence.
             let sequence: Int64?
             let till: UUID?
             let person: UUID
@@ -42,7 +42,7 @@ struct OfflineSales {
     struct Result: Encodable, Sendable {
         struct Settled: Encodable, Sendable {
             let saleID: UUID
-            /// Whether it is ours now; else the till sends it again.
+            /// Whether Canteen has stored the sale; else the till sends it again.
             let isKept: Bool
             /// Why it can never be taken: somebody has to see to it.
             let wrong: String?
@@ -51,8 +51,8 @@ struct OfflineSales {
         let sales: [Settled]
     }
 
-    /// More in one request is a mistake; the page sends fewer.
-    static let most = 200
+    /// How many sales one request may bring; the cashier's page sends fewer.
+    static let maximumSales = 200
 
     let database: Database
     let outbox: Outbox
@@ -67,7 +67,7 @@ struct OfflineSales {
 
     func settle(_ visit: Visit) async throws -> Answer {
         let sent = try visit.json(Request.self).sales
-        guard sent.count <= Self.most else { throw Problem(.contentTooLarge, "Too many sales at once") }
+        guard sent.count <= Self.maximumSales else { throw Problem(.contentTooLarge, "Too many sales at once") }
         let (school, till, tills) = try await database.read { tx in
             let (school, till) = try Self.place(visit, in: tx)
             return (school, till, try Till.everyone(of: school.id, in: tx))
@@ -92,7 +92,7 @@ struct OfflineSales {
         return .json(Result(sales: results))
     }
 
-    /// The part of the page that a browser keeps and runs without us.
+    /// The part of the page that a browser stores and runs offline.
     static func worker() throws -> Data {
         try Data(contentsOf: CanteenService.bundle.bundleURL.appendingPathComponent("Views/till/worker.js"))
     }

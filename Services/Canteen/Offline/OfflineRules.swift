@@ -2,13 +2,13 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a school allows while nobody can be asked for money: nothing more than there is, or a lunch on trust.
+/// What a till may sell without the network: up to the child's balance, or a set sum beyond it.
 struct OfflineRules: Sendable, Equatable {
     /// By how much a child may buy more than there is on his account.
     var lend = Money.zero
 
-    /// More than this is no lunch.
-    static let most = Money(kopecks: 100_000)
+    /// The highest `lend` that a school may set.
+    static let maximumLend = Money(kopecks: 100_000)
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> OfflineRules {
         try transaction.first("select lend_kopecks from offline_rules where school_id = \(school)", as: Money.self).map {

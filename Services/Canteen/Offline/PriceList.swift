@@ -5,7 +5,8 @@ import Postgres
 
 /// A day's goods and prices as a till was given them, to sell by when the network is gone.
 ///
-/// It is named after what it says and kept, so that a sale is settled at the price that the child was told, whatever has changed since.
+/// It is stored under an id derived from its contents, so that a sale is settled at the price that the child was told, whatever has
+/// changed since.
 struct PriceList: Sendable, Equatable {
     struct Item: Codable, Sendable, Equatable {
         let item: UUID

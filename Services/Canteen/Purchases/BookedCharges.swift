@@ -4,9 +4,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// The charges of a day of which the books say another thing than Ledger told when it answered the sale.
+/// Finds the charges of a day that stand in Ledger's books otherwise than in its answers to the sales.
 enum BookedCharges {
-    /// Told twice or in another order it is the same. Only a movement that Ledger has lost and made again gets a later day.
+    /// Stores booked movements; repeats and their order do not matter. Only a movement that Ledger has lost and made again gets a later day.
     static func remember(_ heard: [Received<ChargesBooked>], in transaction: borrowing Transaction) throws {
         let lines = heard.map(\.event).flatMap { list in list.charges.map { (list, $0) } }
         guard !lines.isEmpty else { return }
@@ -23,7 +23,7 @@ enum BookedCharges {
             """)
     }
 
-    /// Empty until Ledger has named every charge that is in its sum: half a list would accuse the rest.
+    /// Empty until Ledger has named every charge that is in its sum: with half a list the other charges would look unbooked.
     static func differences(
         _ school: UUID, on day: Day, in zone: SchoolZone, _ transaction: borrowing Transaction
     ) throws -> [DayReport.Difference] {
@@ -89,7 +89,7 @@ enum BookedCharges {
         }
     }
 
-    /// - Returns: up to when the sum was made; nil while what was named comes to another.
+    /// - Returns: up to when the sum was made; nil while the listed charges do not add up to it.
     private static func untilWhenAllAreNamed(_ school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Date? {
         try transaction.first(
             """

@@ -89,12 +89,12 @@ extension Complaint.About {
 
 /// A family complains of a purchase.
 struct Complain {
-    static let longest = 500
+    static let maximumLength = 500
 
     enum Refused: Error, Equatable {
         /// Of this child there is no such purchase.
         case noSale
-        /// Somebody looks into it already.
+        /// An earlier complaint about this purchase is not answered yet.
         case waits
     }
 

@@ -11,13 +11,14 @@ struct ComplaintForm {
     struct Fields: Inputs {
         let about = Input.choice("about", .tr("What is wrong"), of: Complaint.About.allCases) { .tr($0.title) }
         let words = Input.text(
-            "words", .tr("In your words"), maximumLength: Complain.longest, hint: .tr("The canteen answers here, and you are told of it.")
+            "words", .tr("In your words"), maximumLength: Complain.maximumLength,
+            hint: .tr("The canteen answers here, and you are told of it.")
         ).or("")
     }
 
     struct AnswerFields: Inputs {
         /// Empty only where the complaint is taken and not answered yet.
-        let text = Input.text("answer", .tr("Answer to the family"), maximumLength: Complain.longest).or("")
+        let text = Input.text("answer", .tr("Answer to the family"), maximumLength: Complain.maximumLength).or("")
         let state = Input.choice("state", of: [Complaint.State.taken]).optional
     }
 

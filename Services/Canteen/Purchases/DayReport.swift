@@ -7,7 +7,7 @@ import Postgres
 
 /// What a school's tills and classes sold on a day beside what Ledger charged for it, and everything in which the two differ.
 struct DayReport: Sendable, Equatable {
-    /// A till; nil: eaten with the class.
+    /// A till's name; nil for meals eaten with the class.
     typealias Place = String?
 
     struct OfPlace: Sendable, Equatable {
@@ -45,13 +45,13 @@ struct DayReport: Sendable, Equatable {
         }
 
         let kind: Kind
-        /// Nil where no till knows, as with its moment and sum.
+        /// Nil for a charge without a sale; `soldAt` and `sold` are nil then too.
         let sale: UUID?
         let person: UUID
         let place: Place
         let soldAt: Date?
         let sold: Money?
-        /// Nil where nothing is.
+        /// Nil where nothing was charged.
         let charged: Money?
     }
 
@@ -141,7 +141,7 @@ struct DayReport: Sendable, Equatable {
         }.sorted { $0.till < $1.till }
     }
 
-    /// What the books say of a sale that waits for its answer is the answer; of one that is being taken back they may know more already.
+    /// Merges both lists: a booked difference replaces «not answered», and is left out for a sale that is being taken back.
     private static func joined(_ told: [Difference], _ booked: [Difference]) -> [Difference] {
         let answered = Set(booked.compactMap(\.sale))
         let onTheirWay = Set(told.filter { $0.kind == .takenBack }.compactMap(\.sale))
@@ -149,7 +149,7 @@ struct DayReport: Sendable, Equatable {
         return told.filter { $0.kind != .notAnswered || !isOf(answered, $0) } + booked.filter { !isOf(onTheirWay, $0) }
     }
 
-    /// Where a count jumps far, somebody has begun another one: that is nothing lost.
+    /// The gaps in a till's numbers. A step of more than ten is taken for a new sequence, not for lost sales.
     static func missing(among numbers: [Int64]) -> [Int64] {
         let sorted = Set(numbers).sorted()
         return zip(sorted, sorted.dropFirst()).flatMap { before, after -> [Int64] in

@@ -35,9 +35,9 @@ struct PurchasePage: Page {
 }
 
 extension PurchasePage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("sale"))
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), ComplaintForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), ComplaintForm.inputs)
         let read = try await database.read { tx -> Reading? in try Reading(id, of: child, visit, in: tx) }
         guard let read else { throw Problem.notFound }
         title = visit.tr("Purchase")
@@ -66,7 +66,7 @@ extension PurchasePage {
         let child: ChildRecord
         let sale: Sale
         let complaints: [Complaint]
-        /// The pupil reads what he bought; what is wrong with it his parents tell.
+        /// A pupil may read the purchase, but only his parents may complain of it.
         let mayComplain: Bool
         /// What was paid, for those who may ask it back.
         let charge: UUID?

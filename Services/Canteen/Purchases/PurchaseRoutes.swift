@@ -18,12 +18,12 @@ extension CanteenRoutes {
         book.page("/canteen/children/{child}/purchases/{sale}", .seePurchases, about: child) { try await PurchasePage(for: $0, database) }
         book.form(
             "/canteen/children/{child}/purchases/{sale}", .complainOfPurchases, about: child, inputs: ComplaintForm.inputs,
-            again: { try await PurchasePage(for: $0, database, wrong: $1) }
+            again: { try await PurchasePage(for: $0, database, errors: $1) }
         ) { try await form.complain($0) }
         book.page("/canteen/complaints", .editMenu, about: .anySchool) { try await ComplaintsPage(for: $0, database) }
         book.form(
             "/canteen/complaints/{complaint}", .editMenu, about: .anySchool, inputs: ComplaintForm.answer,
-            again: { try await ComplaintsPage(for: $0, database, wrong: $1) }
+            again: { try await ComplaintsPage(for: $0, database, errors: $1) }
         ) { try await form.answer($0) }
         book.page("/canteen/sales/differences", .seePurchases, about: .anySchool) { try await DifferencesPage(for: $0, database) }
         book.post("/canteen/sales/differences/{sale}/checked", .topUpAtDesk, about: .anySchool) {

@@ -5,7 +5,7 @@ import Postgres
 
 /// What decides which of a menu's rations somebody eats.
 struct Eater: Sendable, Hashable {
-    /// What was said of the child, then of his subsidy, then of his class.
+    /// The rations chosen for the child, for his subsidy and for his class, in this order of precedence.
     var rations: [String] = []
     var shift: String?
     var grade: Int?
@@ -18,7 +18,7 @@ struct Eater: Sendable, Hashable {
         return own.filter { $0.meal.shift == shift }.inOrderOfDay
     }
 
-    /// What was said, where the menu has it; else the ration that is named after his grade; else one that is for everybody.
+    /// The first chosen ration that the menu has; else the ration that is named after his grade; else one that is for everybody.
     private func ration(among names: [String]) -> String? {
         if let said = rations.first(where: names.contains) { return said }
         let known = names.map { (name: $0, meaning: RationName.of($0)) }.filter { !$0.meaning.isForFew }

@@ -31,7 +31,7 @@ enum KnownSubsidy {
     }
 }
 
-/// What a school's children have, and which ration was chosen for it.
+/// A kind of subsidy that a school's children have, and the ration that was chosen for it.
 struct SubsidyRation: Sendable, Equatable {
     let title: String
     let ration: String?

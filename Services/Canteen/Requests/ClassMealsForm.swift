@@ -38,7 +38,7 @@ struct ClassMealsForm {
             let places = try Places(of: Directory.pupils(of: schoolClass, in: tx), school: record.schoolID, on: day, in: tx)
             let choices = places.all.compactMap { place -> OrderMeals.Choice? in
                 // What the family has said is the family's.
-                guard place.wish.family == nil else { return nil }
+                guard place.order.family == nil else { return nil }
                 if let everybody {
                     return place.meal == everybody && !place.isOrdered
                         ? .init(child: place.child.id, meal: place.meal, isWanted: true) : nil

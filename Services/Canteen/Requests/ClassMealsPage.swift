@@ -16,9 +16,9 @@ struct ClassMealsPage: Page {
     }
 
     struct Cell: Encodable, Sendable, Equatable {
-        /// What the box sends.
+        /// The checkbox's value.
         let value: String
-        /// For those who hear the page: «Белова Маша: Обед».
+        /// For screen readers: «Белова Маша: Обед».
         let words: String
         let isOrdered: Bool
         /// Whether the class's teacher decides about it now.
@@ -65,9 +65,9 @@ extension ClassMealsPage {
 
     static let query = Query()
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let schoolClass = try visit.uuid("class")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let asked = form.reader?[Self.query.day] ?? visit.query(Self.query.day)
         let read = try await database.read { tx in try Reading(schoolClass, asked, visit, in: tx) }
         let places = read.places
@@ -94,9 +94,9 @@ extension ClassMealsPage {
                     let place = own.first { $0.meal == meal }
                     return Cell(
                         value: value, words: "\(name): \(visit.tr(meal.title))", isOrdered: place?.isOrdered ?? false,
-                        isOpen: isOpen && place != nil && place?.wish.family == nil && place?.absence?.isInTime != true,
+                        isOpen: isOpen && place != nil && place?.order.family == nil && place?.absence?.isInTime != true,
                         isServed: place != nil,
-                        reason: place?.wish.family.map { $0 ? visit.tr("ordered by the family") : visit.tr("the family: does not eat") })
+                        reason: place?.order.family.map { $0 ? visit.tr("ordered by the family") : visit.tr("the family: does not eat") })
                 })
         }
         isEmpty = places.all.isEmpty
@@ -110,7 +110,7 @@ extension ClassMealsPage {
         saved = visit.query(Self.query.savedForAll).map {
             $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
         }
-        alarm = wrong.line
+        alarm = errors.line
     }
 
     private static func notes(_ places: [Place], _ visit: Visit) -> [Tag] {

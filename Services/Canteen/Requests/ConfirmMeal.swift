@@ -8,7 +8,7 @@ import Postgres
 /// At the meal the tutor says who of the class ate, and each of them is charged by himself (CA-07, AC-13, D-02).
 ///
 /// A child has one sale for one meal of a day, whose identifier follows from the three: whoever confirms again, from whichever page or
-/// copy, finds it there and charges nobody twice. Nobody waits at a till, so the charge has no end of its life: it is posted or declined
+/// copy, finds it there and charges nobody twice. Nobody waits at a till, so the charge never expires: it is posted or declined
 /// when Ledger hears of it. Whoever could not pay is tried again when the tutor asks for it, by a new attempt of the same sale.
 ///
 /// Whoever has not eaten pays nothing, unless the school's rule is that what was cooked for him is paid.
@@ -19,7 +19,7 @@ struct ConfirmMeal {
     }
 
     /// For how many days a meal can still be confirmed.
-    static let longest = 7
+    static let daysToConfirm = 7
 
     let schoolClass: UUID
     let day: Day
@@ -37,7 +37,7 @@ struct ConfirmMeal {
     func run(in transaction: borrowing Transaction, outbox: Outbox, at now: Date) throws -> Int {
         guard let record = try Directory.schoolClass(schoolClass, in: transaction) else { return 0 }
         let today = try Directory.zone(of: record.schoolID, in: transaction).day(of: now)
-        guard day <= today, day > today - Self.longest else { throw Refused.notNow }
+        guard day <= today, day > today - Self.daysToConfirm else { throw Refused.notNow }
         let places = try Places(
             of: Directory.pupils(of: schoolClass, in: transaction), school: record.schoolID, on: day, in: transaction)
         let rules = try OrderRules.of(record.schoolID, in: transaction)
@@ -85,7 +85,7 @@ struct ConfirmMeal {
         }
     }
 
-    /// What stands in the books, which are Russian.
+    /// The charge's description in the statement, always in Russian.
     private func title(of child: UUID) -> String {
         let title = SellGoods.russianTitle(meal)
         return eaten.contains(child) || again.contains(child) ? title : "\(title), не отменён вовремя"

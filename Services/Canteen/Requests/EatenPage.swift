@@ -46,9 +46,9 @@ struct EatenPage: Page {
 }
 
 extension EatenPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let schoolClass = try visit.uuid("class")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), EatenForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), EatenForm.inputs)
         let sent = form.reader ?? visit.queryReader
         let day = sent[inputs.day] ?? visit.today
         let (record, places, rules) = try await database.read { tx -> (ClassRecord, Places, OrderRules) in
@@ -95,7 +95,7 @@ extension EatenPage {
         hasRefused = refused > 0
         hasOpen = rows.contains { $0.row.isOpen }
         isUneatenPaid = rules.isUneatenPaid
-        alarm = wrong.line
+        alarm = errors.line
     }
 }
 

@@ -16,8 +16,8 @@ struct EatersOfToday: Encodable, Sendable {
     let meals: [Meal]
     let address: String
 
-    /// More names than this say less than their number.
-    private static let most = 8
+    /// When more children than this do not eat, their names are left out.
+    private static let maximumNames = 8
 
     static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
@@ -31,7 +31,7 @@ struct EatersOfToday: Encodable, Sendable {
                 let others = own.filter { !$0.isExpected }.map { $0.child.name?.listed ?? $0.child.pupilCode }
                 return Meal(
                     title: visit.tr(meal.title), eaters: visit.tr("%@ of %@", own.count - others.count, own.count),
-                    others: others.isEmpty || others.count > most ? nil : others.joined(separator: ", "))
+                    others: others.isEmpty || others.count > maximumNames ? nil : others.joined(separator: ", "))
             }, address: Routes.address("/canteen/classes/{class}/meals", schoolClass))
         let text = today.meals.isEmpty ? nil : pages.render(today, template: "requests/eaters", language: visit.language)
         return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")

@@ -21,7 +21,7 @@ struct OrderButton: Encodable, Sendable, Equatable {
         action = Routes.address("/canteen/children/{child}/orders", place.child.id)
         self.day = day.iso
         meal = place.meal.rawValue
-        let isOrder = !place.wish.isWanted
+        let isOrder = !place.order.isWanted
         wanted = isOrder ? "yes" : "no"
         title = isOrder ? visit.tr("Order") : visit.tr("Cancel this day")
         standing = isOrder ? visit.tr("Every day") : visit.tr("Cancel for good")

@@ -17,7 +17,7 @@ extension Place {
         case .undone, nil: break
         }
         let isCancelled = hidesAbsence && absence?.isInTime == true
-        guard wish.isWanted, !isCancelled else { return day < visit.today ? nil : visit.tr("Not ordered.") }
+        guard order.isWanted, !isCancelled else { return day < visit.today ? nil : visit.tr("Not ordered.") }
         switch hidesAbsence ? nil : absence?.isInTime {
         case true?:
             return visit.tr("Cancelled, because the child does not come: %@ stay on the account.", visit.format.money(served.meal.price))
@@ -26,7 +26,7 @@ extension Place {
             return late + " "
                 + (rules?.isUneatenPaid == true ? visit.tr("The meal must be paid.") : visit.tr("Who does not eat pays nothing."))
         case nil:
-            return day < visit.today ? nil : wish.family == true ? visit.tr("Ordered by the family.") : visit.tr("Ordered with the class.")
+            return day < visit.today ? nil : order.family == true ? visit.tr("Ordered by the family.") : visit.tr("Ordered with the class.")
         }
     }
 }

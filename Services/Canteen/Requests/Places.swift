@@ -15,7 +15,7 @@ struct Place: Sendable {
 
     let child: ChildRecord
     let served: MenuOfDay.Served
-    let wish: Wishes.Of
+    let order: MealOrder
     let absence: Absence?
     let diets: [Diet]
     let bill: Bill?
@@ -24,8 +24,8 @@ struct Place: Sendable {
 
     var meal: MealKind { served.meal.kind }
     /// The kitchen cooks for him; also for one whose absence it heard of too late.
-    var isOrdered: Bool { wish.isWanted && absence?.isInTime != true }
-    /// He sits at the table, as far as is known.
+    var isOrdered: Bool { order.isWanted && absence?.isInTime != true }
+    /// The meal is ordered and the child is not known to be away for the day.
     var isExpected: Bool { isOrdered && absence?.isInTime == nil }
 }
 
@@ -54,7 +54,7 @@ struct Places: Sendable {
     ) throws {
         self.day = day
         let ids = children.map(\.id)
-        let wishes = try Wishes(of: ids, school: school, on: day, in: transaction)
+        let orders = try MealOrders(of: ids, school: school, on: day, in: transaction)
         let absences = try Absence.of(ids, on: day, in: transaction)
         let diets = try Diet.of(ids, on: day, in: transaction)
         let bills = try transaction.records(
@@ -84,7 +84,7 @@ struct Places: Sendable {
             all += own.map { one in
                 let bill = billOf[child.id]?.first { $0.meal == one.meal.kind.rawValue }?.bill
                 return Place(
-                    child: child, served: one, wish: wishes[child.id, one.meal.kind], absence: absences[child.id],
+                    child: child, served: one, order: orders[child.id, one.meal.kind], absence: absences[child.id],
                     diets: diets[child.id] ?? [],
                     bill: bill, canPay: free[child.id].map { $0 >= one.meal.price })
             }

@@ -144,8 +144,8 @@ extension Portions {
 }
 
 extension PortionsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), OrderRulesForm.inputs)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), OrderRulesForm.inputs)
         let (day, neighbours, rules, portions) = try await database.read { tx -> (Day, (before: Day?, after: Day?), OrderRules, Portions) in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let today = school.zone.day(of: visit.now)

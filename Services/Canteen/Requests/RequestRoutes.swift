@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 extension CanteenRoutes {
-    /// From the class's request to the tray.
+    /// Routes for ordering meals, counting portions and confirming who ate.
     func requests(in book: inout RouteBook) {
         let (database, pages) = (database, pages)
         let orders = ClassMealsForm(database: database)
@@ -25,7 +25,7 @@ extension CanteenRoutes {
         }
         book.form(
             "/canteen/classes/{class}/meals", .requestClassMeals, about: ofClass, inputs: ClassMealsForm.inputs,
-            again: { try await ClassMealsPage(for: $0, database, wrong: $1) }
+            again: { try await ClassMealsPage(for: $0, database, errors: $1) }
         ) { try await orders.order($0) }
         book.get("/canteen/classes/{class}/today", .requestClassMeals, about: ofClass) {
             try await EatersOfToday.answer($0, database, pages)
@@ -35,7 +35,7 @@ extension CanteenRoutes {
         }
         book.form(
             "/canteen/classes/{class}/eaten", .confirmClassMeals, about: ofClass, inputs: EatenForm.inputs,
-            again: { try await EatenPage(for: $0, database, wrong: $1) }
+            again: { try await EatenPage(for: $0, database, errors: $1) }
         ) { try await eaten.confirm($0) }
         book.page("/canteen/kitchen/portions", .editMenu, about: .anySchool, inputs: CanteenInputs.day.and(Input.saved)) {
             try await PortionsPage(for: $0, database)
@@ -45,7 +45,7 @@ extension CanteenRoutes {
         }
         book.form(
             "/canteen/kitchen/orders", .editMenu, about: .anySchool, inputs: OrderRulesForm.inputs,
-            again: { try await PortionsPage(for: $0, database, wrong: $1) }
+            again: { try await PortionsPage(for: $0, database, errors: $1) }
         ) { try await rules.save($0) }
     }
 }

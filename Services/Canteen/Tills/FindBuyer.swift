@@ -7,13 +7,13 @@ import Postgres
 enum FindBuyer {
     enum Found: Sendable {
         case one(ChildRecord)
-        /// Whom of them, the cashier asks.
+        /// Several pupils match; the cashier chooses one.
         case several([ChildRecord])
         case nobody
     }
 
-    /// More than this nobody reads while a queue waits.
-    static let most = 12
+    /// How many matching pupils the cashier is shown.
+    static let maximumMatches = 12
 
     static func find(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
         if let number = try? CardNumber(text), let person = try KnownCard.holder(of: number, in: transaction),
@@ -33,7 +33,7 @@ enum FindBuyer {
         switch found.count {
         case 0: return .nobody
         case 1: return .one(found[0])
-        default: return .several(Array(found.prefix(most)))
+        default: return .several(Array(found.prefix(maximumMatches)))
         }
     }
 

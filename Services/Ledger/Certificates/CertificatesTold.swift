@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 
 extension Transaction {
-    /// Children's certificates as everyone else hears of them: the newest of each.
+    /// The event for the newest certificate of each child.
     ///
     /// The moment at which one was written is its version: whoever writes it again, writes a later one.
     func certificatesTold(_ children: [UUID]) throws -> [CertificateChanged] {
@@ -33,7 +33,7 @@ extension Transaction {
                 """, as: UUID.self))
     }
 
-    /// Says what became of some children's certificates.
+    /// Publishes the state of some children's certificates.
     func tellCertificates(of children: [UUID], _ outbox: Outbox) throws {
         let told = try certificatesTold(children)
         if !told.isEmpty { try outbox.publish(told, in: self) }

@@ -7,7 +7,7 @@ struct Regulation: Sendable, Equatable {
     var excerpt = ""
     var contact = ""
 
-    static let longest = 10_000
+    static let maximumLength = 10_000
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> Regulation {
         try transaction.record(

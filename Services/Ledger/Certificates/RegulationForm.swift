@@ -8,11 +8,11 @@ import Web
 struct RegulationForm {
     struct Fields: Inputs {
         let excerpt = Input.text(
-            "excerpt", .tr("Excerpt of the municipal Regulation"), maximumLength: Regulation.longest,
+            "excerpt", .tr("Excerpt of the municipal Regulation"), maximumLength: Regulation.maximumLength,
             hint: .tr("Families read it behind the question mark beside what a certificate can pay.")
         ).or("")
         let contact = Input.text(
-            "contact", .tr("Whom families ask about certificates"), maximumLength: Regulation.longest,
+            "contact", .tr("Whom families ask about certificates"), maximumLength: Regulation.maximumLength,
             hint: .tr("The organisation that keeps their register, or the authorised body: name, telephone, hours.")
         ).or("")
     }

@@ -16,9 +16,9 @@ struct RegulationPage: Page {
 }
 
 extension RegulationPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), RegulationForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), RegulationForm.inputs)
         let (regulation, name) = try await database.read { tx in
             (try Regulation.of(school, in: tx), try Directory.school(school, in: tx)?.name ?? "")
         }

@@ -11,7 +11,7 @@ struct ReportCharges {
         [.each(ChargesQueried.self) { query, tx, outbox in try outbox.publish(ReportCharges(query: query.event).run(in: tx), in: tx) }])
 
     let query: ChargesQueried
-    /// So many charges that the query does not name end a report, at the beginning of a second.
+    /// A report holds about this many charges that the query does not name; its period is cut at a whole second.
     var maximumUnnamed = 1000
 
     func run(in transaction: borrowing Transaction) throws -> ChargesReported {

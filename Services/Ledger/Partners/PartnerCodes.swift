@@ -6,18 +6,18 @@ enum PartnerCodes {
     static let names = PartnerRefusal.allCases.map(\.rawValue) + [repeated]
 
     /// Reads `NAME=NUMBER` as an operator types it.
-    /// - Throws: ``Wrong`` with the first that is none.
-    static func read(_ typed: [String]) throws(Wrong) -> [String: Int] {
+    /// - Throws: ``InvalidCode`` with the first entry that cannot be read.
+    static func read(_ typed: [String]) throws(InvalidCode) -> [String: Int] {
         var codes: [String: Int] = [:]
         for code in typed {
             let parts = code.split(separator: "=").map(String.init)
-            guard parts.count == 2, names.contains(parts[0]), let number = Int(parts[1]), number != 0 else { throw Wrong(text: code) }
+            guard parts.count == 2, names.contains(parts[0]), let number = Int(parts[1]), number != 0 else { throw InvalidCode(text: code) }
             codes[parts[0]] = number
         }
         return codes
     }
 
-    struct Wrong: Error { let text: String }
+    struct InvalidCode: Error { let text: String }
 }
 
 extension Partner {

@@ -6,10 +6,10 @@ import Messaging
 import Postgres
 import Service
 
-/// Names each charge behind the sums of ``TellBookedDays``, some hundred in a message: who finds another sum can say which charge it is.
+/// Publishes the charges behind the sums of ``TellBookedDays``, so that a consumer with another sum can find the charge that differs.
 struct ListBookedCharges: RepeatedWork {
     static let name = "booked charges"
-    /// As many as one message names.
+    /// How many movements one message holds.
     static let page = 200
 
     let database: Database
@@ -23,9 +23,9 @@ struct ListBookedCharges: RepeatedWork {
         return count
     }
 
-    /// Names the next movements of a day that has some left.
+    /// Publishes the next movements of a day that has some left.
     ///
-    /// - Returns: how many; nil when everything that was summed up has been named.
+    /// - Returns: how many; nil when everything that was summed up has been published.
     func nameNext(_ page: Int = Self.page) async throws -> Int? {
         let outbox = outbox
         return try await database.transaction { tx -> Int? in
@@ -80,7 +80,7 @@ struct ListBookedCharges: RepeatedWork {
     }
 }
 
-/// A day whose sum has been told, and how far its movements have been named.
+/// A day whose sum has been published, and how far its movements have been.
 private struct DayToList {
     let id: UUID
     let school: UUID

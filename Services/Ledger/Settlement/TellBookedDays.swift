@@ -20,7 +20,7 @@ struct TellBookedDays: RepeatedWork {
 
     func round() async throws -> Int { try await tell(at: Date()) }
 
-    /// - Returns: of how many days something new was said.
+    /// - Returns: for how many days a new sum was published.
     func tell(at now: Date) async throws -> Int {
         let outbox = outbox
         return try await database.transaction { tx in

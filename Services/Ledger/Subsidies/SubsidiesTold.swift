@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 
 extension Transaction {
-    /// Subsidies as everyone else hears of them: granted, then perhaps ended before their term.
+    /// The events for these subsidies: version 1 when granted, version 2 when ended before their term.
     func subsidiesTold(_ ids: [UUID]) throws -> [SubsidyChanged] {
         try records(
             """

@@ -2,31 +2,32 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who speaks about a child's meals.
+/// Who orders or cancels a child's meals.
 enum OrderSide: String, Sendable, CaseIterable {
     /// The class's request, by its teacher (CA-06).
     case schoolClass = "class"
-    /// His parents, or he himself. Their word goes before the class's: it is their money.
+    /// His parents, or he himself. Their order overrides the class's: it is their money.
     case family
 }
 
-/// What was said about the meals of some children on a day.
-struct Wishes: Sendable, Equatable {
-    struct Of: Sendable, Equatable {
-        var schoolClass: Bool?
-        var family: Bool?
+/// Whether a child's class and his family have ordered one meal; nil for a side that has said nothing.
+struct MealOrder: Sendable, Equatable {
+    var schoolClass: Bool?
+    var family: Bool?
 
-        var isWanted: Bool { family ?? schoolClass ?? false }
-    }
+    var isWanted: Bool { family ?? schoolClass ?? false }
+}
 
+/// The meal orders of some children on a day.
+struct MealOrders: Sendable, Equatable {
     private struct Key: Hashable {
         let child: UUID
         let meal: MealKind
     }
 
-    private let said: [Key: Of]
+    private let said: [Key: MealOrder]
 
-    subscript(child: UUID, meal: MealKind) -> Of { said[Key(child: child, meal: meal)] ?? Of() }
+    subscript(child: UUID, meal: MealKind) -> MealOrder { said[Key(child: child, meal: meal)] ?? MealOrder() }
 
     init(of children: [UUID], school: UUID, on day: Day, in transaction: borrowing Transaction) throws {
         let rows = try transaction.rows(
@@ -36,13 +37,13 @@ struct Wishes: Sendable, Equatable {
                 and (from_on = \(day) or is_standing and from_on < \(day))
             order by person_id, meal, side, is_standing, from_on desc
             """, as: UUID.self, String.self, String.self, Bool.self)
-        var said: [Key: Of] = [:]
+        var said: [Key: MealOrder] = [:]
         for (child, meal, side, isWanted) in rows {
             guard let meal = MealKind(rawValue: meal), let side = OrderSide(rawValue: side) else { continue }
             let key = Key(child: child, meal: meal)
             switch side {
-            case .schoolClass: said[key, default: Of()].schoolClass = isWanted
-            case .family: said[key, default: Of()].family = isWanted
+            case .schoolClass: said[key, default: MealOrder()].schoolClass = isWanted
+            case .family: said[key, default: MealOrder()].family = isWanted
             }
         }
         self.said = said
