@@ -257,7 +257,7 @@ private final class Kept<Value: Sendable>: Sendable {
             let renewed = try await post("\(SessionToken.cookie)=\(old)")
             // 307: the browser repeats the form there, and it is repeated here afterwards.
             #expect(renewed.status == .temporaryRedirect)
-            #expect(renewed.headers[.location] == "/identity/session/renewal?again=1&to=%2Ftest%2Fchildren%2F\(child.text.replacing("-", with: "%2D"))%2Fdiary%3Fday%3D1")
+            #expect(renewed.headers[.location] == "/identity/session/renewal?again=1&to=%2Ftest%2Fchildren%2F\(child.text)%2Fdiary%3Fday%3D1")
             let unknown = try await post(nil)
             #expect(unknown.status == .seeOther && unknown.headers[.location]?.hasPrefix("/identity/sign-in") == true)
         }
