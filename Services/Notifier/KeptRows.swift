@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Postgres
 
@@ -54,14 +55,32 @@ enum KeptRows {
         "select e.id from appeal_entry e join appeal a on a.id = e.appeal_id where a.written_by = \(reading.person) and \(reading.isOwn)"
     }
 
+    /// Decides without decoding the facts, so that the file holds a damaged notice too.
     private static func readable(_ notices: [UUID], _ reading: KeptReading, in tx: borrowing Transaction) throws -> [UUID] {
+        let stored = try tx.records("select id, child_id, kind, audience, topic from notice where id = any(\(notices)) and not ended") {
+            try StoredNotice(
+                id: $0["id"], childID: $0["child_id"], kind: Notice.Kind(rawValue: $0["kind"]),
+                audience: Notice.Audience(rawValue: $0["audience"]), topic: Topic(rawValue: $0["topic"]))
+        }
         var ids: [UUID] = []
-        for (child, own) in Dictionary(grouping: try Notice.these(notices, in: tx).filter { !$0.isEnded }, by: \.childID) {
+        for (child, own) in Dictionary(grouping: stored, by: \.childID) {
             // Staff borrow books too, and nobody has a grant about himself.
             let isAdultsOwn = child == reading.viewer.personID && !reading.viewer.isPupil
             let sharing = try Sharing(of: reading.viewer, for: child, on: reading.day, in: tx)
-            ids += own.filter { isAdultsOwn || sharing.shows($0) }.map(\.id)
+            for notice in own {
+                guard let kind = notice.kind, let audience = notice.audience, let topic = notice.topic else { continue }
+                if isAdultsOwn || sharing.shows(kind, audience: audience, topic: topic) { ids.append(notice.id) }
+            }
         }
         return ids
+    }
+
+    /// The columns that decide who may read a notice; a value that this version does not know is nil.
+    private struct StoredNotice {
+        let id: UUID
+        let childID: UUID
+        let kind: Notice.Kind?
+        let audience: Notice.Audience?
+        let topic: Topic?
     }
 }

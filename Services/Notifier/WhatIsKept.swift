@@ -65,8 +65,7 @@ enum WhatIsKept {
     /// Notices and days that earlier versions stored name a teacher by initials alone. Those cannot be tied to one person, and nothing
     /// shows them, so all go when anybody is forgotten.
     private static func forgetTeachersNames(in tx: borrowing Transaction) throws {
-        // In notices of other kinds `by` is a time.
-        try tx.execute("update notice set facts = facts - 'by' where kind in ('mark', 'remark', 'comment') and facts ? 'by'")
+        try tx.execute(StoredFacts.eraseTeachersNames)
         try tx.execute(
             """
             update class_day set lessons = (

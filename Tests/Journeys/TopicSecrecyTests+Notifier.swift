@@ -23,27 +23,30 @@ extension TopicSecrecyTests {
     private static func notices(_ walk: TopicWalk, at now: Date) -> [Notice] {
         let sum = Money(kopecks: 4_500)
         let goods = [SoldItem(name: "Купленное", quantity: 1, price: sum, parts: [])]
+        let bill = Notice.Bill(tillName: "", items: goods, amount: sum)
+        let missed = Notice.Attendance(subject: "Пропущенное", lessonNumber: 3, state: .absent, lessonTopic: "Пройденное")
         let all: [(Notice?, Notice.Facts)] = [
-            (WhenSomethingHappens.notice(of: MarkChanged.example, version: 1), Notice.Facts(subject: "Оценочное", value: "5")),
-            (WhenSomethingHappens.notice(of: CommentChanged.example, version: 1), Notice.Facts(text: "Похвальное")),
-            (WhenSomethingHappens.notice(of: LoanChanged.example, version: 1), Notice.Facts(text: "Читаемое")),
-            (WhenSomethingHappens.notice(of: RemarkChanged.example, version: 1), Notice.Facts(text: "Замеченное")),
-            (WhenSomethingHappens.notice(of: PassageRecorded.example, version: 1), Notice.Facts(place: "Проходное")),
-            (WhenSomethingHappens.notice(of: SaleCompleted.example, version: 1), Notice.Facts(amount: sum, items: goods)),
-            (WhenSomethingHappens.notice(of: ServiceCharged.example, version: 1), Notice.Facts(text: "Оплаченное", service: .charged)),
-            (WhenSomethingHappens.notice(of: RefundPosted.example, day: walk.today, version: 1), Notice.Facts(text: "Возвращённое")),
-            (NewsOfEnrolments.notice(of: EnrolmentChanged.example, version: 1), Notice.Facts(text: "Договорное")),
+            (WhenSomethingHappens.notice(of: MarkChanged.example, version: 1), .mark(Notice.Mark(subject: "Оценочное", value: "5"))),
+            (WhenSomethingHappens.notice(of: CommentChanged.example, version: 1), .comment(subject: nil, text: "Похвальное")),
+            (WhenSomethingHappens.notice(of: LoanChanged.example, version: 1), .loanReminder(.soon, title: "Читаемое", dueOn: walk.today)),
+            (WhenSomethingHappens.notice(of: RemarkChanged.example, version: 1), .remark(subject: nil, text: "Замеченное")),
+            (WhenSomethingHappens.notice(of: PassageRecorded.example, version: 1), .entered(place: "Проходное")),
+            (WhenSomethingHappens.notice(of: SaleCompleted.example, version: 1), .purchase(bill, kind: .personal, meal: nil)),
+            (WhenSomethingHappens.notice(of: ServiceCharged.example, version: 1), .service(.charged(amount: sum), title: "Оплаченное")),
             (
-                Notice(
-                    id: .v7(), childID: .v7(), schoolID: nil, day: walk.today, at: now, kind: .absence, audience: .family,
-                    topic: WhenSomethingHappens.notice(of: AttendanceChanged.example, version: 1).topic, facts: Notice.Facts(), version: 1),
-                Notice.Facts(subject: "Пропущенное", lessonNumber: 3, text: "Пройденное")
+                WhenSomethingHappens.notice(of: RefundPosted.example, day: walk.today, version: 1),
+                .refund(amount: sum, goods: "Возвращённое")
             ),
+            (
+                NewsOfEnrolments.notice(of: EnrolmentChanged.example, version: 1),
+                .enrolment(.enrolled, programme: "Договорное", objectionUntil: nil)
+            ),
+            (WhenSomethingHappens.notice(of: AttendanceChanged.example, version: 1), .attendance(missed)),
         ]
         return all.compactMap { like, facts in
             like.map {
                 Notice(
-                    id: .v7(), childID: walk.world.child, schoolID: walk.world.school, day: walk.today, at: now, kind: $0.kind,
+                    id: .v7(), childID: walk.world.child, schoolID: walk.world.school, day: walk.today, at: now,
                     audience: $0.audience, topic: $0.topic, facts: facts, version: 1)
             }
         }

@@ -25,10 +25,9 @@ import Testing
 
     private func absence(_ version: Int64 = 1, id: UUID, at moment: Date, ended: Bool = false) -> Notice {
         Notice(
-            id: id, childID: school.masha, schoolID: school.school, day: SchoolZone.moscow.day(of: moment), at: moment, kind: .absence,
-            audience: .family,
-            topic: .attendance, facts: Notice.Facts(subject: "Алгебра", lessonNumber: 3, value: "unknown"), version: version, isEnded: ended
-        )
+            id: id, childID: school.masha, schoolID: school.school, day: SchoolZone.moscow.day(of: moment), at: moment, audience: .family,
+            topic: .attendance, facts: .attendance(Notice.Attendance(subject: "Алгебра", lessonNumber: 3, state: .absent)),
+            version: version, isEnded: ended)
     }
 
     private func tell(_ notices: [Notice], at moment: Date) async throws {
@@ -86,9 +85,9 @@ import Testing
         let day = SchoolZone.moscow.day(of: now)
         let late = SchoolZone.moscow.date(day, TimeOfDay(hour: 23, minute: 0) ?? .midnight)
         let mark = Notice(
-            id: .v7(), childID: school.masha, schoolID: school.school, day: day, at: late, kind: .lowBalance, audience: .guardians,
+            id: .v7(), childID: school.masha, schoolID: school.school, day: day, at: late, audience: .guardians,
             topic: .money,
-            facts: Notice.Facts(amount: Money(roubles: 20), below: Money(roubles: 500)), version: 1)
+            facts: .lowBalance(available: Money(roubles: 20), threshold: Money(roubles: 500)), version: 1)
         try await tell([mark], at: late)
         #expect(try await sender.send(at: late.addingTimeInterval(120)).letters == 0)
         let morning = SchoolZone.moscow.date(day + 1, TimeOfDay(hour: 7, minute: 0) ?? .midnight)

@@ -60,7 +60,9 @@ import Testing
         let steps: [(TransferState, Int64)] = [(.asked, 1), (.confirmed, 2), (.confirmed, 3), (.done, 4)]
         let orders = [[0, 1, 2, 3], [3, 2, 1, 0], [1, 0, 3, 2], [0, 0, 1, 1, 2, 3, 3], [2, 3, 0, 1, 2], [3, 0, 1]]
         for index in orders[seed] { try await hear(event(steps[index].0, version: steps[index].1)) }
-        let told = try await school.notices().filter { $0.kind == .transfer }.compactMap(\.facts.value)
+        let told = try await school.notices().compactMap { notice -> String? in
+            if case .transfer(let state, _, _) = notice.facts { state.rawValue } else { nil }
+        }
         #expect(told.sorted() == ["asked", "confirmed", "done"])
         let changed = try await school.database.rows("select count(*) from staff_notice where kind = 'comes'", as: Int.self)
         #expect(changed == [2])

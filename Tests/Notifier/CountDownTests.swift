@@ -109,8 +109,8 @@ import Web
 
     @Test("ID-30: whom a family let in to the diary reads nothing of contracts") func secondAdult() {
         let notice = Notice(
-            id: .v7(), childID: school.masha, schoolID: school.school, day: school.day, at: school.at(10), kind: .enrolment,
-            audience: .guardians, topic: .certificate, facts: Notice.Facts(value: EnrolmentState.enrolled.rawValue), version: 1)
+            id: .v7(), childID: school.masha, schoolID: school.school, day: school.day, at: school.at(10), audience: .guardians,
+            topic: .certificate, facts: .enrolment(.enrolled, programme: "Робототехника", objectionUntil: nil), version: 1)
         #expect(!Sharing(guardianWith: [.diary, .money]).shows(notice) && Sharing(guardianWith: [.certificate]).shows(notice))
     }
 }

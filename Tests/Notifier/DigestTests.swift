@@ -172,14 +172,16 @@ import Web
 
     @Test("NT-01: the letter of the week shows it day by day: marks, what was missed, and when he was there") func week() throws {
         let friday = try #require(Day("2026-11-20"))
-        func notice(_ kind: Notice.Kind, _ ago: Int, _ facts: Notice.Facts = .init(), ended: Bool = false) -> Notice {
+        func notice(_ facts: Notice.Facts, _ ago: Int, ended: Bool = false) -> Notice {
             Notice(
-                id: .v7(), childID: school.masha, schoolID: school.school, day: friday - ago, at: Date(), kind: kind, audience: .family,
+                id: .v7(), childID: school.masha, schoolID: school.school, day: friday - ago, at: Date(), audience: .family,
                 topic: .diary, facts: facts, version: 1, isEnded: ended)
         }
+        func mark(_ value: String) -> Notice.Facts { .mark(Notice.Mark(subject: "Алгебра", value: value)) }
+        let missed = Notice.Facts.attendance(Notice.Attendance(subject: "Алгебра", lessonNumber: 1, state: .absent))
         let told = [
-            notice(.mark, 7, .init(value: "1")), notice(.mark, 4, .init(value: "5")), notice(.mark, 4, .init(value: "2")),
-            notice(.mark, 3, .init(value: "3"), ended: true), notice(.absence, 2, .init(lessonNumber: 1)), notice(.entered, 0),
+            notice(mark("1"), 7), notice(mark("5"), 4), notice(mark("2"), 4), notice(mark("3"), 3, ended: true), notice(missed, 2),
+            notice(.entered(place: "Главный вход"), 0),
         ]
         let week = LetterWeek(told, until: friday, accent: .sea, language: .russian)
         // From Saturday to Friday, without the Sunday on which nothing was.

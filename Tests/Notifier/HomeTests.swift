@@ -87,8 +87,8 @@ import Web
                 Date(),
                 Notice(
                     id: .v7(), childID: school.masha, schoolID: school.school, day: SchoolZone.moscow.day(of: Date()), at: Date(),
-                    kind: .lowBalance, audience: .guardians, topic: .money,
-                    facts: Notice.Facts(amount: Money(roubles: 20), below: Money(roubles: 500)), version: 1)
+                    audience: .guardians, topic: .money,
+                    facts: .lowBalance(available: Money(roubles: 20), threshold: Money(roubles: 500)), version: 1)
             )
             return try await school.database.transaction { tx in
                 try Notice.tell([low], in: tx)

@@ -21,13 +21,15 @@ import Testing
             try await NotifierService.parts(database: school.database, settings: settings), batches: BatchDeletion(size: batch))
     }
 
+    private func mark(_ value: String) -> Notice.Facts { .mark(Notice.Mark(subject: "Алгебра", value: value)) }
+
     /// Notices that were written so many days ago and have not changed since.
-    private func write(_ kind: Notice.Kind, _ value: String, daysAgo days: Int, isEnded: Bool = false, count: Int = 1) async throws {
+    private func write(_ facts: Notice.Facts, daysAgo days: Int, isEnded: Bool = false, count: Int = 1) async throws {
         let time = daysAgo(days)
         let notices = (0..<count).map { _ in
             Notice(
-                id: .v7(), childID: school.masha, schoolID: school.school, day: SchoolZone.moscow.day(of: time), at: time, kind: kind,
-                audience: .family, topic: .diary, facts: .init(value: value), version: 1, isEnded: isEnded)
+                id: .v7(), childID: school.masha, schoolID: school.school, day: SchoolZone.moscow.day(of: time), at: time,
+                audience: .family, topic: .diary, facts: facts, version: 1, isEnded: isEnded)
         }
         try await school.database.transaction { tx in
             try Notice.tell(notices, in: tx)
@@ -61,7 +63,7 @@ import Testing
     }
 
     @Test("without a term nothing goes") func noTerm() async throws {
-        try await write(.mark, "5", daysAgo: 3000)
+        try await write(mark("5"), daysAgo: 3000)
         #expect(try await sweeper(days: nil).sweep(at: now) == 0)
     }
 
@@ -71,12 +73,12 @@ import Testing
     }
 
     @Test("old notices go, but not a book that is still out or a place that is still offered") func term() async throws {
-        try await write(.mark, "old", daysAgo: 62)
-        try await write(.mark, "recent", daysAgo: 60)
-        try await write(.loan, "lent", daysAgo: 100)
-        try await write(.loan, "returned", daysAgo: 100, isEnded: true)
-        try await write(.course, CourseState.offered.rawValue, daysAgo: 100)
-        try await write(.course, CourseState.admitted.rawValue, daysAgo: 100)
+        try await write(mark("old"), daysAgo: 62)
+        try await write(mark("recent"), daysAgo: 60)
+        try await write(.loanReminder(.overdue, title: "Муму", dueOn: school.day), daysAgo: 100)
+        try await write(.loanReminder(.soon, title: "Муму", dueOn: school.day), daysAgo: 100, isEnded: true)
+        try await write(.course(.offered, title: "Шахматы", answerBy: nil), daysAgo: 100)
+        try await write(.course(.admitted, title: "Шахматы", answerBy: nil), daysAgo: 100)
         try await school.database.execute(
             """
             insert into staff_notice (id, school_id, roles, child_id, transfer_id, kind, happened_at, changed_at)
@@ -84,7 +86,7 @@ import Testing
             from unnest(\([daysAgo(61), daysAgo(59)])) as at
             """)
         #expect(try await sweeper(days: 60).sweep(at: now) == 4)
-        #expect(try await values() == ["lent", "offered", "recent"])
+        #expect(try await values() == ["offered", "overdue", "recent"])
         #expect(try await school.database.rows("select count(*) from staff_notice where changed_at > \(daysAgo(60))", as: Int.self) == [1])
     }
 
@@ -107,7 +109,7 @@ import Testing
     }
 
     @Test("two copies share the work in small batches") func twoCopies() async throws {
-        try await write(.mark, "old", daysAgo: 100, count: 200)
+        try await write(mark("old"), daysAgo: 100, count: 200)
         let sweeper = try await sweeper(days: 60, batch: 30)
         async let first = sweeper.sweep(at: now)
         async let second = sweeper.sweep(at: now)

@@ -22,7 +22,7 @@ import Testing
         let orders: [[Int64]] = [[1, 2, 3], [3, 2, 1], [2, 3, 1], [3, 3, 3], [1, 3, 3, 2], [2, 1, 3, 1]]
         for version in orders[seed] { try await school.tell(school.mark("\(version + 2)", version: version, id: id)) }
         let notices = try await school.notices()
-        #expect(notices.count == 1 && notices[0].facts.value == "5")
+        #expect(notices.count == 1 && notices[0].mark?.value == "5")
     }
 
     @Test("what is said again fills the table and is news to nobody") func republished() async throws {

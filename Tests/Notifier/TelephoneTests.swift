@@ -150,13 +150,18 @@ extension PushServer {
             await sender.finish()
             var dice = SeededGenerator(seed: seed)
             let now = Date()
-            for kind in Notice.Kind.allCases.shuffled(using: &dice) {
-                let isForGuardians = kind == .remark || kind == .comment || dice.chance(50)
+            let secrets: [Notice.Facts] = [
+                .remark(subject: "Алгебра", text: "Тайна remark"), .comment(subject: "Алгебра", text: "Тайна comment"),
+            ]
+            let others = Notice.Kind.allCases.filter { $0 != .remark && $0 != .comment }.compactMap { kind in
+                StoredNoticeSample.all.first { $0.facts.kind == kind }?.facts
+            }
+            for facts in (secrets + others).shuffled(using: &dice) {
+                let isForGuardians = secrets.contains(facts) || dice.chance(50)
                 let audience: Notice.Audience = isForGuardians ? .guardians : .family
                 let notice = Notice(
                     id: dice.uuid(), childID: child.id, schoolID: school.schools[0], day: SchoolZone.moscow.day(of: now), at: now,
-                    kind: kind, audience: audience, topic: .diary,
-                    facts: Notice.Facts(subject: "Алгебра", text: "Тайна \(kind.rawValue)"), version: 1)
+                    audience: audience, topic: .diary, facts: facts, version: 1)
                 try await school.database.transaction { tx in
                     try Notice.tell([notice], in: tx)
                     try PlanAlerts.plan([notice], at: now, in: tx)

@@ -80,9 +80,8 @@ import Testing
             let noon = SchoolZone.moscow.date(today, TimeOfDay(hour: 12, minute: 0) ?? .midnight)
             let notices = children.enumerated().map { index, child in
                 Notice(
-                    id: .v7(), childID: child.id, schoolID: school.schools[index], day: today, at: noon, kind: .absence, audience: .family,
-                    topic: .attendance, facts: Notice.Facts(subject: "Предмет\(index)", lessonNumber: 3, value: "unknown"), version: 1,
-                    isEnded: false)
+                    id: .v7(), childID: child.id, schoolID: school.schools[index], day: today, at: noon, audience: .family,
+                    topic: .attendance, facts: missed("Предмет\(index)"), version: 1)
             }
             try await school.database.transaction { tx in
                 try Notice.tell(notices, in: tx)
@@ -172,13 +171,14 @@ import Testing
             let id = UUID.v7()
             for (index, child) in children.enumerated() {
                 let notice = Notice(
-                    id: id, childID: child.id, schoolID: school.schools[index], day: school.today, at: Date(), kind: .absence,
-                    audience: .family, topic: .attendance, facts: Notice.Facts(subject: "Предмет\(index)"), version: Int64(index + 1),
-                    isEnded: false)
+                    id: id, childID: child.id, schoolID: school.schools[index], day: school.today, at: Date(),
+                    audience: .family, topic: .attendance, facts: missed("Предмет\(index)"), version: Int64(index + 1))
                 try await school.database.transaction { try Notice.tell([notice], in: $0) }
             }
             let kept = try await school.database.read { try Notice.these([id], in: $0) }
-            #expect(kept.map(\.facts.subject) == ["Предмет0"])
+            #expect(kept.map(\.attendance?.subject) == ["Предмет0"])
         }
     }
 }
+
+private func missed(_ subject: String) -> Notice.Facts { .attendance(Notice.Attendance(subject: subject, lessonNumber: 3, state: .absent)) }

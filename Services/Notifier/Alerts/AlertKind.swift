@@ -23,7 +23,7 @@ enum AlertKind: String, Sendable, CaseIterable {
         case .lowBalance, .topUp, .service, .movement: self = .money
         case .loan: self = .books
         case .enrolment: self = .contracts
-        case .lesson, .transfer, .course: return nil
+        case .transfer, .course: return nil
         }
     }
 

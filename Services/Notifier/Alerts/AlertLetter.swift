@@ -28,7 +28,7 @@ struct AlertLetter: Sendable {
         func name(_ child: UUID) -> String { due.children[child]?.name?.given ?? "" }
         func line(_ notice: Notice) -> String {
             words.line(notice, isWoman: due.children[notice.childID]?.gender == .female, showsMoney: true)
-                + (notice.kind == .mark ? notice.facts.value.map { ": \($0)" } ?? "" : "")
+                + (notice.mark.map { ": \($0.value)" } ?? "")
         }
         kids = order.map { child in
             Kid(

@@ -96,7 +96,7 @@ struct DueAlerts: Sendable {
             let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)
         else { return false }
         // Who has paid in meanwhile needs no reminder.
-        if notice.kind == .lowBalance, let below = notice.facts.below, let balance = balances[notice.childID], balance >= below {
+        if case .lowBalance(_, let threshold) = notice.facts, let balance = balances[notice.childID], balance >= threshold {
             return false
         }
         return true

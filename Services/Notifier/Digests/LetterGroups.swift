@@ -10,24 +10,22 @@ struct LetterGroups {
     /// - Parameter changed: oldest first.
     init(_ changed: [Notice], in story: ChildDay, _ words: Words) {
         let maker = Maker(story: story, words: words)
-        let marks = changed.filter { $0.kind == .mark && !$0.isEnded && $0.facts.previous == nil }
-        let corrected = changed.filter { $0.isEnded || ($0.kind == .mark && $0.facts.previous != nil) }
+        let marks = changed.filter { $0.kind == .mark && !$0.isEnded && $0.mark?.previousValue == nil }
+        let corrected = changed.filter { $0.isEnded || $0.mark?.previousValue != nil }
         let others = changed.filter { !$0.isEnded && $0.kind != .mark }
         all = [
             (words.tr("Needs you"), others.filter(Self.needsParents).map(maker.line)), (words.tr("Marks"), maker.bySubject(marks)),
             (words.tr("Corrected"), corrected.map(maker.line)),
             (words.tr("Control works ahead"), story.works.map { maker.planned($0.lesson, on: $0.day) }),
             (words.tr("How the day went"), others.filter { !Self.needsParents($0) }.map(maker.line)),
-        ].filter { !$0.1.isEmpty }.map(LetterContent.Group.init)
+        ].filter { _, lines in !lines.isEmpty }.map(LetterContent.Group.init)
     }
 
     private static func needsParents(_ notice: Notice) -> Bool {
-        switch notice.kind {
-        case .remark, .refusal, .lowBalance, .loan: true
-        case .absence where notice.facts.saved != nil: false
-        case .absence: notice.facts.value != AttendanceState.excused.rawValue
-        case .service: notice.facts.service == .refused
-        case .enrolment: notice.facts.value == EnrolmentState.prolonged.rawValue
+        switch notice.facts {
+        case .remark, .refusal, .lowBalance, .loanReminder, .discrepancy: true
+        case .attendance(let attendance): attendance.state == .absent
+        case .service(.refused, _), .enrolment(.prolonged, _, _), .prolongationReminder: true
         default: false
         }
     }
@@ -39,11 +37,11 @@ private struct Maker {
 
     func line(_ notice: Notice) -> LetterContent.Line {
         let text = words.line(notice, isWoman: story.isWoman, showsMoney: true)
-        let money = notice.facts.amount.map { notice.kind == .topUp ? words.format.signed($0) : words.format.money(-$0) }
-        let value = notice.kind == .mark ? notice.facts.value ?? "" : notice.kind == .purchase || notice.kind == .topUp ? money ?? "" : ""
+        let money = notice.listedAmount.map { notice.kind == .topUp ? words.format.signed($0) : words.format.money(-$0) }
+        let value = notice.mark?.value ?? money ?? ""
         return LetterContent.Line(
             time: time(notice), line: notice.isEnded ? words.tr("Taken back: %@", text) : text, value: notice.isEnded ? "" : value,
-            note: notice.kind == .mark ? notice.facts.text : nil,
+            note: notice.mark?.comment,
             tone: notice.isEnded ? .plain : notice.kind == .mark ? tone(value) : notice.kind == .topUp ? .good : .plain)
     }
 
@@ -56,11 +54,11 @@ private struct Maker {
 
     /// One line for a subject: «Algebra, control work — 5, 4».
     func bySubject(_ marks: [Notice]) -> [LetterContent.Line] {
-        once(marks.map { $0.facts.subject ?? "" }).map { subject in
-            let own = marks.filter { ($0.facts.subject ?? "") == subject }
-            let works = once(own.compactMap(\.facts.work))
-            let values = own.compactMap(\.facts.value)
-            let comments = own.compactMap(\.facts.text)
+        once(marks.compactMap(\.mark?.subject)).map { subject in
+            let own = marks.filter { $0.mark?.subject == subject }
+            let works = once(own.compactMap(\.mark?.work))
+            let values = own.compactMap(\.mark?.value)
+            let comments = own.compactMap(\.mark?.comment)
             return LetterContent.Line(
                 time: Set(own.map(\.day)).count == 1 ? own.first.flatMap(day) : nil,
                 line: ([subject] + works).filter { !$0.isEmpty }.joined(separator: ", "),

@@ -7,7 +7,7 @@ struct LetterWeek {
     struct OneDay: Equatable {
         let day: Day
         var marks: [String] = []
-        /// Whether anything was heard of him that only happens to who is there.
+        /// Whether a passage, a mark or a late arrival shows that the child was at school.
         var isThere = false
         /// Whether a lesson was missed.
         var isMissed = false
@@ -24,9 +24,9 @@ struct LetterWeek {
         let week = ((last - 6)...last).map { day -> OneDay in
             let own = all[day] ?? []
             return OneDay(
-                day: day, marks: own.filter { $0.kind == .mark }.compactMap(\.facts.value),
+                day: day, marks: own.compactMap(\.mark?.value),
                 isThere: own.contains { [.entered, .left, .mark, .late].contains($0.kind) },
-                isMissed: own.contains { $0.kind == .absence && $0.facts.lessonNumber != nil })
+                isMissed: own.contains { $0.kind == .absence && $0.attendance != nil })
         }
         // Nobody misses a Sunday on which nothing was.
         days = week.filter { $0.day.weekday != 7 || $0.isThere || $0.isMissed }

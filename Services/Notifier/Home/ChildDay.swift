@@ -21,12 +21,14 @@ struct Sharing: Sendable, Equatable, Codable {
 
     private static let ofGuardians: Set<Notice.Kind> = [.remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment]
 
-    func shows(_ notice: Notice) -> Bool {
+    func shows(_ notice: Notice) -> Bool { shows(notice.kind, audience: notice.audience, topic: notice.topic) }
+
+    func shows(_ kind: Notice.Kind, audience: Notice.Audience, topic: Topic) -> Bool {
         // Twice on purpose: neither a wrong audience nor a wrong kind alone may show a remark to a pupil (JR-15).
-        if isPupil, notice.audience == .guardians || Self.ofGuardians.contains(notice.kind) { return false }
-        if !isPupil, notice.audience == .pupil { return false }
-        if notice.kind == .remark { return remarks }
-        switch notice.topic {
+        if isPupil, audience == .guardians || Self.ofGuardians.contains(kind) { return false }
+        if !isPupil, audience == .pupil { return false }
+        if kind == .remark { return remarks }
+        switch topic {
         case .diary: return diary
         case .attendance: return attendance
         case .meals: return meals
@@ -40,10 +42,15 @@ struct Sharing: Sendable, Equatable, Codable {
     /// A notice that he is shown, without what it says of a closed topic.
     func told(_ notice: Notice) -> Notice {
         var told = notice
+        switch notice.facts {
         // What was taught in a missed lesson is the diary's.
-        if !diary, notice.topic == .attendance, notice.facts.lessonNumber != nil { told.facts.text = nil }
+        case .attendance(var attendance) where !diary:
+            attendance.lessonTopic = nil
+            told.facts = .attendance(attendance)
         // For which goods money came back is the meals'.
-        if !purchases, notice.kind == .topUp, notice.facts.text != nil { told.facts.text = "" }
+        case .refund(let amount, _) where !purchases: told.facts = .refund(amount: amount, goods: "")
+        default: break
+        }
         return told
     }
 
@@ -214,32 +221,30 @@ struct ChildDay: Sendable {
 
     var line: DayLine {
         func time(_ date: Date) -> TimeOfDay { zone.timeOfDay(of: date) }
-        let absent = Dictionary(
-            notices.filter { $0.kind == .absence || $0.kind == .late }.compactMap { notice in
-                notice.facts.lessonNumber.map { ($0, notice) }
-            }, uniquingKeysWith: { first, _ in first })
+        let absent = Dictionary(notices.compactMap(\.attendance).map { ($0.lessonNumber, $0) }, uniquingKeysWith: { first, _ in first })
         let middles = Dictionary(
             lessons.filter { !$0.isClub }.map { ($0.number, $0.startsAt.adding(minutes: ($0.endsAt.minutes - $0.startsAt.minutes) / 2)) },
             uniquingKeysWith: { first, _ in first })
-        let commented = Set(notices.filter { $0.kind == .comment }.compactMap(\.facts.subject))
+        let commented = Set(notices.compactMap { notice -> String? in if case .comment(let subject, _) = notice.facts { subject } else { nil } })
         return DayLine(
             lessons: lessons.map { lesson in
-                let notice = lesson.isClub ? nil : absent[lesson.number]
+                let attendance = lesson.isClub ? nil : absent[lesson.number]
                 let presence: DayLine.Lesson.Presence =
-                    notice.map { $0.kind == .late ? .late($0.facts.minutes ?? 1) : .missed } ?? .there
+                    attendance.map { $0.state == .late ? .late($0.minutesLate ?? 1) : .missed } ?? .there
                 return .init(from: lesson.startsAt, to: lesson.endsAt, isClub: lesson.isClub, presence: presence)
             },
             doors: notices.filter { $0.kind == .entered || $0.kind == .left }.map { .init(at: time($0.at), entered: $0.kind == .entered) },
-            marks: notices.filter { $0.kind == .mark }.map { notice in
-                .init(
-                    at: notice.facts.lessonNumber.flatMap { middles[$0] } ?? time(notice.at), value: notice.facts.value ?? "",
-                    hasComment: notice.facts.text != nil || commented.contains(notice.facts.subject ?? ""))
+            marks: notices.compactMap { notice in
+                guard let mark = notice.mark else { return nil }
+                return .init(
+                    at: mark.lessonNumber.flatMap { middles[$0] } ?? time(notice.at), value: mark.value,
+                    hasComment: mark.comment != nil || commented.contains(mark.subject))
             },
-            sums: notices.filter { $0.kind == .purchase || $0.kind == .topUp }.map { notice in
-                .init(
-                    at: time(notice.at),
-                    kind: notice.kind == .topUp ? .topUp : notice.facts.purchaseKind == .personal ? .personal : .meal,
-                    amount: showsAmounts ? notice.facts.amount : nil)
+            sums: notices.compactMap { notice in
+                guard let listed = notice.listedAmount else { return nil }
+                let amount = showsAmounts ? listed : nil
+                guard case .purchase(_, let kind, _) = notice.facts else { return .init(at: time(notice.at), kind: .topUp, amount: amount) }
+                return .init(at: time(notice.at), kind: kind == .personal ? .personal : .meal, amount: amount)
             },
             now: isToday ? time(now) : nil, isOver: day < zone.day(of: now))
     }

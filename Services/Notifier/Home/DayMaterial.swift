@@ -107,12 +107,11 @@ struct DayMaterial: Sendable {
             try tx.rows(
                 """
                 select wanted.id, (
-                    select sum((n.facts ->> 'amount')::bigint)::bigint from notice n
-                    where n.child_id = wanted.id and n.kind = 'purchase' and not n.ended and n.day = last.day
-                        and n.facts ->> 'purchaseKind' = 'collective')
+                    select sum(\(StoredFacts.purchaseKopecks))::bigint from notice n
+                    where n.child_id = wanted.id and not n.ended and n.day = last.day and \(StoredFacts.isClassMeal))
                 from unnest(\(ids)) as wanted (id) cross join lateral (
-                    select n.day from notice n where n.child_id = wanted.id and n.kind = 'purchase' and not n.ended
-                        and n.facts ->> 'purchaseKind' = 'collective' and n.day > \(day.adding(days: -30))
+                    select n.day from notice n where n.child_id = wanted.id and not n.ended
+                        and \(StoredFacts.isClassMeal) and n.day > \(day.adding(days: -30))
                     order by n.day desc limit 1) as last
                 """, as: UUID.self, Money?.self
             ).compactMap { id, sum in sum.map { (id, $0) } }, uniquingKeysWith: { first, _ in first })

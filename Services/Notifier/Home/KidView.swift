@@ -102,13 +102,13 @@ struct KidView: Encodable, Sendable {
 
         mealsPath = day.isToday && day.sharing.meals && day.modules.has(.canteen) ? "/canteen/children/\(day.child.id.text)/today" : nil
         log = day.notices.map { notice in
-            let isMark = notice.kind == .mark
-            let amount = day.showsAmounts || notice.kind == .topUp ? notice.facts.amount : nil
+            let mark = notice.mark
+            let amount = day.showsAmounts || notice.kind == .topUp ? notice.listedAmount : nil
             let sum = notice.kind == .purchase ? amount.map { format.money(-$0) } : notice.kind == .topUp ? amount.map { format.signed($0) } : nil
             return Row(
                 time: format.time(notice.at), line: words.line(notice, isWoman: isWoman, showsMoney: day.showsAmounts),
-                mark: isMark ? notice.facts.value : nil, markNote: isMark && notice.facts.text != nil,
-                isTwo: isMark && notice.facts.value.map(MarkValue.hasFailing) == true, sum: sum, isPlus: notice.kind == .topUp,
+                mark: mark?.value, markNote: mark?.comment != nil,
+                isTwo: mark.map { MarkValue.hasFailing($0.value) } == true, sum: sum, isPlus: notice.kind == .topUp,
                 isRemark: notice.kind == .remark, link: Self.link(notice, of: day, words))
         }
         isQuiet = log.isEmpty
@@ -126,18 +126,14 @@ struct KidView: Encodable, Sendable {
     }
 
     private static func link(_ notice: Notice, of day: ChildDay, _ words: Words) -> Link? {
-        let child = day.child.id.text
-        if notice.kind == .refusal, notice.facts.reason == .notEnoughMoney, day.account != nil {
-            return Link(title: words.tr("Top up"), path: topUpPath(of: day.child.id))
+        switch notice.facts {
+        case .refusal(_, _, .notEnoughMoney, _) where day.account != nil: Link(title: words.tr("Top up"), path: topUpPath(of: day.child.id))
+        case .complaintAnswer(let sale, _, _) where day.sharing.purchases:
+            Link(title: words.tr("The purchase"), path: Routes.address("/canteen/children/{child}/purchases/{sale}", day.child.id, sale))
+        case .shrinkingCertificate: Link(title: words.tr("Choose a programme"), path: "/journal/programmes")
+        case .enrolment, .prolongationReminder: Link(title: words.tr("Contracts"), path: "/journal/contracts")
+        default: nil
         }
-        if notice.kind == .answer, day.sharing.purchases, let sale = notice.facts.sale {
-            return Link(title: words.tr("The purchase"), path: "/canteen/children/\(child)/purchases/\(sale.text)")
-        }
-        if notice.kind == .enrolment, notice.facts.below != nil {
-            return Link(title: words.tr("Choose a programme"), path: "/journal/programmes")
-        }
-        if notice.kind == .enrolment { return Link(title: words.tr("Contracts"), path: "/journal/contracts") }
-        return nil
     }
 
     static func topUpPath(of child: UUID) -> String { "/ledger/children/\(child.text)/top-up" }

@@ -71,7 +71,10 @@ enum WaitsAtWork {
     private static func books(_ visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let asked = try Notice.remindersOfBooks(of: [visit.viewer.personID], in: tx)
         // A book that is late was due before: the newest word about its day counts.
-        let newest = Dictionary(asked.map { ("\($0.facts.text ?? "") \($0.facts.until?.iso ?? "")", $0) }, uniquingKeysWith: { $1 })
+        var newest: [String: Notice] = [:]
+        for notice in asked {
+            if case .loanReminder(_, let title, let dueOn) = notice.facts { newest["\(title) \(dueOn.iso)"] = notice }
+        }
         return newest.sorted { $0.key < $1.key }.map { _, notice in
             WaitsForReader(
                 text: visit.words(catalogue).line(notice, isWoman: false, showsMoney: false), action: visit.tr("My books"),

@@ -49,11 +49,10 @@ extension WaitsForReader {
 }
 
 extension ChildDay {
-    /// Missing from the last lesson that was looked at, and nobody has said why.
+    /// Whether the latest lesson with an entry in the register was missed without a reason, and the child is not in the building.
     fileprivate var isMissed: Bool {
-        let seen = notices.filter { $0.facts.lessonNumber != nil && [.absence, .late].contains($0.kind) }
-        guard let last = seen.max(by: { ($0.facts.lessonNumber ?? 0) < ($1.facts.lessonNumber ?? 0) }) else { return false }
+        guard let last = notices.compactMap(\.attendance).max(by: { $0.lessonNumber < $1.lessonNumber }) else { return false }
         if case .inside = presence { return false }
-        return last.kind == .absence && last.facts.value == AttendanceState.absent.rawValue
+        return last.state == .absent
     }
 }

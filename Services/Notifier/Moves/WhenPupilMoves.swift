@@ -14,10 +14,10 @@ enum WhenPupilMoves {
         let hasMoved = transfer.state == .confirmed || transfer.state == .done
         return Notice(
             id: .derived(from: transfer.transferID, "notice \(transfer.state.rawValue)"), childID: transfer.personID,
-            schoolID: hasMoved ? transfer.toSchoolID : transfer.fromSchoolID, day: day, at: moment, kind: .transfer,
+            schoolID: hasMoved ? transfer.toSchoolID : transfer.fromSchoolID, day: day, at: moment,
             // A wish is the guardians' affair; where he learns from now on is his own too.
             audience: hasMoved ? .family : .guardians, topic: .diary,
-            facts: .init(place: place, value: transfer.state.rawValue, movedOn: transfer.movedOn), version: 1)
+            facts: .transfer(transfer.state, destination: place, firstDay: transfer.movedOn), version: 1)
     }
 
     static func react(to received: [Received<TransferChanged>], in tx: borrowing Transaction) throws {

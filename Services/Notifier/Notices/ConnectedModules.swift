@@ -2,18 +2,18 @@ import Directory
 import Foundation
 import Postgres
 
-/// What a school's modules bring into a family's day, its letters and its alerts: what is not connected says nothing there (SC-03).
+/// The modules that a school has connected. Notices of any other module appear on no page and in no letter or alert (SC-03).
 struct ConnectedModules: Sendable, Equatable {
     enum Module: String, Sendable {
         case entrance, canteen, wallet, library
     }
 
-    /// As the school's data name them; none where it has said nothing, and everything is open.
+    /// Empty when the school has named none; then all count as connected.
     private let names: [String]
 
     init(_ names: [String]) { self.names = names }
 
-    /// By school; those of schools that are not known say nothing.
+    /// By school; unknown schools are left out.
     static func of(_ schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: ConnectedModules] {
         let known = try Directory.schools(Array(Set(schools)), in: tx).map { ($0.id, ConnectedModules($0.modules)) }
         return Dictionary(known, uniquingKeysWith: { first, _ in first })
@@ -26,14 +26,13 @@ struct ConnectedModules: Sendable, Equatable {
     func offers(_ kind: AlertKind) -> Bool { Self.module(of: kind).map(has) ?? true }
 
     private static func module(of notice: Notice) -> Module? {
-        switch notice.kind {
+        switch notice.facts {
         case .entered, .left: .entrance
-        case .purchase, .refusal, .answer: .canteen
-        // What a note of absence did to the meals.
-        case .absence where notice.facts.saved != nil: .canteen
-        case .lowBalance, .topUp, .service, .movement: .wallet
-        case .loan: .library
-        case .mark, .absence, .late, .lesson, .remark, .comment, .transfer, .course, .enrolment: nil
+        case .purchase, .refusal, .complaintAnswer, .mealsCancelled: .canteen
+        case .lowBalance, .topUp, .refund, .service, .movement: .wallet
+        case .loanReminder: .library
+        case .mark, .attendance, .discrepancy, .remark, .comment, .transfer, .course: nil
+        case .enrolment, .prolongationReminder, .shrinkingCertificate: nil
         }
     }
 

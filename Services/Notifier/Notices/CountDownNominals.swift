@@ -63,17 +63,18 @@ struct CountDownNominals: RepeatedWork {
                 children.map { child, nominal in
                     Notice(
                         id: .derived(from: child, "nominal \(step)"), childID: child, schoolID: school, day: today, at: now,
-                        kind: .enrolment, audience: .guardians, topic: .certificate,
-                        facts: Notice.Facts(
-                            amount: CertificateChanged.left(of: nominal, in: today.month),
-                            below: today.month == 12 ? .zero : CertificateChanged.left(of: nominal, in: today.month + 1), until: until),
+                        audience: .guardians, topic: .certificate,
+                        facts: .shrinkingCertificate(
+                            thisMonth: CertificateChanged.left(of: nominal, in: today.month),
+                            nextMonth: today.month == 12 ? .zero : CertificateChanged.left(of: nominal, in: today.month + 1),
+                            lastDayOfMonth: until),
                         version: 1)
                 }, in: tx)
             return children.count
         }
     }
 
-    /// Remembers what a certificate can pay. Once it shrinks no more, what was said of that is no news.
+    /// Stores what a certificate can pay. Once it stops shrinking, the notices that warned of it are ended.
     static func remember(_ change: Received<CertificateChanged>, in tx: borrowing Transaction) throws {
         let certificate = change.event
         let isShrinking =
@@ -91,7 +92,7 @@ struct CountDownNominals: RepeatedWork {
         try tx.execute(
             """
             update notice set ended = true
-            where child_id = \(certificate.personID) and kind = 'enrolment' and facts ->> 'below' is not null and not ended
+            where child_id = \(certificate.personID) and \(StoredFacts.isShrinkingCertificate) and not ended
             """)
     }
 }

@@ -38,23 +38,22 @@ struct CountDownProlongations: RepeatedWork {
         }
     }
 
-    /// What is to be said now of a contract that was prolonged; of a day that was missed, later. Nil when it is too late to refuse.
+    /// The latest reminder that is due for a prolonged contract; nil when none is due yet, or it is too late to refuse.
     static func reminder(of told: Notice, at now: Date, in zone: SchoolZone) -> Notice? {
         let today = zone.day(of: now)
-        guard let until = told.facts.until, today <= until, zone.timeOfDay(of: now).hour >= firstHour,
-            let step = steps.last(where: { $0 <= told.day.days(until: today) })
+        guard case .enrolment(.prolonged, let programme, let until?) = told.facts, today <= until,
+            zone.timeOfDay(of: now).hour >= firstHour, let step = steps.last(where: { $0 <= told.day.days(until: today) })
         else { return nil }
-        var facts = told.facts
-        facts.previous = facts.value
         return Notice(
-            id: id(of: told.id, step), childID: told.childID, schoolID: told.schoolID, day: today, at: now, kind: .enrolment,
-            audience: told.audience, topic: told.topic, facts: facts, version: told.version)
+            id: id(of: told.id, step), childID: told.childID, schoolID: told.schoolID, day: today, at: now, audience: told.audience,
+            topic: told.topic, facts: .prolongationReminder(programme: programme, objectionUntil: until), version: told.version)
     }
 
-    /// Refused, or ended by the organisation: what was said of it waits for nobody any more.
+    /// Ends the reminders of contracts that the family has refused or the organisation has ended.
     static func end(after news: [Notice], in tx: borrowing Transaction) throws {
-        let over = news.filter { $0.isEnded || $0.facts.value != EnrolmentState.prolonged.rawValue }.flatMap { one in
-            steps.map { id(of: one.id, $0) }
+        let over = news.flatMap { one -> [UUID] in
+            if case .enrolment(.prolonged, _, _) = one.facts, !one.isEnded { return [] }
+            return steps.map { id(of: one.id, $0) }
         }
         guard !over.isEmpty else { return }
         try tx.execute("update notice set ended = true where id = any(\(over)) and not ended")
@@ -64,14 +63,10 @@ struct CountDownProlongations: RepeatedWork {
 }
 
 extension Notice {
-    /// What was told since a day of contracts that can be refused, without its reminders.
+    /// The notices of prolonged contracts since a day, without their reminders.
     fileprivate static func prolongations(since day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
         let ids = try transaction.rows(
-            """
-            select id from notice where kind = 'enrolment' and day >= \(day) and not ended
-                and facts ->> 'value' = \(EnrolmentState.prolonged.rawValue) and facts ->> 'previous' is null
-            order by id
-            """, as: UUID.self)
+            "select id from notice where \(StoredFacts.isProlongation) and day >= \(day) and not ended order by id", as: UUID.self)
         return try these(ids, in: transaction)
     }
 }

@@ -6,14 +6,14 @@ import Postgres
 
 /// What parents hear of a child's place at an organisation of supplementary education (SE-12, SE-16): enrolled, prolonged, refused, ended.
 enum NewsOfEnrolments {
-    /// What they have given up themselves is no news, and ends what was said before.
+    /// A place that the family gave up is not announced, and ends the enrolment's earlier notice.
     static func notice(of enrolment: EnrolmentChanged, version: Int64) -> Notice {
         let isNews = enrolment.state != .left
         return Notice(
             id: .derived(from: enrolment.enrolmentID, "news"), childID: enrolment.personID, schoolID: enrolment.schoolID,
-            day: enrolment.day, at: enrolment.at, kind: .enrolment, audience: .guardians, topic: .certificate,
-            facts: .init(value: enrolment.state.rawValue, text: enrolment.programme, until: enrolment.objectionUntil), version: version,
-            isEnded: !isNews, isOld: !isNews)
+            day: enrolment.day, at: enrolment.at, audience: .guardians, topic: .certificate,
+            facts: .enrolment(enrolment.state, programme: enrolment.programme, objectionUntil: enrolment.objectionUntil),
+            version: version, isEnded: !isNews, isOld: !isNews)
     }
 
     static func tell(_ received: [Received<EnrolmentChanged>], in tx: borrowing Transaction) throws {

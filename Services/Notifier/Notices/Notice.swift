@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Logging
 import Postgres
 
 /// One happening in a child's day, told to those who may know.
@@ -8,7 +9,7 @@ import Postgres
 /// It keeps facts, not sentences: the page and the letter say it in the reader's language.
 struct Notice: Sendable, Equatable {
     enum Kind: String, Sendable, Codable, CaseIterable {
-        case entered, left, mark, absence, late, lesson, remark, comment, purchase, refusal, topUp, lowBalance, transfer, service, movement
+        case entered, left, mark, absence, late, remark, comment, purchase, refusal, topUp, lowBalance, transfer, service, movement
         case loan
         /// Of the canteen, to a complaint.
         case answer
@@ -28,53 +29,11 @@ struct Notice: Sendable, Equatable {
         case pupil
     }
 
-    /// What can happen to a paid service (ID-35).
-    enum ServiceNews: String, Sendable, Codable, CaseIterable {
-        case subscribed, ended, charged, refused, refunded
-    }
-
-    /// What happened, as far as the kind needs it.
-    struct Facts: Sendable, Equatable, Codable {
-        var place: String?
-        var subject: String?
-        var lessonNumber: Int?
-        var value: String?
-        var previous: String?
-        var work: String?
-        var text: String?
-        /// Of a discrepancy: when the gate was passed.
-        var by: String?
-        var amount: Money?
-        var purchaseKind: PurchaseKind?
-        var meal: String?
-        var items: [SoldItem]?
-        var reason: DeclineReason?
-        var method: TopUpMethod?
-        /// What moved without a purchase; the amount is below zero when it left the account.
-        var movement: MovementKind?
-        var minutes: Int?
-        /// The sum that the guardians named.
-        var below: Money?
-        /// The first day in a new place.
-        var movedOn: Day?
-        /// What became of a paid service, and until when it holds or is tried; a book of the library, until when it is lent.
-        var service: ServiceNews?
-        var until: Day?
-        /// What a note of absence saved of the child's meals, and what came too late (BY-06).
-        var saved: [CancelledMeal]?
-        var late: [CancelledMeal]?
-        /// Which purchase was complained of.
-        var sale: UUID?
-        /// Until when a place in a course waits for him.
-        var answerBy: Date?
-    }
-
     let id: UUID
     let childID: UUID
     let schoolID: UUID?
     let day: Day
     let at: Date
-    let kind: Kind
     let audience: Audience
     /// Which grant shows it to a second adult; a remark goes by its kind, whatever stands here.
     let topic: Topic
@@ -84,6 +43,8 @@ struct Notice: Sendable, Equatable {
     var isEnded = false
     /// Said again to fill this service, or brought in from earlier days: known from now on, but news to nobody.
     var isOld = false
+
+    var kind: Kind { facts.kind }
 
     /// When old notices changed: before every letter, whichever days it tells of.
     private static let beforeAllLetters = Date(timeIntervalSince1970: 0)
@@ -107,7 +68,7 @@ struct Notice: Sendable, Equatable {
             select told.id, child, school, day, at, kind, audience, topic, facts, version, ended,
                 case when old then \(beforeAllLetters) else clock_timestamp() end from unnest(\(told.map(\.id)), \(told.map(\.childID)), \(told.map(\.schoolID)), \(told.map(\.day)),
                 \(told.map(\.at)), \(told.map(\.kind.rawValue)), \(told.map(\.audience.rawValue)),
-                \(told.map(\.topic.rawValue)), \(told.map { JSON($0.facts) }), \(told.map(\.version)), \(told.map(\.isEnded)))
+                \(told.map(\.topic.rawValue)), \(told.map { JSON(StoredFacts($0.facts)) }), \(told.map(\.version)), \(told.map(\.isEnded)))
                 as told (id, child, school, day, at, kind, audience, topic, facts, version, ended)
             join unnest(\(told.map(\.id)), \(told.map(\.isOld))) as age (id, old) using (id)
             on conflict (id) do update set day = excluded.day, happened_at = excluded.happened_at, kind = excluded.kind,
@@ -122,18 +83,24 @@ struct Notice: Sendable, Equatable {
         select id, child_id, school_id, day, happened_at, kind, audience, topic, facts, version, ended, changed_at from notice
         """
 
+    private static let logger = Logger(label: "notifier")
+
+    /// Leaves out a notice that is damaged, or that only a newer version can read.
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [(notice: Notice, changedAt: Date)] {
-        try transaction.rows(
-            sql, as: UUID.self, UUID.self, UUID?.self, Day.self, Date.self, String.self, String.self, String.self,
-            JSON<Facts>.self, Int64.self, Bool.self, Date.self
-        ).compactMap {
-            guard let kind = Kind(rawValue: $0.5), let audience = Audience(rawValue: $0.6), let topic = Topic(rawValue: $0.7)
-            else { return nil }
-            let notice = Notice(
-                id: $0.0, childID: $0.1, schoolID: $0.2, day: $0.3, at: $0.4, kind: kind, audience: audience, topic: topic,
-                facts: $0.8.value, version: $0.9, isEnded: $0.10)
-            return (notice, $0.11)
-        }
+        try transaction.records(sql) { row -> (notice: Notice, changedAt: Date)? in
+            let id: UUID = try row["id"]
+            guard let kind = Kind(rawValue: try row["kind"]), let audience = Audience(rawValue: try row["audience"]),
+                let topic = Topic(rawValue: try row["topic"]),
+                let facts = try? row["facts", as: JSON<StoredFacts>.self].value.facts(of: kind)
+            else {
+                logger.warning("a notice cannot be read and is left out", metadata: ["notice": "\(id.text)"])
+                return nil
+            }
+            let notice = try Notice(
+                id: id, childID: row["child_id"], schoolID: row["school_id"], day: row["day"], at: row["happened_at"], audience: audience,
+                topic: topic, facts: facts, version: row["version"], isEnded: row["ended"])
+            return (notice, try row["changed_at"])
+        }.compactMap(\.self)
     }
 
     /// These, as they are now.
@@ -158,7 +125,11 @@ struct Notice: Sendable, Equatable {
             \(columns) where child_id = any(\(children)) and day >= \(day) and kind = \(Kind.lowBalance.rawValue) and not ended
             order by happened_at, id
             """, in: transaction)
-        return Dictionary(told.compactMap { one in one.notice.facts.below.map { (one.notice.childID, $0) } }, uniquingKeysWith: { $1 })
+        var thresholds: [UUID: Money] = [:]
+        for (notice, _) in told {
+            if case .lowBalance(_, let threshold) = notice.facts { thresholds[notice.childID] = threshold }
+        }
+        return thresholds
     }
 
     /// What people were reminded of by the library and has not been taken back, the oldest first.

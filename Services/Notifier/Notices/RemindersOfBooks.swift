@@ -20,15 +20,15 @@ extension NotifierHearings {
         LiveFeed.touch(over.map(\.childID))
     }
 
-    /// Whether a reminder is of this book, and of a day that holds no more.
+    /// Whether a notice reminds of this loan although the book is back or has another due day.
     private static func isAbout(_ notice: Notice, _ loan: LoanChanged) -> Bool {
-        guard let reminder = notice.facts.value, let until = notice.facts.until, loan.ended || until != loan.dueOn else { return false }
-        return notice.id == WhenSomethingHappens.reminder(of: loan.loanID, reminder, until: until)
+        guard case .loanReminder(let reminder, _, let until) = notice.facts, loan.ended || until != loan.dueOn else { return false }
+        return notice.id == WhenSomethingHappens.reminder(of: loan.loanID, reminder.rawValue, until: until)
     }
 
     private static func taken(_ notice: Notice, back version: Int64) -> Notice {
         Notice(
-            id: notice.id, childID: notice.childID, schoolID: notice.schoolID, day: notice.day, at: notice.at, kind: notice.kind,
+            id: notice.id, childID: notice.childID, schoolID: notice.schoolID, day: notice.day, at: notice.at,
             audience: notice.audience, topic: notice.topic, facts: notice.facts, version: version, isEnded: true, isOld: true)
     }
 }

@@ -45,7 +45,7 @@ struct SweepNotices: RepeatedWork {
                 delete from notice where id in (
                     select id from notice where day < \(firstKept) and happened_at < \(cutoff) and changed_at < \(cutoff)
                         and (ended or kind <> \(Notice.Kind.loan.rawValue))
-                        and (ended or kind <> \(Notice.Kind.course.rawValue) or facts ->> 'value' <> \(CourseState.offered.rawValue))
+                        and (ended or not \(StoredFacts.isOfferedPlace))
                     order by day limit \(limit) for update skip locked)
                 """)
         }

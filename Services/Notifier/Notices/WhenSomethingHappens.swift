@@ -12,18 +12,19 @@ enum WhenSomethingHappens {
         guard let person = passage.personID, passage.direction != .unknown else { return nil }
         return Notice(
             id: .derived(from: passage.passageID, "notice"), childID: person, schoolID: passage.schoolID, day: passage.day,
-            at: passage.occurredAt, kind: passage.direction == .entered ? .entered : .left, audience: .family,
-            topic: .attendance, facts: .init(place: passage.place), version: version)
+            at: passage.occurredAt, audience: .family, topic: .attendance,
+            facts: passage.direction == .entered ? .entered(place: passage.place) : .left(place: passage.place), version: version)
     }
 
     /// A mark stands at its lesson on the day line; a mark for an earlier day stands where it was given.
     static func notice(of mark: MarkChanged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: mark.markID, "notice"), childID: mark.personID, schoolID: nil, day: mark.day, at: mark.at,
-            kind: .mark, audience: .family, topic: .diary,
-            facts: .init(
-                subject: mark.subject, lessonNumber: mark.lessonNumber, value: mark.value, previous: mark.previous,
-                work: mark.work, text: mark.comment),
+            audience: .family, topic: .diary,
+            facts: .mark(
+                Notice.Mark(
+                    subject: mark.subject, lessonNumber: mark.lessonNumber, value: mark.value, previousValue: mark.previous,
+                    work: mark.work, comment: mark.comment)),
             version: version, isEnded: mark.ended)
     }
 
@@ -31,19 +32,19 @@ enum WhenSomethingHappens {
     static func notice(of result: ResultChanged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: result.resultID, "notice"), childID: result.personID, schoolID: result.schoolID, day: result.day, at: result.at,
-            kind: .mark, audience: .family, topic: .diary,
-            facts: .init(subject: result.subject, value: result.value, previous: result.previous, work: result.title),
+            audience: .family, topic: .diary,
+            facts: .mark(Notice.Mark(subject: result.subject, value: result.value, previousValue: result.previous, work: result.title)),
             version: version, isEnded: result.ended)
     }
 
     static func notice(of attendance: AttendanceChanged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: attendance.attendanceID, "notice"), childID: attendance.personID, schoolID: nil,
-            day: attendance.day, at: attendance.at, kind: attendance.state == .late ? .late : .absence, audience: .family,
-            topic: .attendance,
-            facts: .init(
-                subject: attendance.subject, lessonNumber: attendance.lessonNumber,
-                value: attendance.state.rawValue, text: attendance.topic, minutes: attendance.lateMinutes),
+            day: attendance.day, at: attendance.at, audience: .family, topic: .attendance,
+            facts: .attendance(
+                Notice.Attendance(
+                    subject: attendance.subject, lessonNumber: attendance.lessonNumber, state: attendance.state,
+                    lessonTopic: attendance.topic, minutesLate: attendance.lateMinutes)),
             version: version, isEnded: attendance.ended || attendance.state == .present)
     }
 
@@ -51,11 +52,8 @@ enum WhenSomethingHappens {
     static func notice(of discrepancy: DiscrepancyChanged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: discrepancy.discrepancyID, "notice"), childID: discrepancy.personID, schoolID: discrepancy.schoolID,
-            day: discrepancy.day, at: discrepancy.at, kind: .absence, audience: .guardians, topic: .attendance,
-            facts: .init(
-                value: discrepancy.kind.rawValue,
-                text: discrepancy.lessons.isEmpty ? nil : discrepancy.lessons.map(String.init).joined(separator: ", "),
-                by: discrepancy.passedAt?.text),
+            day: discrepancy.day, at: discrepancy.at, audience: .guardians, topic: .attendance,
+            facts: .discrepancy(discrepancy.kind, lessonNumbers: discrepancy.lessons, passedGateAt: discrepancy.passedAt),
             version: version, isEnded: discrepancy.ended)
     }
 
@@ -63,25 +61,24 @@ enum WhenSomethingHappens {
     static func notice(of remark: RemarkChanged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: remark.remarkID, "notice"), childID: remark.personID, schoolID: nil, day: remark.day,
-            at: remark.at, kind: .remark, audience: .guardians, topic: .diary,
-            facts: .init(subject: remark.subject, text: remark.text), version: version,
+            at: remark.at, audience: .guardians, topic: .diary,
+            facts: .remark(subject: remark.subject, text: remark.text), version: version,
             isEnded: remark.ended)
     }
 
     static func notice(of comment: CommentChanged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: comment.commentID, "notice"), childID: comment.personID, schoolID: nil, day: comment.day,
-            at: comment.at, kind: .comment, audience: .family, topic: .diary,
-            facts: .init(subject: comment.subject, text: comment.text), version: version,
+            at: comment.at, audience: .family, topic: .diary,
+            facts: .comment(subject: comment.subject, text: comment.text), version: version,
             isEnded: comment.ended)
     }
 
     static func notice(of sale: SaleCompleted, version: Int64) -> Notice {
         Notice(
             id: purchase(of: sale.saleID), childID: sale.personID, schoolID: sale.schoolID, day: sale.day,
-            at: sale.soldAt, kind: .purchase, audience: .family, topic: .meals,
-            facts: .init(
-                place: sale.tillName, amount: sale.amount, purchaseKind: sale.kind, meal: sale.meal, items: sale.items),
+            at: sale.soldAt, audience: .family, topic: .meals,
+            facts: .purchase(Notice.Bill(tillName: sale.tillName, items: sale.items, amount: sale.amount), kind: sale.kind, meal: sale.meal),
             version: version)
     }
 
@@ -89,8 +86,8 @@ enum WhenSomethingHappens {
     static func notice(of undone: SaleUndone, version: Int64) -> Notice {
         Notice(
             id: purchase(of: undone.saleID), childID: undone.personID, schoolID: undone.schoolID, day: undone.day, at: undone.at,
-            kind: .purchase, audience: .family, topic: .meals,
-            facts: .init(place: undone.tillName, amount: undone.amount, purchaseKind: .personal, items: undone.items),
+            audience: .family, topic: .meals,
+            facts: .purchase(Notice.Bill(tillName: undone.tillName, items: undone.items, amount: undone.amount), kind: .personal, meal: nil),
             // Facts have no version; this one comes after the sale.
             version: version + 1, isEnded: true)
     }
@@ -105,18 +102,18 @@ enum WhenSomethingHappens {
     static func notice(of answer: ComplaintAnswered, version: Int64) -> Notice {
         Notice(
             id: .derived(from: answer.complaintID, "notice"), childID: answer.personID, schoolID: answer.schoolID, day: answer.day,
-            at: answer.at, kind: .answer, audience: .guardians, topic: .meals,
-            facts: .init(text: answer.answer, items: answer.items, sale: answer.saleID), version: version)
+            at: answer.at, audience: .guardians, topic: .meals,
+            facts: .complaintAnswer(saleID: answer.saleID, items: answer.items, text: answer.answer), version: version)
     }
 
     /// Money is the guardians' business (AC-06): the pupil does not read why he was refused, his guardian does.
     static func notice(of refusal: SaleRefused, version: Int64) -> Notice {
         Notice(
             id: Self.refusal(of: refusal.saleID), childID: refusal.personID, schoolID: refusal.schoolID,
-            day: refusal.day, at: refusal.at, kind: .refusal, audience: .guardians, topic: .meals,
-            facts: .init(
-                place: refusal.tillName, text: refusal.banned?.map(\.name).joined(separator: ", "), amount: refusal.amount,
-                purchaseKind: refusal.kind, items: refusal.items, reason: refusal.reason),
+            day: refusal.day, at: refusal.at, audience: .guardians, topic: .meals,
+            facts: .refusal(
+                Notice.Bill(tillName: refusal.tillName, items: refusal.items, amount: refusal.amount), kind: refusal.kind,
+                reason: refusal.reason, bannedGoods: refusal.banned?.map(\.name).joined(separator: ", ")),
             version: version)
     }
 
@@ -124,31 +121,31 @@ enum WhenSomethingHappens {
     static func notice(of cancelled: MealsCancelled, version: Int64) -> Notice {
         Notice(
             id: .derived(from: cancelled.noteID, "meals"), childID: cancelled.personID, schoolID: cancelled.schoolID, day: cancelled.day,
-            at: cancelled.at, kind: .absence, audience: .guardians, topic: .meals, facts: .init(saved: cancelled.saved, late: cancelled.late),
+            at: cancelled.at, audience: .guardians, topic: .meals, facts: .mealsCancelled(inTime: cancelled.saved, tooLate: cancelled.late),
             version: version, isEnded: cancelled.ended)
     }
 
     static func notice(of topUp: TopUpPosted, day: Day, version: Int64) -> Notice {
         Notice(
             id: .derived(from: topUp.topUpID, "notice"), childID: topUp.personID, schoolID: topUp.account.schoolID, day: day,
-            at: topUp.postedAt, kind: .topUp, audience: .guardians, topic: .money,
-            facts: .init(amount: topUp.amount, method: topUp.method), version: version)
+            at: topUp.postedAt, audience: .guardians, topic: .money,
+            facts: .topUp(amount: topUp.amount, method: topUp.method), version: version)
     }
 
     /// Money that came back for a mistaken charge (AC-12) comes in as a top-up does; its words say what it was.
     static func notice(of refund: RefundPosted, day: Day, version: Int64) -> Notice {
         Notice(
             id: .derived(from: refund.refundID, "notice"), childID: refund.personID, schoolID: refund.account.schoolID, day: day,
-            at: refund.postedAt, kind: .topUp, audience: .guardians, topic: .money,
-            facts: .init(text: refund.what, amount: refund.amount), version: version)
+            at: refund.postedAt, audience: .guardians, topic: .money,
+            facts: .refund(amount: refund.amount, goods: refund.what), version: version)
     }
 
     /// Both children of a family transfer are told of it, each without the other's name: who sees one need not see the other.
     static func notice(of moved: MoneyMoved, version: Int64) -> Notice {
         Notice(
             id: .derived(from: moved.movementID, "moved.\(moved.personID.text)"), childID: moved.personID, schoolID: moved.account.schoolID,
-            day: moved.account.day, at: moved.at, kind: .movement, audience: .guardians, topic: .money,
-            facts: .init(amount: moved.amount, movement: moved.kind), version: version)
+            day: moved.account.day, at: moved.at, audience: .guardians, topic: .money,
+            facts: .movement(moved.kind, amount: moved.amount), version: version)
     }
 
     /// Paid services are the guardians' business, as money is (ID-35).
@@ -157,31 +154,31 @@ enum WhenSomethingHappens {
         if change.rhythm == .once, change.endsOn != nil, change.by == nil { return nil }
         return Notice(
             id: .derived(from: change.subscriptionID, "subscription"), childID: change.personID, schoolID: change.schoolID, day: day,
-            at: change.at, kind: .service, audience: .guardians, topic: .money,
-            facts: .init(text: change.title, service: change.endsOn == nil ? .subscribed : .ended, until: change.endsOn), version: version)
+            at: change.at, audience: .guardians, topic: .money,
+            facts: .service(change.endsOn.map { .ended(lastDay: $0) } ?? .subscribed, title: change.title), version: version)
     }
 
     static func notice(of charge: ServiceCharged, version: Int64) -> Notice {
         Notice(
             id: .derived(from: charge.dueID, "charged"), childID: charge.personID, schoolID: charge.account.schoolID,
-            day: charge.account.day, at: charge.postedAt, kind: .service, audience: .guardians, topic: .money,
-            facts: .init(text: charge.what, amount: charge.amount, service: .charged), version: version)
+            day: charge.account.day, at: charge.postedAt, audience: .guardians, topic: .money,
+            facts: .service(.charged(amount: charge.amount), title: charge.what), version: version)
     }
 
     /// Told once for each attempt that a teacher made, and once for the schedule, which tries silently afterwards.
     static func notice(of refusal: ServiceDeclined, version: Int64) -> Notice {
         Notice(
             id: .derived(from: refusal.chargeID, "refused"), childID: refusal.personID, schoolID: refusal.account.schoolID,
-            day: refusal.account.day, at: refusal.at, kind: .service, audience: .guardians, topic: .money,
-            facts: .init(text: refusal.what, amount: refusal.amount, reason: refusal.reason, service: .refused, until: refusal.triedUntil),
+            day: refusal.account.day, at: refusal.at, audience: .guardians, topic: .money,
+            facts: .service(.refused(amount: refusal.amount, reason: refusal.reason, retriedUntil: refusal.triedUntil), title: refusal.what),
             version: version)
     }
 
     static func notice(of refund: ServiceRefunded, version: Int64) -> Notice {
         Notice(
             id: .derived(from: refund.refundID, "notice"), childID: refund.personID, schoolID: refund.account.schoolID,
-            day: refund.account.day, at: refund.postedAt, kind: .service, audience: .guardians, topic: .money,
-            facts: .init(text: refund.what, amount: refund.amount, service: .refunded), version: version)
+            day: refund.account.day, at: refund.postedAt, audience: .guardians, topic: .money,
+            facts: .service(.refunded(amount: refund.amount), title: refund.what), version: version)
     }
 
     /// AX-06: a book that is due soon, or should be back. One that has come back meanwhile is asked for no more, and that is no news.
@@ -189,8 +186,8 @@ enum WhenSomethingHappens {
         guard let reminder = loan.reminder else { return nil }
         return Notice(
             id: Self.reminder(of: loan.loanID, reminder.rawValue, until: loan.dueOn), childID: loan.personID, schoolID: loan.schoolID,
-            day: loan.day, at: loan.at, kind: .loan, audience: .family, topic: .diary,
-            facts: .init(value: reminder.rawValue, text: loan.title, until: loan.dueOn), version: version, isEnded: loan.ended,
+            day: loan.day, at: loan.at, audience: .family, topic: .diary,
+            facts: .loanReminder(reminder, title: loan.title, dueOn: loan.dueOn), version: version, isEnded: loan.ended,
             isOld: loan.ended)
     }
 
@@ -200,7 +197,7 @@ enum WhenSomethingHappens {
     static func notice(of low: BalanceLow, version: Int64) -> Notice {
         Notice(
             id: .derived(from: low.chargeID, "low"), childID: low.personID, schoolID: low.account.schoolID, day: low.account.day,
-            at: low.at, kind: .lowBalance, audience: .guardians, topic: .money,
-            facts: .init(amount: low.account.free, below: low.below), version: version)
+            at: low.at, audience: .guardians, topic: .money,
+            facts: .lowBalance(available: low.account.free, threshold: low.below), version: version)
     }
 }

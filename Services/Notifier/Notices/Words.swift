@@ -30,63 +30,55 @@ struct Words: Sendable {
     ///
     /// - Parameter isWoman: how Russian says «came»; nil for unknown.
     func line(_ notice: Notice, isWoman: Bool, showsMoney: Bool) -> String {
-        let facts = notice.facts
-        let subject = facts.subject ?? ""
-        switch notice.kind {
-        case .entered: return joined(isWoman ? tr("She came in") : tr("He came in"), facts.place)
-        case .left: return joined(isWoman ? tr("She went out") : tr("He went out"), facts.place)
-        case .mark:
-            var text = joined(subject, facts.work)
-            if let before = facts.previous, let after = facts.value {
-                text += "; " + tr("corrected from %@ to %@", before, after)
-            }
-            return text
-        case .absence where facts.saved != nil: return cancelled(facts)
-        case .absence:
-            if let kind = facts.value.flatMap(DiscrepancyKind.init) { return discrepancy(kind, facts) }
-            let why = facts.value == AttendanceState.excused.rawValue ? tr("was absent with a reason") : tr("was absent")
-            return joined("\(subject): \(why)", facts.text.map { tr("topic «%@»", $0) })
-        case .late:
-            return facts.minutes.map { "\(subject): " + tr("late by %@ min", $0) } ?? "\(subject): " + tr("late")
-        case .lesson: return joined(subject, facts.text)
-        case .remark: return tr("Remark") + ": " + joined(subject, facts.text)
-        case .comment: return tr("Comment") + ": " + joined(subject, facts.text)
-        case .purchase:
-            let what = goods(facts)
-            return facts.purchaseKind == .collective ? joined(what, tr("by the class's request")) : joined(tr("Buffet"), what)
-        case .refusal:
-            let what = joined(goods(facts), showsMoney ? facts.amount.map { format.money($0) } : nil)
-            let refused = facts.purchaseKind == .collective ? tr("Meal with the class not paid: %@", what) : tr("Not sold: %@", what)
-            return refused + (facts.reason.map { "; " + reason($0, facts) } ?? "")
-        case .topUp: return facts.method.map(method) ?? facts.text.map { $0.isEmpty ? tr("Refund") : tr("Refund: %@", $0) } ?? tr("Top-up")
-        case .transfer: return transfer(facts)
-        case .answer: return tr("The canteen answers about «%@»: %@", goods(facts), facts.text ?? "")
-        case .service: return service(facts)
-        case .movement: return movement(facts)
-        case .loan:
-            let (book, day) = (facts.text ?? "", facts.until.map { format.date($0) } ?? "")
-            return facts.value == LoanReminder.overdue.rawValue
-                ? tr("The library waits for «%@» since %@", book, day) : tr("«%@» is due back at the library by %@", book, day)
-        case .course: return course(facts)
-        case .enrolment: return enrolment(facts)
-        case .lowBalance: return tr("Less than %@ is left on the account: %@", format.money(facts.below ?? .zero), format.money(facts.amount ?? .zero))
+        switch notice.facts {
+        case .entered(let place): return joined(isWoman ? tr("She came in") : tr("He came in"), place)
+        case .left(let place): return joined(isWoman ? tr("She went out") : tr("He went out"), place)
+        case .mark(let mark):
+            return joined(mark.subject, mark.work) + (mark.previousValue.map { "; " + tr("corrected from %@ to %@", $0, mark.value) } ?? "")
+        case .attendance(let attendance) where attendance.state == .late:
+            return "\(attendance.subject): " + (attendance.minutesLate.map { tr("late by %@ min", $0) } ?? tr("late"))
+        case .attendance(let attendance):
+            let why = attendance.state == .excused ? tr("was absent with a reason") : tr("was absent")
+            return joined("\(attendance.subject): \(why)", attendance.lessonTopic.map { tr("topic «%@»", $0) })
+        case .discrepancy(let kind, let lessonNumbers, let passedGateAt): return discrepancy(kind, lessonNumbers, passedGateAt)
+        case .remark(let subject, let text): return tr("Remark") + ": " + joined(subject, text)
+        case .comment(let subject, let text): return tr("Comment") + ": " + joined(subject, text)
+        case .purchase(let bill, let kind, _):
+            return kind == .collective ? joined(goods(bill), tr("by the class's request")) : joined(tr("Buffet"), goods(bill))
+        case .refusal(let bill, let kind, let why, let bannedGoods):
+            let what = joined(goods(bill), showsMoney ? format.money(bill.amount) : nil)
+            let refused = kind == .collective ? tr("Meal with the class not paid: %@", what) : tr("Not sold: %@", what)
+            return refused + "; " + reason(why, bannedGoods: bannedGoods)
+        case .complaintAnswer(_, let items, let text): return tr("The canteen answers about «%@»: %@", names(items), text)
+        case .mealsCancelled(let inTime, let tooLate): return cancelled(saved: inTime, late: tooLate)
+        case .topUp(_, let way): return method(way)
+        case .refund(_, let goods): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", goods)
+        case .movement(let kind, let amount): return movement(kind, amount)
+        case .lowBalance(let available, let threshold):
+            return tr("Less than %@ is left on the account: %@", format.money(threshold), format.money(available))
+        case .service(let news, let title): return service(news, title)
+        case .transfer(let state, let destination, let firstDay): return transfer(state, to: destination, from: firstDay)
+        case .loanReminder(.overdue, let title, let dueOn): return tr("The library waits for «%@» since %@", title, format.date(dueOn))
+        case .loanReminder(.soon, let title, let dueOn): return tr("«%@» is due back at the library by %@", title, format.date(dueOn))
+        case .course(let state, let title, let answerBy): return course(state, title, answerBy: answerBy)
+        case .enrolment(let state, let programme, let objectionUntil): return enrolment(state, programme, objectionUntil: objectionUntil)
+        case .prolongationReminder(let programme, let objectionUntil):
+            return tr("The contract for «%@» goes on by itself unless you refuse it until %@", programme, format.date(objectionUntil))
+        case .shrinkingCertificate(let thisMonth, let nextMonth, let lastDay):
+            return nominal(thisMonth, until: format.date(lastDay), nextMonth)
         }
     }
 
     /// What an organisation of supplementary education has decided.
-    private func enrolment(_ facts: Notice.Facts) -> String {
-        let programme = facts.text ?? ""
-        let last = facts.until.map { format.date($0) } ?? ""
-        if let amount = facts.amount, let later = facts.below { return nominal(amount, until: last, later) }
-        switch facts.value.flatMap(EnrolmentState.init) {
+    private func enrolment(_ state: EnrolmentState, _ programme: String, objectionUntil: Day?) -> String {
+        let last = objectionUntil.map { format.date($0) } ?? ""
+        switch state {
         case .enrolled: return tr("Enrolled in the programme «%@»", programme)
-        case .prolonged where facts.previous != nil:
-            return tr("The contract for «%@» goes on by itself unless you refuse it until %@", programme, last)
         case .prolonged:
             return tr("The contract for «%@» is prolonged: you can refuse it until %@", programme, last)
         case .rejected: return tr("The application for the programme «%@» was rejected", programme)
         case .terminated: return tr("The organisation has ended the contract for «%@»", programme)
-        case .left, nil: return programme
+        case .left: return programme
         }
     }
 
@@ -99,13 +91,12 @@ struct Words: Sendable {
     }
 
     /// What has become of a pupil's wish to learn in a course.
-    private func course(_ facts: Notice.Facts) -> String {
-        let title = facts.text ?? ""
-        switch facts.value.flatMap(CourseState.init) {
-        case .offered: return tr("The course «%@» has a place for you: answer by %@", title, facts.answerBy.map(moment) ?? "")
+    private func course(_ state: CourseState, _ title: String, answerBy: Date?) -> String {
+        switch state {
+        case .offered: return tr("The course «%@» has a place for you: answer by %@", title, answerBy.map(moment) ?? "")
         case .admitted: return tr("You are in the group of the course «%@»", title)
         case .notOpened: return tr("The course «%@» does not open", title)
-        case .signedUp, .waiting, .declined, nil: return title
+        case .signedUp, .waiting, .declined: return title
         }
     }
 
@@ -113,15 +104,17 @@ struct Words: Sendable {
     func moment(_ date: Date) -> String { "\(format.date(zone.day(of: date))), \(format.time(date))" }
 
     /// What was on the bill; the place where that is not known.
-    private func goods(_ facts: Notice.Facts) -> String {
-        let names = (facts.items ?? []).map { $0.quantity > 1 ? "\($0.name) × \($0.quantity)" : $0.name }
-        return names.isEmpty ? facts.place ?? "" : names.joined(separator: ", ")
+    private func goods(_ bill: Notice.Bill) -> String { bill.items.isEmpty ? bill.tillName : names(bill.items) }
+
+    private func names(_ items: [SoldItem]) -> String {
+        items.map { $0.quantity > 1 ? "\($0.name) × \($0.quantity)" : $0.name }.joined(separator: ", ")
     }
 
     /// What the gate and the register do not agree about (BY-08).
-    private func discrepancy(_ kind: DiscrepancyKind, _ facts: Notice.Facts) -> String {
-        let lessons = facts.text.map { $0.contains(",") ? tr("lessons %@", $0) : tr("lesson %@", $0) }
-        let time = facts.by ?? ""
+    private func discrepancy(_ kind: DiscrepancyKind, _ lessonNumbers: [Int], _ passedGateAt: TimeOfDay?) -> String {
+        let numbers = lessonNumbers.map(String.init).joined(separator: ", ")
+        let lessons = lessonNumbers.isEmpty ? nil : lessonNumbers.count > 1 ? tr("lessons %@", numbers) : tr("lesson %@", numbers)
+        let time = passedGateAt?.text ?? ""
         switch kind {
         case .markedAbsent: return tr("At school since %@, but marked absent: %@", time, lessons ?? "")
         case .leftEarly: return tr("Went out at %@ before the lessons were over, still to come: %@", time, lessons ?? "")
@@ -131,13 +124,12 @@ struct Words: Sendable {
     }
 
     /// What a note of absence did to the meals: «22 декабря: завтрак, обед».
-    private func cancelled(_ facts: Notice.Facts) -> String {
+    private func cancelled(saved: [CancelledMeal], late: [CancelledMeal]) -> String {
         func list(_ meals: [CancelledMeal]) -> String {
             Dictionary(grouping: meals, by: \.day).sorted { $0.key < $1.key }.map { day, meals in
                 "\(format.date(day)): " + meals.map { meal($0.meal) }.joined(separator: ", ")
             }.joined(separator: "; ")
         }
-        let (saved, late) = (facts.saved ?? [], facts.late ?? [])
         return [
             saved.isEmpty ? nil : tr("Meals cancelled, %@ stay on the account (%@)", format.money(saved.map(\.price).total), list(saved)),
             late.isEmpty ? nil : tr("Too late to cancel, the kitchen cooked already (%@)", list(late)),
@@ -153,43 +145,37 @@ struct Words: Sendable {
         }
     }
 
-    private func movement(_ facts: Notice.Facts) -> String {
-        let amount = facts.amount ?? .zero
+    private func movement(_ kind: MovementKind, _ amount: Money) -> String {
         let sum = format.money(amount < .zero ? -amount : amount)
-        return switch facts.movement {
+        return switch kind {
         case .familyTransfer where amount > .zero: tr("From another child of the family: %@", sum)
         case .familyTransfer: tr("To another child of the family: %@", sum)
         case .payout: tr("Paid out of the account: %@", sum)
         case .cardReturn: tr("Back to the bank card: %@", sum)
         case .cancelledTopUp: tr("The payment system took a top-up back: %@", sum)
-        case nil: sum
         }
     }
 
-    private func transfer(_ facts: Notice.Facts) -> String {
-        let place = facts.place ?? ""
-        switch facts.value.flatMap(TransferState.init) {
-        case .confirmed: return tr("Learns in %@ from %@", place, facts.movedOn.map { format.date($0) } ?? "")
+    private func transfer(_ state: TransferState, to place: String, from firstDay: Day?) -> String {
+        switch state {
+        case .confirmed: return tr("Learns in %@ from %@", place, firstDay.map { format.date($0) } ?? "")
         case .done: return tr("Account, cards, meals and diary are in the new place: %@", place)
         case .refused: return tr("The move to %@ is refused; the reason is on the page of the transfer", place)
         case .withdrawn: return tr("The request to move to %@ is withdrawn", place)
-        case .asked, nil: return tr("A move to %@ is asked for; nothing changes until the school confirms", place)
+        case .asked: return tr("A move to %@ is asked for; nothing changes until the school confirms", place)
         }
     }
 
     /// What became of a paid service, with its sum and day.
-    private func service(_ facts: Notice.Facts) -> String {
-        let (what, sum) = (facts.text ?? "", format.money(facts.amount ?? .zero))
-        switch facts.service {
-        case .subscribed: return tr("Service subscribed: %@", what)
-        case .ended:
-            return facts.until.map { tr("Service unsubscribed: %@, the last day is %@", what, format.date($0)) } ?? tr("Service unsubscribed: %@", what)
-        case .charged: return tr("Paid service: %@, %@", what, sum)
-        case .refused:
-            return facts.until.map { tr("No money for the service: %@, %@; tried again until %@", what, sum, format.date($0)) }
-                ?? tr("No money for the service: %@, %@", what, sum)
-        case .refunded: return tr("Refund: %@", "\(what), \(sum)")
-        case nil: return what
+    private func service(_ news: Notice.ServiceNews, _ title: String) -> String {
+        switch news {
+        case .subscribed: tr("Service subscribed: %@", title)
+        case .ended(let lastDay): tr("Service unsubscribed: %@, the last day is %@", title, format.date(lastDay))
+        case .charged(let amount): tr("Paid service: %@, %@", title, format.money(amount))
+        case .refused(let amount, _, let retriedUntil?):
+            tr("No money for the service: %@, %@; tried again until %@", title, format.money(amount), format.date(retriedUntil))
+        case .refused(let amount, _, nil): tr("No money for the service: %@, %@", title, format.money(amount))
+        case .refunded(let amount): tr("Refund: %@", "\(title), \(format.money(amount))")
         }
     }
 
@@ -197,9 +183,9 @@ struct Words: Sendable {
         parts.compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: ", ")
     }
 
-    private func reason(_ reason: DeclineReason, _ facts: Notice.Facts) -> String {
+    private func reason(_ reason: DeclineReason, bannedGoods: String?) -> String {
         switch reason {
-        case .banned: tr("the parents have banned: %@", facts.text ?? "")
+        case .banned: tr("the parents have banned: %@", bannedGoods ?? "")
         case .notEnoughMoney: tr("not enough money")
         case .dailyLimit: tr("the day's limit is used up")
         case .noAccount, .accountClosed: tr("there is no open account")

@@ -69,6 +69,6 @@ enum WhenMealIsNotPaid {
 extension Notice {
     /// A meal with the class that the child has eaten and could not pay.
     var isUnpaidMeal: Bool {
-        kind == .refusal && facts.purchaseKind == .collective && facts.reason.map(WhenMealIsNotPaid.reasons.contains) == true
+        if case .refusal(_, .collective, let reason, _) = facts { WhenMealIsNotPaid.reasons.contains(reason) } else { false }
     }
 }

@@ -1,0 +1,121 @@
+import Events
+import Foundation
+import Kernel
+
+extension Notice {
+    /// What happened. `StoredFacts` maps it to the JSON in the table.
+    enum Facts: Sendable, Equatable {
+        case entered(place: String)
+        case left(place: String)
+
+        case mark(Mark)
+        case attendance(Attendance)
+        /// The gate and the class register disagree (BY-08).
+        case discrepancy(DiscrepancyKind, lessonNumbers: [Int], passedGateAt: TimeOfDay?)
+        case remark(subject: String?, text: String)
+        case comment(subject: String?, text: String)
+
+        case purchase(Bill, kind: PurchaseKind, meal: String?)
+        /// A sale was refused. The oldest notices have no kind; `bannedGoods` lists names as the reader sees them.
+        case refusal(Bill, kind: PurchaseKind?, reason: DeclineReason, bannedGoods: String?)
+        /// The canteen has answered a complaint about a purchase.
+        case complaintAnswer(saleID: UUID, items: [SoldItem], text: String)
+        /// The meals that a note of absence cancelled, and those for which it came too late (BY-06).
+        case mealsCancelled(inTime: [CancelledMeal], tooLate: [CancelledMeal])
+
+        case topUp(amount: Money, method: TopUpMethod)
+        /// A mistaken charge was paid back (AC-12). `goods` is empty for a reader who may not see purchases.
+        case refund(amount: Money, goods: String)
+        /// Money moved without a purchase; the amount is negative when it left the account.
+        case movement(MovementKind, amount: Money)
+        /// The account fell below the threshold that the guardians have set.
+        case lowBalance(available: Money, threshold: Money)
+        case service(ServiceNews, title: String)
+
+        /// A step of a move to another class or school.
+        case transfer(TransferState, destination: String, firstDay: Day?)
+        case loanReminder(LoanReminder, title: String, dueOn: Day)
+        /// The state of a pupil's sign-up for a course; an offered place waits for his answer until `answerBy`.
+        case course(CourseState, title: String, answerBy: Date?)
+        /// The state of a child's contract with an organisation of supplementary education.
+        case enrolment(EnrolmentState, programme: String, objectionUntil: Day?)
+        /// A prolonged contract takes effect unless the family objects (BY-20).
+        case prolongationReminder(programme: String, objectionUntil: Day)
+        /// A certificate for which no programme is chosen can pay less from the next month on (SE-03).
+        case shrinkingCertificate(thisMonth: Money, nextMonth: Money, lastDayOfMonth: Day)
+
+        var kind: Kind {
+            switch self {
+            case .entered: .entered
+            case .left: .left
+            case .mark: .mark
+            case .attendance(let attendance): attendance.state == .late ? .late : .absence
+            case .discrepancy, .mealsCancelled: .absence
+            case .remark: .remark
+            case .comment: .comment
+            case .purchase: .purchase
+            case .refusal: .refusal
+            case .complaintAnswer: .answer
+            case .topUp, .refund: .topUp
+            case .movement: .movement
+            case .lowBalance: .lowBalance
+            case .service: .service
+            case .transfer: .transfer
+            case .loanReminder: .loan
+            case .course: .course
+            case .enrolment, .prolongationReminder, .shrinkingCertificate: .enrolment
+            }
+        }
+    }
+
+    /// A mark for a lesson, or the result of a period.
+    struct Mark: Sendable, Equatable {
+        let subject: String
+        /// Nil for the result of a period.
+        var lessonNumber: Int?
+        let value: String
+        /// The value before a correction.
+        var previousValue: String?
+        /// The kind of work, or the name of the period.
+        var work: String?
+        var comment: String?
+    }
+
+    /// The register's entry for one lesson.
+    struct Attendance: Sendable, Equatable {
+        let subject: String
+        let lessonNumber: Int
+        let state: AttendanceState
+        var lessonTopic: String?
+        var minutesLate: Int?
+    }
+
+    /// What was rung up at a till.
+    struct Bill: Sendable, Equatable {
+        let tillName: String
+        let items: [SoldItem]
+        let amount: Money
+    }
+
+    /// What can happen to a paid service (ID-35).
+    enum ServiceNews: Sendable, Equatable {
+        case subscribed
+        case ended(lastDay: Day)
+        case charged(amount: Money)
+        case refused(amount: Money, reason: DeclineReason, retriedUntil: Day?)
+        case refunded(amount: Money)
+    }
+
+    var mark: Mark? { if case .mark(let mark) = facts { mark } else { nil } }
+
+    var attendance: Attendance? { if case .attendance(let attendance) = facts { attendance } else { nil } }
+
+    /// The sum that a purchase, a top-up or a refund shows beside its line.
+    var listedAmount: Money? {
+        switch facts {
+        case .purchase(let bill, _, _): bill.amount
+        case .topUp(let amount, _), .refund(let amount, _): amount
+        default: nil
+        }
+    }
+}

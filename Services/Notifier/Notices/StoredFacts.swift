@@ -1,0 +1,179 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// The JSON in the column `notice.facts`, its mapping to and from `Notice.Facts`, and all SQL that looks into it.
+///
+/// Every released version reads and writes this flat object, and two versions share the table during an upgrade. So no key changes its
+/// name, type or meaning, though several mean different things in different kinds of notice.
+struct StoredFacts: Codable, Sendable {
+    private enum Service: String, Codable {
+        case subscribed, ended, charged, refused, refunded
+    }
+
+    private var place: String?
+    private var subject: String?
+    private var lessonNumber: Int?
+    private var value: String?
+    private var previous: String?
+    private var work: String?
+    private var text: String?
+    private var by: String?
+    private var amount: Money?
+    private var purchaseKind: PurchaseKind?
+    private var meal: String?
+    private var items: [SoldItem]?
+    private var reason: DeclineReason?
+    private var method: TopUpMethod?
+    private var movement: MovementKind?
+    private var minutes: Int?
+    private var below: Money?
+    private var movedOn: Day?
+    private var service: Service?
+    private var until: Day?
+    private var saved: [CancelledMeal]?
+    private var late: [CancelledMeal]?
+    private var sale: UUID?
+    private var answerBy: Date?
+
+    // MARK: - Writing
+
+    init(_ facts: Notice.Facts) {
+        switch facts {
+        case .entered(let gate), .left(let gate): place = gate
+        case .mark(let mark):
+            (subject, lessonNumber, value) = (mark.subject, mark.lessonNumber, mark.value)
+            (previous, work, text) = (mark.previousValue, mark.work, mark.comment)
+        case .attendance(let attendance):
+            (subject, lessonNumber, value) = (attendance.subject, attendance.lessonNumber, attendance.state.rawValue)
+            (text, minutes) = (attendance.lessonTopic, attendance.minutesLate)
+        case .discrepancy(let kind, let lessonNumbers, let passedGateAt):
+            (value, by) = (kind.rawValue, passedGateAt?.text)
+            text = lessonNumbers.isEmpty ? nil : lessonNumbers.map(String.init).joined(separator: ", ")
+        case .remark(let subject, let text), .comment(let subject, let text): (self.subject, self.text) = (subject, text)
+        case .purchase(let bill, let kind, let meal):
+            (place, items, amount) = (bill.tillName, bill.items, bill.amount)
+            (purchaseKind, self.meal) = (kind, meal)
+        case .refusal(let bill, let kind, let reason, let bannedGoods):
+            (place, items, amount) = (bill.tillName, bill.items, bill.amount)
+            (purchaseKind, self.reason, text) = (kind, reason, bannedGoods)
+        case .complaintAnswer(let saleID, let items, let text): (sale, self.items, self.text) = (saleID, items, text)
+        case .mealsCancelled(let inTime, let tooLate): (saved, late) = (inTime, tooLate)
+        case .topUp(let amount, let method): (self.amount, self.method) = (amount, method)
+        case .refund(let amount, let goods): (self.amount, text) = (amount, goods)
+        case .movement(let kind, let amount): (movement, self.amount) = (kind, amount)
+        case .lowBalance(let available, let threshold): (amount, below) = (available, threshold)
+        case .service(let news, let title):
+            text = title
+            store(news)
+        case .transfer(let state, let destination, let firstDay): (value, place, movedOn) = (state.rawValue, destination, firstDay)
+        case .loanReminder(let reminder, let title, let dueOn): (value, text, until) = (reminder.rawValue, title, dueOn)
+        case .course(let state, let title, let answerBy): (value, text, self.answerBy) = (state.rawValue, title, answerBy)
+        case .enrolment(let state, let programme, let objectionUntil): (value, text, until) = (state.rawValue, programme, objectionUntil)
+        case .prolongationReminder(let programme, let objectionUntil):
+            // Only `previous` tells a reminder from the first notice of the prolongation.
+            (value, previous) = (EnrolmentState.prolonged.rawValue, EnrolmentState.prolonged.rawValue)
+            (text, until) = (programme, objectionUntil)
+        case .shrinkingCertificate(let thisMonth, let nextMonth, let lastDay): (amount, below, until) = (thisMonth, nextMonth, lastDay)
+        }
+    }
+
+    private mutating func store(_ news: Notice.ServiceNews) {
+        switch news {
+        case .subscribed: service = .subscribed
+        case .ended(let lastDay): (service, until) = (.ended, lastDay)
+        case .charged(let sum): (service, amount) = (.charged, sum)
+        case .refused(let sum, let why, let retriedUntil): (service, amount, reason, until) = (.refused, sum, why, retriedUntil)
+        case .refunded(let sum): (service, amount) = (.refunded, sum)
+        }
+    }
+
+    // MARK: - Reading
+
+    /// A key that the kind of notice needs is absent, or has a value that this version does not know.
+    private struct Unreadable: Error {}
+
+    /// - Parameter kind: from the column `notice.kind`.
+    func facts(of kind: Notice.Kind) throws -> Notice.Facts {
+        switch kind {
+        case .entered: try .entered(place: required(place))
+        case .left: try .left(place: required(place))
+        case .mark:
+            try .mark(
+                Notice.Mark(
+                    subject: required(subject), lessonNumber: lessonNumber, value: required(value), previousValue: previous, work: work,
+                    comment: text))
+        case .absence where saved != nil: try .mealsCancelled(inTime: required(saved), tooLate: required(late))
+        case .absence where lessonNumber == nil:
+            try .discrepancy(state(), lessonNumbers: lessonNumbers(), passedGateAt: by.map { try required(TimeOfDay($0)) })
+        case .absence, .late:
+            try .attendance(
+                Notice.Attendance(
+                    subject: required(subject), lessonNumber: required(lessonNumber), state: state(), lessonTopic: text,
+                    minutesLate: minutes))
+        case .remark: try .remark(subject: subject, text: required(text))
+        case .comment: try .comment(subject: subject, text: required(text))
+        case .purchase: try .purchase(bill(), kind: required(purchaseKind), meal: meal)
+        case .refusal: try .refusal(bill(), kind: purchaseKind, reason: required(reason), bannedGoods: text)
+        case .answer: try .complaintAnswer(saleID: required(sale), items: required(items), text: required(text))
+        case .topUp where method == nil: try .refund(amount: required(amount), goods: required(text))
+        case .topUp: try .topUp(amount: required(amount), method: required(method))
+        case .movement: try .movement(required(movement), amount: required(amount))
+        case .lowBalance: try .lowBalance(available: required(amount), threshold: required(below))
+        case .service: try .service(serviceNews(), title: required(text))
+        case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)
+        case .loan: try .loanReminder(state(), title: required(text), dueOn: required(until))
+        case .course: try .course(state(), title: required(text), answerBy: answerBy)
+        case .enrolment where below != nil:
+            try .shrinkingCertificate(thisMonth: required(amount), nextMonth: required(below), lastDayOfMonth: required(until))
+        case .enrolment where previous != nil: try .prolongationReminder(programme: required(text), objectionUntil: required(until))
+        case .enrolment: try .enrolment(state(), programme: required(text), objectionUntil: until)
+        }
+    }
+
+    private func required<Value>(_ value: Value?) throws -> Value {
+        guard let value else { throw Unreadable() }
+        return value
+    }
+
+    private func state<State: RawRepresentable<String>>() throws -> State { try required(value.flatMap(State.init(rawValue:))) }
+
+    private func lessonNumbers() throws -> [Int] { try (text ?? "").split(separator: ", ").map { try required(Int($0)) } }
+
+    private func bill() throws -> Notice.Bill {
+        try Notice.Bill(tillName: required(place), items: required(items), amount: required(amount))
+    }
+
+    private func serviceNews() throws -> Notice.ServiceNews {
+        switch try required(service) {
+        case .subscribed: .subscribed
+        case .ended: try .ended(lastDay: required(until))
+        case .charged: try .charged(amount: required(amount))
+        case .refused: try .refused(amount: required(amount), reason: required(reason), retriedUntil: until)
+        case .refunded: try .refunded(amount: required(amount))
+        }
+    }
+}
+
+// MARK: - SQL about a row of `notice`
+
+extension StoredFacts {
+    /// A `purchase` of a meal with the class.
+    static let isClassMeal: SQL = "(kind = 'purchase' and facts ->> 'purchaseKind' = 'collective')"
+
+    /// The amount of a `purchase`; null where it is damaged, so that neither the cast nor a sum fails the statement.
+    static let purchaseKopecks: SQL = "case when (facts -> 'amount')::text ~ '^-?[0-9]{1,15}$' then (facts ->> 'amount')::bigint end"
+
+    /// A `course` that offers a place.
+    static let isOfferedPlace: SQL = "(kind = 'course' and facts ->> 'value' = 'offered')"
+
+    /// An `enrolment` that is prolonged; its reminders are not meant.
+    static let isProlongation: SQL = "(kind = 'enrolment' and facts ->> 'value' = 'prolonged' and facts ->> 'previous' is null)"
+
+    static let isShrinkingCertificate: SQL = "(kind = 'enrolment' and facts ->> 'below' is not null)"
+
+    /// Removes the teachers' initials that earlier versions stored in `by`. In a discrepancy that key is a time, and stays.
+    static let eraseTeachersNames: SQL =
+        "update notice set facts = facts - 'by' where kind in ('mark', 'remark', 'comment') and facts ? 'by'"
+}
