@@ -23,11 +23,11 @@ enum KeptRows {
         let kept = try tx.rows(
             "select id, content from digest where person_id = \(reading.person) and \(reading.isOwn) and content is not null",
             as: UUID.self, JSON<LetterContent>.self)
-        let contents = try kept.map { JSON(try $0.1.value.open(to: reading.viewer, on: reading.day, in: tx)) }
+        let contents = try kept.map { _, content in JSON(try content.value.open(to: reading.viewer, on: reading.day, in: tx)) }
         return """
             select d.id, d.person_id, d.rhythm, d.day, d.state, d.since, d.until, d.email, d.subject, ''::text as body_text, d.notices,
                 d.attempts, d.try_after, d.claimed_until, d.last_error, d.sent_at, told.content
-            from digest d left join unnest(\(kept.map { $0.0 }), \(contents)) as told (id, content) on told.id = d.id
+            from digest d left join unnest(\(kept.map { id, _ in id }), \(contents)) as told (id, content) on told.id = d.id
             where d.person_id = \(reading.person) and \(reading.isOwn)
             """
     }

@@ -58,8 +58,8 @@ enum WhatIsKept {
         let copies = try tx.rows(
             "select c.message_id, c.person_id from message m join message_copy c on c.message_id = m.id where m.written_by = \(person)",
             as: UUID.self, UUID.self)
-        try tx.execute("delete from letter where id = any(\(copies.map { SendCopies.letter(of: $0.0, to: $0.1) }))")
-        try tx.execute("delete from ping where about = any(\(copies.map { $0.0 }))")
+        try tx.execute("delete from letter where id = any(\(copies.map { message, reader in SendCopies.letter(of: message, to: reader) }))")
+        try tx.execute("delete from ping where about = any(\(copies.map { message, _ in message }))")
     }
 
     /// Notices and days that earlier versions stored name a teacher by initials alone. Those cannot be tied to one person, and nothing

@@ -14,10 +14,13 @@ struct AlertChoices: Sendable {
     private let chosen: [Key: Bool]
 
     private init(_ condition: SQL, in tx: borrowing Transaction) throws {
-        let rows = try tx.rows(
-            "select person_id, child_id, kind, channel, is_on from alert_choice where \(condition)", as: UUID.self, UUID.self, String.self,
-            String.self, Bool.self)
-        chosen = Dictionary(rows.map { (Key(person: $0.0, child: $0.1, kind: $0.2, channel: $0.3), $0.4) }, uniquingKeysWith: { $1 })
+        let rows = try tx.records("select person_id, child_id, kind, channel, is_on from alert_choice where \(condition)") { row in
+            try (
+                Key(person: row["person_id"], child: row["child_id"], kind: row["kind"], channel: row["channel"]),
+                row["is_on", as: Bool.self]
+            )
+        }
+        chosen = Dictionary(rows, uniquingKeysWith: { $1 })
     }
 
     /// Everything that these people have chosen.
@@ -53,8 +56,8 @@ extension QuietHours {
             select person_id, quiet_from::text, quiet_until::text from alert_reader
             where person_id = any(\(people)) and quiet_from is not null and quiet_until is not null
             """, as: UUID.self, String.self, String.self)
-        let chosen = rows.compactMap { row in
-            TimeOfDay(row.1).flatMap { from in TimeOfDay(row.2).map { (row.0, QuietHours(from: from, until: $0)) } }
+        let chosen = rows.compactMap { person, from, until in
+            TimeOfDay(from).flatMap { from in TimeOfDay(until).map { (person, QuietHours(from: from, until: $0)) } }
         }
         return Dictionary(people.map { ($0, usual) } + chosen, uniquingKeysWith: { $1 })
     }

@@ -134,6 +134,6 @@ extension Language {
     /// In which these people are written to.
     static func ofReaders(_ people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Language] {
         let rows = try tx.rows("select person_id, language from contact where person_id = any(\(people))", as: UUID.self, String.self)
-        return Dictionary(rows.map { ($0.0, Language(rawValue: $0.1) ?? .russian) }, uniquingKeysWith: { $1 })
+        return Dictionary(rows.map { person, language in (person, Language(rawValue: language) ?? .russian) }, uniquingKeysWith: { $1 })
     }
 }

@@ -36,7 +36,7 @@ enum PlanAlerts {
                 where n.child_id = any(\(unpaid.map(\.childID))) and n.day = any(\(unpaid.map(\.day))) and n.kind = 'refusal'
                     and a.kind = \(AlertKind.money.rawValue)
                 """, as: UUID.self, Day.self
-            ).map { ChildsDay(child: $0.0, day: $0.1) })
+            ).map { child, day in ChildsDay(child: child, day: day) })
         return Set(unpaid.filter { !told.insert(ChildsDay(child: $0.childID, day: $0.day)).inserted }.map(\.id))
     }
 

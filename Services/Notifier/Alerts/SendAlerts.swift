@@ -47,7 +47,7 @@ struct SendAlerts: RepeatedWork {
             let waiting = try tx.rows(
                 "select person_id, notice_id, kind from alert where person_id = any(\(people)) and state = 'waiting' and channel = 'email'",
                 as: UUID.self, UUID.self, String.self
-            ).map { (person: $0.0, notice: $0.1, kind: $0.2) }
+            ).map { person, notice, kind in (person: person, notice: notice, kind: kind) }
             let due = try DueAlerts(waiting, by: .email, at: now, in: tx)
             var letters: [QueuedLetter] = []
             for person in people {

@@ -24,22 +24,25 @@ struct Announcement: Sendable, Equatable {
 
 // MARK: - Found
 
+extension Announcement: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], writtenBy: row["written_by"], title: row["title"], text: row["body"],
+            audiences: Set(row["audiences", as: [String].self].compactMap(Audience.init(key:))), asksConfirmation: row["asks_confirmation"],
+            publishedAt: row["published_at"], lastDay: row["last_on"], isWithdrawn: row["is_withdrawn"], readAt: row["read_at"],
+            confirmedAt: row["confirmed_at"])
+    }
+}
+
 extension Announcement {
     private static func found(_ condition: SQL, by reader: UUID, in tx: borrowing Transaction) throws -> [Announcement] {
-        try tx.rows(
+        try tx.records(
             """
             select a.id, a.school_id, a.written_by, a.title, a.body, a.audiences, a.asks_confirmation, a.published_at, a.last_on,
-                a.withdrawn_at is not null, r.read_at, r.confirmed_at
+                a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
             where \(condition) order by a.published_at desc, a.id limit 200
-            """, as: UUID.self, UUID.self, UUID.self, String.self, String.self, [String].self, Bool.self, Date.self, Day.self, Bool.self,
-            Date?.self, Date?.self
-        ).map { row in
-            Announcement(
-                id: row.0, schoolID: row.1, writtenBy: row.2, title: row.3, text: row.4,
-                audiences: Set(row.5.compactMap(Audience.init(key:))),
-                asksConfirmation: row.6, publishedAt: row.7, lastDay: row.8, isWithdrawn: row.9, readAt: row.10, confirmedAt: row.11)
-        }
+            """, as: Announcement.self)
     }
 
     /// By which one is told to these audiences and not to its author.

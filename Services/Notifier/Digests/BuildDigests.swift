@@ -154,10 +154,10 @@ extension Digests {
     ) throws -> [DueGuardian] {
         guard !candidates.isEmpty, let earliest = clocks.map(\.day).min() else { return [] }
         let unchosen = LetterChoice.unchosen
-        return try tx.rows(
+        return try tx.records(
             """
-            select c.person_id, \(ContactAddress.listed), c.language, l.rhythm, l.send_at::text, l.weekday, l.unsubscribe_token,
-                (select max(d.until) from digest d where d.person_id = c.person_id and d.state <> 'refused'), z.time_zone
+            select c.person_id, \(ContactAddress.listed) as email, c.language, l.rhythm, l.send_at::text as send_at, l.weekday, l.unsubscribe_token,
+                (select max(d.until) from digest d where d.person_id = c.person_id and d.state <> 'refused') as told_until, z.time_zone
             from contact c left join letter_choice l using (person_id)
             cross join lateral (
                 select coalesce((
@@ -178,18 +178,19 @@ extension Digests {
                 and not exists (select from consent k where k.person_id = c.person_id and k.kind = 'personalData' and not k.holds)
                 and not exists (select from digest d where d.person_id = c.person_id and d.day = z.day)
             order by c.person_id limit \(limit) for update of c skip locked
-            """, as: UUID.self, String.self, String.self, String?.self, String?.self, Int?.self, UUID?.self, Date?.self, String.self
-        ).compactMap { person, email, language, rhythm, sendAt, weekday, token, told, home in
-            guard let zone = SchoolZone(home) else { return nil }
-            let choice = LetterChoice(
-                rhythm: rhythm.flatMap(Rhythm.init) ?? unchosen.rhythm,
-                sendAt: sendAt.flatMap { TimeOfDay(String($0.prefix(5))) } ?? unchosen.sendAt, weekday: weekday ?? unchosen.weekday)
-            return choice.dueDay(now: now, zone: zone).map { day in
-                DueGuardian(
-                    personID: person, email: email, language: Language(rawValue: language) ?? .russian, choice: choice, day: day,
-                    zone: zone, since: Self.since(told, choice, at: now), token: token)
-            }
-        }
+            """
+        ) { row -> DueGuardian? in
+            guard let zone = SchoolZone(try row["time_zone", as: String.self]) else { return nil }
+            let choice = try LetterChoice(
+                rhythm: row["rhythm", as: String?.self].flatMap(Rhythm.init) ?? unchosen.rhythm,
+                sendAt: row["send_at", as: String?.self].flatMap { TimeOfDay(String($0.prefix(5))) } ?? unchosen.sendAt,
+                weekday: row["weekday", as: Int?.self] ?? unchosen.weekday)
+            guard let day = choice.dueDay(now: now, zone: zone) else { return nil }
+            return try DueGuardian(
+                personID: row["person_id"], email: row["email"], language: Language(rawValue: row["language"]) ?? .russian, choice: choice,
+                day: day, zone: zone, since: Self.since(row["told_until", as: Date?.self], choice, at: now),
+                token: row["unsubscribe_token"])
+        }.compactMap(\.self)
     }
 
     /// Smaller than every identifier.

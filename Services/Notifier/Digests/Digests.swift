@@ -24,17 +24,17 @@ struct Digests: Sendable {
     static func note(_ ended: [TriedLetter], at now: Date, _ outbox: Outbox, in tx: borrowing Transaction) throws {
         let sent = ended.filter { $0.outcome == .sent }.map(\.letter.id)
         if !sent.isEmpty {
-            let settled = try tx.rows(
+            let settled = try tx.records(
                 """
                 update digest set state = 'sent', sent_at = \(now) where id = any(\(sent)) and state = 'queued'
                 returning id, person_id, day, rhythm, notices
-                """, as: UUID.self, UUID.self, Day.self, String.self, Int.self)
-            try outbox.publish(
-                settled.map {
-                    DigestSent(
-                        digestID: $0.0, guardianID: $0.1, day: $0.2, kind: $0.3 == Rhythm.weekly.rawValue ? .weekly : .daily, notices: $0.4,
-                        sentAt: now)
-                }, in: tx)
+                """
+            ) { row in
+                try DigestSent(
+                    digestID: row["id"], guardianID: row["person_id"], day: row["day"],
+                    kind: row["rhythm", as: String.self] == Rhythm.weekly.rawValue ? .weekly : .daily, notices: row["notices"], sentAt: now)
+            }
+            try outbox.publish(settled, in: tx)
         }
         let refused = ended.filter { $0.outcome != .sent }.map(\.letter.id)
         if !refused.isEmpty { try tx.execute("update digest set state = 'refused' where id = any(\(refused)) and state = 'queued'") }

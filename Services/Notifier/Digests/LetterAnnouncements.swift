@@ -43,7 +43,8 @@ struct LetterAnnouncements: Sendable {
             }
         }
         let sent = try tx.rows("select id from letter where id = any(\(Array(copies.keys))) and state <> 'refused'", as: UUID.self)
-        read = Set(readings.map { Reading(announcement: $0.0, person: $0.1) }).union(sent.compactMap { copies[$0] })
+        read = Set(readings.map { announcement, person in Reading(announcement: announcement, person: person) }).union(
+            sent.compactMap { copies[$0] })
     }
 
     /// Oldest first.

@@ -36,7 +36,7 @@ extension LetterContent {
             }
         }
         // Of those that have not gone out, the next letter tells the rest.
-        let ids = letters.map { $0.0 }
+        let ids = letters.map { id, _ in id }
         try tx.execute("update digest set state = 'refused' where id = any(\(ids)) and state = 'queued'")
         try tx.execute("delete from letter where id = any(\(ids)) and ended_at is null")
     }

@@ -45,8 +45,7 @@ struct DayMaterial: Sendable {
         let classes = Array(Set(children.compactMap(\.classID)))
         self.day = day
         notices = Dictionary(grouping: try Notice.of(ids, on: day, in: tx), by: \.childID)
-        var days: [UUID: [ClassDay]] = [:]
-        for (id, day, lessons, term, starts) in try tx.rows(
+        let classDays = try tx.records(
             """
             select k.class_id, k.day, k.lessons, k.term_name, k.term_starts
             from unnest(\(classes)) as wanted (id) cross join lateral (
@@ -57,18 +56,22 @@ struct DayMaterial: Sendable {
                     where not (lesson ->> 'isCancelled')::boolean and not (lesson ->> 'isClub')::boolean)
                 order by day limit 1)) as k
             order by k.class_id, k.day
-            """, as: UUID.self, Day.self, JSON<[LessonSlot]>.self, String?.self, Day?.self)
-        {
-            days[id, default: []].append(ClassDay(day: day, lessons: lessons.value, termName: term, termStarts: starts))
+            """
+        ) { row -> (classID: UUID, day: ClassDay) in
+            let day = try ClassDay(
+                day: row["day"], lessons: row["lessons", as: JSON<[LessonSlot]>.self].value, termName: row["term_name"],
+                termStarts: row["term_starts"])
+            return (try row["class_id"], day)
         }
-        self.days = days
+        days = Dictionary(grouping: classDays, by: \.classID).mapValues { $0.map(\.day) }
         let planned = try tx.rows(
             """
             select k.class_id, k.day, lesson.value from class_day k cross join lateral jsonb_array_elements(k.lessons) as lesson
             where k.class_id = any(\(classes)) and k.day > \(day) and k.day <= \(day + 7) and lesson.value ->> 'work' is not null
             order by k.day, (lesson.value ->> 'number')::integer
             """, as: UUID.self, Day.self, JSON<LessonSlot>.self)
-        works = Dictionary(grouping: planned, by: { $0.0 }).mapValues { $0.map { (day: $0.1, lesson: $0.2.value) } }
+        works = Dictionary(grouping: planned, by: { classID, _, _ in classID })
+            .mapValues { $0.map { _, day, lesson in (day: day, lesson: lesson.value) } }
         groups = try Directory.groups(beside: ids, on: day, in: tx)
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
         for (group, subject, given, text) in try tx.rows(
@@ -82,27 +85,34 @@ struct DayMaterial: Sendable {
             homework[group, default: [:]][subject] = (given, text)
         }
         self.homework = homework
-        tasks = try tx.rows(
+        tasks = try tx.records(
             """
-            select id, coalesce(group_id, class_id), subject, body, due_on, is_for_all,
-                array(select person_id from homework_task_pupil where task_id = id and person_id = any(\(ids))), files
+            select id, coalesce(group_id, class_id) as group_or_class, subject, body, due_on, is_for_all,
+                array(select person_id from homework_task_pupil where task_id = id and person_id = any(\(ids))) as pupils, files
             from homework_task
             where not ended and due_on > \(day) and due_on < \(day.adding(days: 15)) and (
                 is_for_all and (class_id = any(\(classes)) and group_id is null
                     or group_id = any(\(Array(Set(groups.values.flatMap(\.keys))))))
                 or exists (select from homework_task_pupil where task_id = id and person_id = any(\(ids))))
             order by id
-            """, as: UUID.self, UUID.self, String.self, String.self, Day.self, Bool.self, [UUID].self, JSON<[HomeworkFile]>.self
-        ).map {
-            Task(id: $0.0, group: $0.1, subject: $0.2, text: $0.3, due: $0.4, isForAll: $0.5, pupils: $0.6, files: $0.7.value)
+            """
+        ) { row in
+            try Task(
+                id: row["id"], group: row["group_or_class"], subject: row["subject"], text: row["body"], due: row["due_on"],
+                isForAll: row["is_for_all"], pupils: row["pupils"], files: row["files", as: JSON<[HomeworkFile]>.self].value)
         }
         accounts = Dictionary(
-            try tx.rows(
+            try tx.records(
                 """
                 select child_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day from child_account
                 where child_id = any(\(ids))
-                """, as: UUID.self, Money.self, Money.self, Money?.self, Money.self, Day.self
-            ).map { ($0.0, Account(balance: $0.1, held: $0.2, limit: $0.3, spent: $0.4, day: $0.5)) }, uniquingKeysWith: { first, _ in first })
+                """
+            ) { row -> (UUID, Account) in
+                let account = try Account(
+                    balance: row["balance_kopecks"], held: row["held_kopecks"], limit: row["daily_limit_kopecks"],
+                    spent: row["spent_kopecks"], day: row["day"])
+                return (try row["child_id"], account)
+            }, uniquingKeysWith: { first, _ in first })
         meals = Dictionary(
             try tx.rows(
                 """

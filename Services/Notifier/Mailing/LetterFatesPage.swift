@@ -69,16 +69,17 @@ extension LetterFatesPage {
         let (isAll, words) = (visit.queryReader.has(Self.query.all), search.words)
         let today = visit.today
         let read = try await database.read {
-            tx -> (fates: [LetterFate], silent: [(UUID, ReturnedAddresses.Stopped)], people: Correspondents) in
+            tx -> (fates: [LetterFate], silent: [(person: UUID, stopped: ReturnedAddresses.Stopped)], people: Correspondents) in
             var people = try Self.people(of: visit, in: tx)
             let schools = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
             let stopped = try ReturnedAddresses.stopped(people, at: schools, in: tx)
             if !words.isEmpty { people = try Self.called(words, among: people, at: schools, in: tx) }
             let since = visit.now.addingTimeInterval(-Double(Self.days) * 86_400)
             let fates = try Self.fates(of: people, at: schools, isAll: isAll || !words.isEmpty, since: since, in: tx)
-            let silent = people.compactMap { person in stopped[person].map { (person, $0) } }.sorted { $0.1.since > $1.1.since }
+            let silent = people.compactMap { person in stopped[person].map { (person: person, stopped: $0) } }
+                .sorted { $0.stopped.since > $1.stopped.since }
             let shown = Array(silent.prefix(Self.most))
-            let named = Set(fates.map(\.personID) + shown.map(\.0))
+            let named = Set(fates.map(\.personID) + shown.map(\.person))
             return (fates, shown, try Correspondents(of: named, at: Set(schools), on: today, in: tx))
         }
         let rows = read.fates.map { fate in
@@ -133,21 +134,20 @@ extension LetterFatesPage {
     private static func fates(
         of people: [UUID], at schools: [UUID], isAll: Bool, since: Date, in tx: borrowing Transaction
     ) throws -> [LetterFate] {
-        try tx.rows(
+        try tx.records(
             """
             select person_id, kind, email, state, attempts, last_error, queued_at, ended_at, try_after from letter
             where person_id = any(\(people)) and queued_at > \(since)
                 and not \(ContactAddress.isOfOthers("letter.email", of: "letter.person_id", than: schools))
                 and (\(isAll) or state in ('returned', 'refused') or state in ('waiting', 'sending') and last_error is not null)
             order by queued_at desc, id limit \(most)
-            """, as: UUID.self, String.self, String.self, String.self, Int.self, String?.self, Date.self, Date?.self, Date.self
-        ).compactMap { row in
-            LetterKind(rawValue: row.1).map {
-                LetterFate(
-                    personID: row.0, kind: $0, email: row.2, state: row.3, attempts: row.4, reason: row.5, queuedAt: row.6, endedAt: row.7,
-                    nextAt: row.8)
-            }
-        }
+            """
+        ) { row -> LetterFate? in
+            guard let kind = LetterKind(rawValue: try row["kind"]) else { return nil }
+            return try LetterFate(
+                personID: row["person_id"], kind: kind, email: row["email"], state: row["state"], attempts: row["attempts"],
+                reason: row["last_error"], queuedAt: row["queued_at"], endedAt: row["ended_at"], nextAt: row["try_after"])
+        }.compactMap(\.self)
     }
 }
 

@@ -19,7 +19,7 @@ enum LetterHealth {
             select count(*) over (), min(queued_at) over (), last_error from letter
             where state in ('waiting', 'sending') and waits_for_operator order by try_after desc limit 1
             """, as: Int.self, Date.self, String.self
-        ).map { Held(count: $0.0, since: $0.1, reason: $0.2) }
+        ).map { count, since, reason in Held(count: count, since: since, reason: reason) }
     }
 
     /// - Parameter isVital: whether the service counts as not ready by it.

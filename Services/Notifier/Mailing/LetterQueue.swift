@@ -39,7 +39,7 @@ enum LetterQueue {
             update letter set state = 'late', subject = '', body_text = '', body_html = '', claimed_until = null, ended_at = \(now)
             where state in ('waiting', 'sending') and expires_at <= \(now) and (claimed_until is null or claimed_until <= \(now))
             """)
-        return try tx.rows(
+        return try tx.records(
             """
             update letter set state = 'sending', attempts = attempts + 1, claimed_by = \(worker),
                 claimed_until = \(now.addingTimeInterval(term))
@@ -48,15 +48,14 @@ enum LetterQueue {
                     and try_after <= \(now) and (claimed_until is null or claimed_until <= \(now))
                 order by urgency, try_after, id limit \(limit) for update skip locked)
             returning id, person_id, kind, email, subject, body_text, body_html, name, unsubscribe_token, expires_at, attempts, return_token
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, String.self, String.self, String.self, UUID?.self,
-            Date?.self, Int.self, UUID?.self
-        ).compactMap { row in
-            LetterKind(rawValue: row.2).map {
-                QueuedLetter(
-                    id: row.0, personID: row.1, kind: $0, email: row.3, subject: row.4, text: row.5, html: row.6, name: row.7,
-                    unsubscribeToken: row.8, expiresAt: row.9, attempts: row.10, returnToken: row.11 ?? UUID())
-            }
-        }.sorted { ($0.kind.urgency, $0.id.uuidString) < ($1.kind.urgency, $1.id.uuidString) }
+            """
+        ) { row -> QueuedLetter? in
+            guard let kind = LetterKind(rawValue: try row["kind"]) else { return nil }
+            return try QueuedLetter(
+                id: row["id"], personID: row["person_id"], kind: kind, email: row["email"], subject: row["subject"], text: row["body_text"],
+                html: row["body_html"], name: row["name"], unsubscribeToken: row["unsubscribe_token"], expiresAt: row["expires_at"],
+                attempts: row["attempts"], returnToken: row["return_token", as: UUID?.self] ?? UUID())
+        }.compactMap(\.self).sorted { ($0.kind.urgency, $0.id.uuidString) < ($1.kind.urgency, $1.id.uuidString) }
     }
 
     /// Holds letters for another term; gives those that are still the worker's.

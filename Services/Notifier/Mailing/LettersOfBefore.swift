@@ -27,7 +27,7 @@ struct LettersOfBefore: RepeatedWork {
     }
 
     private static func digests(at now: Date, in tx: borrowing Transaction) throws -> Int {
-        let left = try tx.rows(
+        let letters = try tx.records(
             """
             update digest d set state = 'queued', body_text = '', body_html = '', claimed_until = null, claimed_by = null
             from (
@@ -35,31 +35,31 @@ struct LettersOfBefore: RepeatedWork {
                     and (claimed_until is null or claimed_until <= \(now)) for update skip locked) as o, letter_choice l
             where d.id = o.id and l.person_id = d.person_id
             returning d.id, d.person_id, d.email, d.subject, o.body_text, o.body_html, d.day, d.rhythm, l.unsubscribe_token
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, String.self, Day.self, String.self, UUID.self)
-        let letters = left.map {
-            QueuedLetter(
-                id: $0.0, personID: $0.1, kind: .digest, email: $0.2, subject: $0.3, text: $0.4, html: $0.5,
-                name: Digests.name($0.1, $0.7, $0.6), unsubscribeToken: $0.8, expiresAt: now.addingTimeInterval(Digests.remembered))
+            """
+        ) { row in
+            try QueuedLetter(
+                id: row["id"], personID: row["person_id"], kind: .digest, email: row["email"], subject: row["subject"],
+                text: row["body_text"], html: row["body_html"], name: Digests.name(row["person_id"], row["rhythm"], row["day"]),
+                unsubscribeToken: row["unsubscribe_token", as: UUID.self], expiresAt: now.addingTimeInterval(Digests.remembered))
         }
         try LetterQueue.add(letters, at: now, in: tx)
         return letters.count
     }
 
     private static func accessLetters(_ access: AccessLetters, at now: Date, in tx: borrowing Transaction) throws -> Int {
-        let left = try tx.rows(
+        let commands = try tx.records(
             """
             delete from access_letter where id in (
                 select id from access_letter where state in ('waiting', 'sending')
                     and (claimed_until is null or claimed_until <= \(now)) for update skip locked)
             returning id, person_id, kind, email, language, greeting, about, link, expires_at
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, String.self, String?.self, String?.self, Date?.self)
-        let commands = left.compactMap { row in
-            AccessLetterKind(rawValue: row.2).map {
-                SendAccessLetter(
-                    letterID: row.0, personID: row.1, kind: $0, email: row.3, language: row.4, greeting: row.5, about: row.6, link: row.7,
-                    expiresAt: row.8)
-            }
-        }
+            """
+        ) { row -> SendAccessLetter? in
+            guard let kind = AccessLetterKind(rawValue: try row["kind"]) else { return nil }
+            return try SendAccessLetter(
+                letterID: row["id"], personID: row["person_id"], kind: kind, email: row["email"], language: row["language"],
+                greeting: row["greeting"], about: row["about"], link: row["link"], expiresAt: row["expires_at"])
+        }.compactMap(\.self)
         try access.take(commands, at: now, in: tx)
         return commands.count
     }

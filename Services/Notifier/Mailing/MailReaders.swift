@@ -26,6 +26,7 @@ enum MailReaders {
             from contact c join letter_choice l using (person_id) where c.person_id = any(\(people))
             """, as: UUID.self, String.self, UUID.self)
         return Dictionary(
-            rows.map { ($0.0, Reader(language: Language(rawValue: $0.1) ?? .russian, token: $0.2)) }, uniquingKeysWith: { $1 })
+            rows.map { person, language, token in (person, Reader(language: Language(rawValue: language) ?? .russian, token: token)) },
+            uniquingKeysWith: { $1 })
     }
 }

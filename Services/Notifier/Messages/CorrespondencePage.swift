@@ -35,13 +35,14 @@ extension CorrespondencePage {
                 order by sent_at desc, id limit 1000
                 """, as: UUID.self, UUID.self, [String].self, Date.self)
             // One message may go to people of several schools.
-            let here = try Set(sent.flatMap(\.2).compactMap(Audience.init(key:))).filter { audience in
+            let here = try Set(sent.flatMap { _, _, audiences, _ in audiences }.compactMap(Audience.init(key:))).filter { audience in
                 try audience.school(in: tx).map(schools.contains) ?? true
             }
-            let messages = sent.map { row in
+            let messages = sent.map { id, writer, audiences, sentAt in
                 Message(
-                    id: row.0, writtenBy: row.1, subject: "", text: "", signature: nil, answers: nil,
-                    audiences: here.intersection(row.2.compactMap(Audience.init(key:))), files: 0, sentAt: row.3, isOwn: false, readAt: nil)
+                    id: id, writtenBy: writer, subject: "", text: "", signature: nil, answers: nil,
+                    audiences: here.intersection(audiences.compactMap(Audience.init(key:))), files: 0, sentAt: sentAt, isOwn: false,
+                    readAt: nil)
             }
             let people = try Correspondents(of: Set(messages.map(\.writtenBy)), at: Set(schools), on: today, in: tx)
             let addressed = try Addressed(messages, at: Set(schools), on: today, in: tx)

@@ -61,7 +61,7 @@ extension Mailbox {
         let rows = try tx.rows(
             "select message_id, person_id from message_copy where message_id = any(\(messages)) and is_named order by person_id",
             as: UUID.self, UUID.self)
-        return Dictionary(grouping: rows, by: \.0).mapValues { $0.map(\.1) }
+        return Dictionary(grouping: rows, by: { message, _ in message }).mapValues { $0.map { _, person in person } }
     }
 }
 

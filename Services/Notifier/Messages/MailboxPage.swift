@@ -51,6 +51,18 @@ extension MailboxPage {
         let page = Input.whole("page", in: 0...10_000)
     }
 
+    private struct Reading: Sendable {
+        let messages: [Message]
+        let readers: [UUID: (read: Int, all: Int)]
+        let unread: Int
+        /// The sender or the recipients of each message.
+        let lines: [String]
+        let isHead: Bool
+        let managesPeople: Bool
+        /// How many appeals wait for the reader.
+        let waiting: Int
+    }
+
     static let query = Query()
     private static let most = 50
 
@@ -60,11 +72,7 @@ extension MailboxPage {
         let (words, page) = (search.words, visit.query(Self.query.page) ?? 0)
         let box = Mailbox(owner: visit.viewer.personID)
         let today = visit.today
-        let read = try await database.read {
-            tx -> (
-                messages: [Message], readers: [UUID: (read: Int, all: Int)], unread: Int, lines: [String], isHead: Bool, isAsked: Bool,
-                waiting: Int
-            ) in
+        let read = try await database.read { tx -> Reading in
             let messages = try box.messages(sent: isSent, order: order, words: words, after: page * Self.most, limit: Self.most + 1, in: tx)
             let lines: [String]
             if isSent {
@@ -74,12 +82,11 @@ extension MailboxPage {
                 let people = try Correspondents(of: Set(messages.map(\.writtenBy)), for: visit, in: tx)
                 lines = messages.map { people.line($0.writtenBy, visit) }
             }
-            return (
-                messages, try isSent ? Mailbox.readers(of: messages.map(\.id), in: tx) : [:], try box.unread(in: tx), lines,
-                try !Directory.places(of: visit.viewer, .seeCorrespondence, in: tx).isEmpty,
-                try !Directory.places(of: visit.viewer, .managePeople, in: tx).isEmpty,
-                try Appeal.waiting(for: visit.viewer.personID, in: tx)
-            )
+            return try Reading(
+                messages: messages, readers: isSent ? Mailbox.readers(of: messages.map(\.id), in: tx) : [:], unread: box.unread(in: tx),
+                lines: lines, isHead: !Directory.places(of: visit.viewer, .seeCorrespondence, in: tx).isEmpty,
+                managesPeople: !Directory.places(of: visit.viewer, .managePeople, in: tx).isEmpty,
+                waiting: Appeal.waiting(for: visit.viewer.personID, in: tx))
         }
         let rows = zip(read.messages, read.lines).prefix(Self.most).map { message, who in
             Row(
@@ -113,8 +120,8 @@ extension MailboxPage {
                 : words.isEmpty
                     ? .empty(visit.tr("No messages yet"), visit.tr("What you write and what is written to you stands here."))
                     : .empty(visit.tr("Nothing was found"), visit.tr("Try another word, or only its beginning.")),
-            log: read.isHead ? "/notifier/messages/log" : nil, fates: read.isAsked ? "/notifier/fates" : nil,
-            applications: read.isAsked ? "/notifier/applications" : nil)
+            log: read.isHead ? "/notifier/messages/log" : nil, fates: read.managesPeople ? "/notifier/fates" : nil,
+            applications: read.managesPeople ? "/notifier/applications" : nil)
     }
 
     private static func orders(_ chosen: Mailbox.Order, isSent: Bool, _ visit: Visit) -> Field {

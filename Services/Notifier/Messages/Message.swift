@@ -21,6 +21,16 @@ struct Message: Sendable, Equatable {
     var link: String?
 }
 
+extension Message: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], writtenBy: row["written_by"], subject: row["subject"], text: row["body"], signature: row["signature"],
+            answers: row["answers"], audiences: Set(row["audiences", as: [String].self].compactMap(Audience.init(key:))),
+            files: row["files"],
+            sentAt: row["sent_at"], isOwn: row["is_sent"], readAt: row["read_at"], link: row["link"])
+    }
+}
+
 /// Everything that somebody got and sent. Whoever asks, asks about his own.
 struct Mailbox: Sendable {
     let owner: UUID
@@ -36,15 +46,7 @@ struct Mailbox: Sendable {
         """
 
     private func found(_ rest: SQL, in tx: borrowing Transaction) throws -> [Message] {
-        try tx.rows(
-            "\(Self.columns) where c.person_id = \(owner) and c.deleted_at is null and \(rest)", as: UUID.self, UUID.self, String.self,
-            String.self, String?.self, UUID?.self, [String].self, Int.self, Date.self, Bool.self, Date?.self, String?.self
-        ).map { row in
-            Message(
-                id: row.0, writtenBy: row.1, subject: row.2, text: row.3, signature: row.4, answers: row.5,
-                audiences: Set(row.6.compactMap(Audience.init(key:))), files: row.7, sentAt: row.8, isOwn: row.9, readAt: row.10,
-                link: row.11)
-        }
+        try tx.records("\(Self.columns) where c.person_id = \(owner) and c.deleted_at is null and \(rest)", as: Message.self)
     }
 
     /// One of his; nil for everybody else's.
@@ -91,7 +93,7 @@ struct Mailbox: Sendable {
             """
             select message_id, count(read_at), count(*) from message_copy where message_id = any(\(messages)) and not is_sent group by 1
             """, as: UUID.self, Int.self, Int.self)
-        return Dictionary(rows.map { ($0.0, (read: $0.1, all: $0.2)) }, uniquingKeysWith: { first, _ in first })
+        return Dictionary(rows.map { message, read, all in (message, (read: read, all: all)) }, uniquingKeysWith: { first, _ in first })
     }
 
     /// Messages to or from people whose names have the words.

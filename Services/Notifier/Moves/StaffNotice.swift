@@ -91,16 +91,14 @@ struct StaffNotice: Sendable, Equatable {
         """
 
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [(notice: StaffNotice, changedAt: Date)] {
-        try transaction.rows(
-            sql, as: UUID.self, UUID.self, UUID?.self, [String].self, UUID.self, UUID.self, String.self, UUID?.self, Day?.self, Date.self,
-            Date.self
-        ).compactMap { row in
-            guard let kind = Kind(rawValue: row.6) else { return nil }
-            let notice = StaffNotice(
-                id: row.0, schoolID: row.1, classID: row.2, roles: row.3.compactMap(Role.init), childID: row.4, transferID: row.5,
-                kind: kind, aboutClassID: row.7, movedOn: row.8, at: row.9)
-            return (notice, row.10)
-        }
+        try transaction.records(sql) { row -> (notice: StaffNotice, changedAt: Date)? in
+            guard let kind = Kind(rawValue: try row["kind"]) else { return nil }
+            let notice = try StaffNotice(
+                id: row["id"], schoolID: row["school_id"], classID: row["class_id"],
+                roles: row["roles", as: [String].self].compactMap(Role.init), childID: row["child_id"], transferID: row["transfer_id"],
+                kind: kind, aboutClassID: row["about_class_id"], movedOn: row["moved_on"], at: row["happened_at"])
+            return (notice, try row["changed_at"])
+        }.compactMap(\.self)
     }
 
     /// What somebody with these roles reads since a moment, newest first; each happening once, however many roles he holds.

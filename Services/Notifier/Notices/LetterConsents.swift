@@ -28,9 +28,10 @@ struct LetterConsents: Sendable {
             select person_id, holds, version % (1::bigint << 40) = 0 from consent
             where person_id = any(\(people)) and kind = \(ConsentKind.personalData.rawValue)
             """, as: UUID.self, Bool.self, Bool.self)
-        func state(holds: Bool, isUndecided: Bool) -> State { holds ? .given : isUndecided ? .open : .takenBack }
-        states = Dictionary(rows.map { ($0.0, state(holds: $0.1, isUndecided: $0.2)) }, uniquingKeysWith: { $1 })
-        let open = rows.filter { !$0.1 && $0.2 }.map { $0.0 }
+        states = Dictionary(
+            rows.map { person, holds, isUndecided -> (UUID, State) in (person, holds ? .given : isUndecided ? .open : .takenBack) },
+            uniquingKeysWith: { $1 })
+        let open = rows.compactMap { person, holds, isUndecided in !holds && isUndecided ? person : nil }
         pupils = open.isEmpty ? [] : Set(try Directory.people(open, in: tx).values.filter(\.isPupil).map(\.id))
     }
 

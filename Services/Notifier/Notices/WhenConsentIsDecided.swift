@@ -20,7 +20,7 @@ enum WhenConsentIsDecided {
             where excluded.version > known.version
             returning person_id, kind, holds
             """, as: UUID.self, String.self, Bool.self)
-        let missing = changed.filter { $0.1 == ConsentKind.personalData.rawValue && !$0.2 }.map { $0.0 }
+        let missing = changed.compactMap { person, kind, holds in kind == ConsentKind.personalData.rawValue && !holds ? person : nil }
         try takeBack(missing, in: tx)
     }
 

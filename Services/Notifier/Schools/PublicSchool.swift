@@ -23,8 +23,9 @@ struct PublicSchool: Sendable {
         guard let page = try SchoolPage.of(id, in: tx), page.isOpen, let school = try Directory.schools([id], in: tx).first
         else { return nil }
         let day = school.zone.day(of: now)
-        let hours = try tx.first(
-            "select bells, holidays from school_hours where school_id = \(id)", as: JSON<[BellTime]>.self, JSON<[SchoolHolidays]>.self)
+        let hours = try tx.record("select bells, holidays from school_hours where school_id = \(id)") { row in
+            try (bells: row["bells", as: JSON<[BellTime]>.self].value, holidays: row["holidays", as: JSON<[SchoolHolidays]>.self].value)
+        }
         let menus =
             try page.shows.contains(.menu)
             ? tx.rows(
@@ -33,8 +34,8 @@ struct PublicSchool: Sendable {
         self.school = school
         self.page = page
         self.day = day
-        bells = page.shows.contains(.bells) ? hours?.0.value ?? [] : []
-        holidays = page.shows.contains(.holidays) ? (hours?.1.value ?? []).filter { $0.last >= day } : []
+        bells = page.shows.contains(.bells) ? hours?.bells ?? [] : []
+        holidays = page.shows.contains(.holidays) ? (hours?.holidays ?? []).filter { $0.last >= day } : []
         meals = menus.flatMap(\.value)
         news = try NewsStory.open(of: id, most: Self.mostNews, in: tx)
     }

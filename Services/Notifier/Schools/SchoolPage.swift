@@ -18,11 +18,10 @@ struct SchoolPage: Sendable, Equatable {
     var shows = Set(Part.allCases)
 
     static func of(_ school: UUID, in tx: borrowing Transaction) throws -> SchoolPage? {
-        try tx.first(
-            "select is_open, address, about, shows from school_page where school_id = \(school)", as: Bool.self, String.self, String.self,
-            [String].self
-        ).map {
-            SchoolPage(schoolID: school, isOpen: $0.0, address: $0.1, about: $0.2, shows: Set($0.3.compactMap(Part.init(rawValue:))))
+        try tx.record("select is_open, address, about, shows from school_page where school_id = \(school)") { row in
+            try SchoolPage(
+                schoolID: school, isOpen: row["is_open"], address: row["address"], about: row["about"],
+                shows: Set(row["shows", as: [String].self].compactMap(Part.init(rawValue:))))
         }
     }
 

@@ -15,12 +15,11 @@ struct InformationApplication: Sendable, Equatable {
 
     /// Those that these people have made to these schools, the latest first.
     static func of(_ people: [UUID], at schools: Set<UUID>, in tx: borrowing Transaction) throws -> [InformationApplication] {
-        try tx.rows(
+        try tx.records(
             """
             select person_id, school_id, email, phone, applied_on from information_application
             where person_id = any(\(people)) and school_id = any(\(Array(schools))) order by applied_on desc, person_id, school_id
-            """, as: UUID.self, UUID.self, String.self, String.self, Day.self
-        ).map { InformationApplication(personID: $0.0, schoolID: $0.1, email: $0.2, phone: $0.3, day: $0.4) }
+            """, as: InformationApplication.self)
     }
 
     /// A later one takes the place of the one before.
@@ -77,5 +76,12 @@ struct InformationApplication: Sendable, Equatable {
             return nil
         }
         return text
+    }
+}
+
+extension InformationApplication: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            personID: row["person_id"], schoolID: row["school_id"], email: row["email"], phone: row["phone"], day: row["applied_on"])
     }
 }

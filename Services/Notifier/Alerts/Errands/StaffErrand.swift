@@ -43,15 +43,12 @@ struct StaffErrand: Sendable, Equatable {
     private static let columns: SQL = "select id, kind, school_id, class_id, child_id, day, until, person_id, about from staff_errand"
 
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [StaffErrand] {
-        try transaction.rows(
-            sql, as: UUID.self, String.self, UUID.self, UUID?.self, UUID?.self, Day.self, Date?.self, UUID?.self, String?.self
-        ).compactMap { row in
-            Kind(rawValue: row.1).map {
-                StaffErrand(
-                    id: row.0, kind: $0, schoolID: row.2, classID: row.3, childID: row.4, day: row.5, until: row.6, personID: row.7,
-                    about: row.8)
-            }
-        }
+        try transaction.records(sql) { row -> StaffErrand? in
+            guard let kind = Kind(rawValue: try row["kind"]) else { return nil }
+            return try StaffErrand(
+                id: row["id"], kind: kind, schoolID: row["school_id"], classID: row["class_id"], childID: row["child_id"], day: row["day"],
+                until: row["until"], personID: row["person_id"], about: row["about"])
+        }.compactMap(\.self)
     }
 
     /// What belongs together: the children of a class on a day.

@@ -43,7 +43,9 @@ struct ComposePings: Sendable {
             order by due_at limit \(Self.portion) for update skip locked
             """, as: UUID.self, UUID.self, String.self, String.self)
         for channel in [AlertChannel.push, .gateway] {
-            let alerts = rows.filter { $0.3 == channel.rawValue }.map { (person: $0.0, notice: $0.1, kind: $0.2) }
+            let alerts = rows.compactMap { person, notice, kind, itsChannel in
+                itsChannel == channel.rawValue ? (person: person, notice: notice, kind: kind) : nil
+            }
             if !alerts.isEmpty { try compose(alerts, by: channel, at: now, in: tx) }
         }
         return rows.count

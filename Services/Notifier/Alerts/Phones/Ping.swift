@@ -63,7 +63,7 @@ enum PingQueue {
 
     /// Takes pings to send, those first that somebody waits for; other copies pass them by.
     static func claim(at now: Date, limit: Int, in tx: borrowing Transaction) throws -> [Ping] {
-        try tx.rows(
+        try tx.records(
             """
             update ping set state = 'sending', attempts = attempts + 1, claimed_until = \(now.addingTimeInterval(term))
             where id in (
@@ -71,14 +71,16 @@ enum PingQueue {
                 where ended_at is null and try_after <= \(now) and expires_at > \(now) and (claimed_until is null or claimed_until <= \(now))
                 order by kind <> 'passages', try_after limit \(limit) for update skip locked)
             returning id, person_id, channel, device_id, kind, about, title, body, path, expires_at, attempts, school_id
-            """, as: UUID.self, UUID.self, String.self, UUID?.self, String.self, UUID?.self, String.self, String.self, String.self,
-            Date.self, Int.self, UUID?.self
-        ).compactMap { row in
-            guard let channel = AlertChannel(rawValue: row.2), let kind = AlertKind(rawValue: row.4) else { return nil }
-            return Ping(
-                id: row.0, personID: row.1, channel: channel, deviceID: row.3, kind: kind, about: row.5, title: row.6, text: row.7,
-                path: row.8, expiresAt: row.9, attempts: row.10, schoolID: row.11)
-        }
+            """
+        ) { row -> Ping? in
+            guard let channel = AlertChannel(rawValue: try row["channel"]), let kind = AlertKind(rawValue: try row["kind"]) else {
+                return nil
+            }
+            return try Ping(
+                id: row["id"], personID: row["person_id"], channel: channel, deviceID: row["device_id"], kind: kind, about: row["about"],
+                title: row["title"], text: row["body"], path: row["path"], expiresAt: row["expires_at"], attempts: row["attempts"],
+                schoolID: row["school_id"])
+        }.compactMap(\.self)
     }
 
     /// Writes down how an attempt ended.

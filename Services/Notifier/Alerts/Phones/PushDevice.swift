@@ -33,18 +33,20 @@ struct PushDevice: Sendable, Equatable {
     static let most = 12
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [PushDevice] {
-        let rows = try tx.rows(
+        let rows = try tx.records(
             """
             select id, person_id, address, public_key, secret, name, added_at, session_id from push_device
             where \(condition) order by added_at desc, id
-            """, as: UUID.self, UUID.self, String.self, Data.self, Data.self, String.self, Date.self, UUID.self)
+            """
+        ) { row -> (device: PushDevice, session: UUID)? in
+            guard let keys = try Keys(publicKey: row["public_key"], secret: row["secret"]) else { return nil }
+            let device = try PushDevice(
+                id: row["id"], personID: row["person_id"], address: row["address"], keys: keys, name: row["name"], addedAt: row["added_at"])
+            return (device, try row["session_id"])
+        }.compactMap(\.self)
         // Whoever has signed out there, or ended that session from elsewhere, is told nothing there from then on.
-        let ended = rows.isEmpty ? [] : try Directory.endedSessions(among: rows.map(\.7), in: tx)
-        return rows.filter { !ended.contains($0.7) }.compactMap { row in
-            Keys(publicKey: row.3, secret: row.4).map {
-                PushDevice(id: row.0, personID: row.1, address: row.2, keys: $0, name: row.5, addedAt: row.6)
-            }
-        }
+        let ended = rows.isEmpty ? [] : try Directory.endedSessions(among: rows.map(\.session), in: tx)
+        return rows.filter { !ended.contains($0.session) }.map(\.device)
     }
 
     /// Those of some people, the newest first.

@@ -23,17 +23,11 @@ struct SchoolEvent: Sendable, Equatable {
     let isCancelled: Bool
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [SchoolEvent] {
-        try tx.rows(
+        try tx.records(
             """
-            select id, school_id, title, body, place, people, begins_at, ends_at, version, cancelled_at is not null
+            select id, school_id, title, body, place, people, begins_at, ends_at, version, cancelled_at is not null as is_cancelled
             from school_event where \(condition)
-            """, as: UUID.self, UUID.self, String.self, String.self, String.self, String.self, Date.self, Date.self, Int64.self, Bool.self
-        ).map { row in
-            SchoolEvent(
-                id: row.0, schoolID: row.1,
-                facts: Facts(title: row.2, text: row.3, place: row.4, people: row.5, begins: row.6, ends: row.7), version: row.8,
-                isCancelled: row.9)
-        }
+            """, as: SchoolEvent.self)
     }
 
     static func one(_ id: UUID, in tx: borrowing Transaction) throws -> SchoolEvent? { try found("id = \(id)", in: tx).first }
@@ -83,5 +77,14 @@ struct SchoolEvent: Sendable, Equatable {
 
     static func cancel(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("update school_event set cancelled_at = \(now), version = version + 1 where id = \(id) and cancelled_at is null")
+    }
+}
+
+extension SchoolEvent: Record {
+    init(row: DatabaseRow) throws {
+        let facts = try Facts(
+            title: row["title"], text: row["body"], place: row["place"], people: row["people"], begins: row["begins_at"],
+            ends: row["ends_at"])
+        try self.init(id: row["id"], schoolID: row["school_id"], facts: facts, version: row["version"], isCancelled: row["is_cancelled"])
     }
 }

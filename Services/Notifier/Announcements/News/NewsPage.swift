@@ -88,6 +88,6 @@ extension Visit {
             tr("Announcements"),
             [
                 (tr("To you"), "/notifier/announcements"), (tr("News"), "/notifier/news"), (tr("Events"), "/notifier/events"),
-            ].map { .init($0.0, $0.1, isCurrent: $0.1 == current) })
+            ].map { title, address in .init(title, address, isCurrent: address == current) })
     }
 }

@@ -5,7 +5,7 @@ import Postgres
 /// A piece of news, which everybody who is signed in may read (SE-22).
 struct NewsStory: Sendable, Equatable {
     let id: UUID
-    let publisher: Publisher
+    var publisher: Publisher
     /// Whose staff wrote it, and may take it back.
     let schoolID: UUID
     let writtenBy: UUID
@@ -20,20 +20,16 @@ struct NewsStory: Sendable, Equatable {
     static let page = 30
 
     private static func found(_ condition: SQL, _ limit: Int, in tx: borrowing Transaction) throws -> [NewsStory] {
-        let stories = try tx.rows(
+        let stories = try tx.records(
             """
             select id, publisher_id, publisher_kind, publisher_name, school_id, written_by, title, body, published_at,
-                withdrawn_at is not null, is_public
+                withdrawn_at is not null as is_withdrawn, is_public
             from news_story where \(condition) order by id desc limit \(limit)
-            """, as: UUID.self, UUID.self, String.self, String.self, UUID.self, UUID.self, String.self, String.self, Date.self, Bool.self,
-            Bool.self)
-        let publishers = stories.map {
-            Publisher(id: $0.1, kind: Publisher.Kind(rawValue: $0.2) ?? .organisation, name: $0.3)
-        }
-        return try zip(stories, Publisher.named(publishers, in: tx)).map { row, publisher in
-            NewsStory(
-                id: row.0, publisher: publisher, schoolID: row.4, writtenBy: row.5, title: row.6, text: row.7, publishedAt: row.8,
-                isWithdrawn: row.9, isPublic: row.10)
+            """, as: NewsStory.self)
+        return try zip(stories, Publisher.named(stories.map(\.publisher), in: tx)).map { story, publisher in
+            var story = story
+            story.publisher = publisher
+            return story
         }
     }
 
@@ -71,5 +67,13 @@ struct NewsStory: Sendable, Equatable {
     /// Nobody finds it any more but those who may publish there.
     static func withdraw(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("update news_story set withdrawn_at = \(now) where id = \(id) and withdrawn_at is null")
+    }
+}
+
+extension NewsStory: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], publisher: Publisher(row: row), schoolID: row["school_id"], writtenBy: row["written_by"], title: row["title"],
+            text: row["body"], publishedAt: row["published_at"], isWithdrawn: row["is_withdrawn"], isPublic: row["is_public"])
     }
 }

@@ -26,12 +26,11 @@ struct Publisher: Sendable, Hashable {
 
     /// Everybody of whom there is news: authorities before organisations, each by name.
     static func all(in tx: borrowing Transaction) throws -> [Publisher] {
-        let found = try tx.rows(
+        let found = try tx.records(
             """
             select distinct on (publisher_id) publisher_id, publisher_kind, publisher_name from news_story
             where withdrawn_at is null order by publisher_id, id desc
-            """, as: UUID.self, String.self, String.self
-        ).map { Publisher(id: $0.0, kind: Kind(rawValue: $0.1) ?? .organisation, name: $0.2) }
+            """, as: Publisher.self)
         return try named(found, in: tx).sorted { $0.place < $1.place }
     }
 
@@ -43,6 +42,12 @@ struct Publisher: Sendable, Hashable {
         let schools = Set(publishers.filter { $0.kind == .organisation }.map(\.id))
         let names = Dictionary(try Directory.schools(Array(schools), in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
         return publishers.map { Publisher(id: $0.id, kind: $0.kind, name: names[$0.id] ?? $0.name) }
+    }
+}
+
+extension Publisher: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(id: row["publisher_id"], kind: Kind(rawValue: row["publisher_kind"]) ?? .organisation, name: row["publisher_name"])
     }
 }
 

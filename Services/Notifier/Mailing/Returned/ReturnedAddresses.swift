@@ -68,7 +68,9 @@ enum ReturnedAddresses {
                 and (\(schools)::uuid[] is null or e.school_id is null or e.school_id = any(\(schools)))
             order by r.stopped_at
             """, as: UUID.self, String.self, String.self, Date.self)
-        return Dictionary(rows.map { ($0.0, Stopped(address: $0.1, reason: $0.2, since: $0.3)) }, uniquingKeysWith: { $1 })
+        return Dictionary(
+            rows.map { person, address, reason, since in (person, Stopped(address: address, reason: reason, since: since)) },
+            uniquingKeysWith: { $1 })
     }
 
     /// Somebody says that his mailbox takes letters again.

@@ -55,16 +55,16 @@ struct Appeal: Sendable, Equatable {
     // MARK: - Found
 
     private static func found(_ rest: SQL, in tx: borrowing Transaction) throws -> [Appeal] {
-        try tx.rows(
-            "select id, number, school_id, written_by, addressee, subject, state, asked_at, due_on, seen_at from appeal where \(rest)",
-            as: UUID.self, Int.self, UUID.self, UUID.self, String.self, String.self, String.self, Date.self, Day.self, Date.self
-        ).compactMap { row in
-            guard let addressee = Addressee(rawValue: row.4), let state = State(rawValue: row.6) else { return nil }
-            return Appeal(
-                id: row.0, number: row.1, schoolID: row.2, writtenBy: row.3, addressee: addressee, subject: row.5, state: state,
-                askedAt: row.7,
-                dueDay: row.8, seenAt: row.9)
-        }
+        try tx.records(
+            "select id, number, school_id, written_by, addressee, subject, state, asked_at, due_on, seen_at from appeal where \(rest)"
+        ) { row -> Appeal? in
+            guard let addressee = Addressee(rawValue: try row["addressee"]), let state = State(rawValue: try row["state"]) else {
+                return nil
+            }
+            return try Appeal(
+                id: row["id"], number: row["number"], schoolID: row["school_id"], writtenBy: row["written_by"], addressee: addressee,
+                subject: row["subject"], state: state, askedAt: row["asked_at"], dueDay: row["due_on"], seenAt: row["seen_at"])
+        }.compactMap(\.self)
     }
 
     static func one(_ id: UUID, in tx: borrowing Transaction) throws -> Appeal? { try found("id = \(id)", in: tx).first }
@@ -108,10 +108,11 @@ struct Appeal: Sendable, Equatable {
     }
 
     func entries(in tx: borrowing Transaction) throws -> [Entry] {
-        try tx.rows(
-            "select id, written_by, is_answer, body, said_at from appeal_entry where appeal_id = \(id) order by said_at, id", as: UUID.self,
-            UUID.self, Bool.self, String.self, Date.self
-        ).map { Entry(id: $0.0, writtenBy: $0.1, isAnswer: $0.2, text: $0.3, saidAt: $0.4) }
+        try tx.records(
+            "select id, written_by, is_answer, body, said_at from appeal_entry where appeal_id = \(id) order by said_at, id"
+        ) { row in
+            try Entry(id: row["id"], writtenBy: row["written_by"], isAnswer: row["is_answer"], text: row["body"], saidAt: row["said_at"])
+        }
     }
 
     /// Answers that whoever asked has not seen yet.
