@@ -42,6 +42,6 @@ struct AlertLetter: Sendable {
             : order.map(name).joined(separator: ", ") + ": " + words.trn(told.count, "%d piece of news", "%d pieces of news")
         home = site + "/"
         settings = site + "/notifier/subscription"
-        unsubscribe = site + "/notifier/unsubscribe/\(token.text)/alerts"
+        unsubscribe = site + Unsubscribing.path(token, .alert)
     }
 }

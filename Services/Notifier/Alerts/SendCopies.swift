@@ -26,7 +26,11 @@ struct SendCopies: Sendable {
         var note: @Sendable (Words) -> String? = { _ in nil }
 
         fileprivate var alert: AlertKind { kind == .announcement ? .announcements : .messages }
-        fileprivate var path: String { place ?? "/notifier/\(alert.rawValue)/\(id.text)" }
+        fileprivate var path: String {
+            if let place { return place }
+            return kind == .announcement
+                ? Routes.address("/notifier/announcements/{announcement}", id) : Routes.address("/notifier/messages/{message}", id)
+        }
     }
 
     /// One letter for each reader, whoever asks for it again.

@@ -31,20 +31,21 @@ extension AnnouncementPage {
         let id = try visit.uuid("announcement")
         let found = try await WriteAnnouncement.open(by: visit, database)
         let told = found.announcement
-        let address = "/notifier/announcements/\(id.text)"
         let isAsked = told.asksConfirmation && found.isTold
         self.init(
             title: told.title,
             note: [visit.format.moment(told.publishedAt, now: visit.now), found.authors.line(told, visit)].joined(separator: " · "),
-            people: found.people, text: told.text, confirmation: isAsked && told.confirmedAt == nil ? "\(address)/confirmation" : nil,
+            people: found.people, text: told.text,
+            confirmation: isAsked && told.confirmedAt == nil
+                ? Routes.address("/notifier/announcements/{announcement}/confirmation", id) : nil,
             read: visit.words(catalogue).tr(found.isWoman ? "Read (she)" : "Read (he)"),
             confirmed: isAsked ? told.confirmedAt.map { visit.tr("You confirmed it: %@", visit.format.moment($0, now: visit.now)) } : nil,
-            readers: found.isOwn ? "\(address)/readers" : nil,
+            readers: found.isOwn ? Routes.address("/notifier/announcements/{announcement}/readers", id) : nil,
             withdrawal: found.isOwn && !told.isWithdrawn
                 ? Confirmation(
                     id: "withdraw", button: visit.tr("Take back"), heading: visit.tr("Take the announcement back?"),
                     sentence: visit.tr("Families and colleagues will not see it any more."),
-                    action: "\(address)/end", decision: visit.tr("Take back")) : nil,
+                    action: Routes.address("/notifier/announcements/{announcement}/end", id), decision: visit.tr("Take back")) : nil,
             withdrawn: told.isWithdrawn ? visit.tr("It was taken back: nobody else sees it.") : nil,
             done: visit.isAsked(.done) ? visit.tr("It is published.") : nil)
     }

@@ -36,7 +36,8 @@ extension AnnouncementReadersPage {
         let people = Set(groups.flatMap { $0.people.keys })
         let read = Set(groups.flatMap(\.read))
         self.init(
-            title: visit.tr("Who has read it"), about: announcement.title, announcement: "/notifier/announcements/\(id.text)",
+            title: visit.tr("Who has read it"), about: announcement.title,
+            announcement: Routes.address("/notifier/announcements/{announcement}", id),
             read: read.count,
             all: people.count,
             note: announcement.asksConfirmation ? visit.tr("pressed «Read»") : visit.tr("opened it in the cabinet"),

@@ -54,7 +54,7 @@ extension AnnouncementsPage {
             Row(
                 id: one.id, title: one.title,
                 note: [visit.format.moment(one.publishedAt, now: visit.now), read.authors.line(one, visit)].joined(separator: " · "),
-                address: "/notifier/announcements/\(one.id.text)", isNew: one.readAt == nil && readers == nil,
+                address: Routes.address("/notifier/announcements/{announcement}", one.id), isNew: one.readAt == nil && readers == nil,
                 isWaiting: one.asksConfirmation && one.confirmedAt == nil && readers == nil,
                 readers: one.isWithdrawn
                     ? visit.tr("taken back") : readers.map { visit.trn($0, "%d person has read it", "%d people have read it") })

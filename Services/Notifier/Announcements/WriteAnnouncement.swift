@@ -34,7 +34,7 @@ struct WriteAnnouncement: Sendable {
                     note: { announcement.asksConfirmation ? $0.tr("The school asks you to press «Read» in the cabinet.") : nil }),
                 to: announcement.people(on: visit.today, in: tx), at: visit.now, in: tx)
         }
-        return .seeOther("/notifier/announcements/\(id.text)?done=1")
+        return .seeOther(Routes.address("/notifier/announcements/{announcement}", id, query: ["done": 1]))
     }
 
     /// The chosen classes; none chosen is the whole school, or all classes of whoever has only some.
@@ -83,6 +83,6 @@ struct WriteAnnouncement: Sendable {
             try Announcement.withdraw(id, at: visit.now, in: tx)
             try SendCopies.withdraw([id], from: found.announcement.people(on: visit.today, in: tx), in: tx)
         }
-        return .seeOther("/notifier/announcements/\(id.text)")
+        return .seeOther(Routes.address("/notifier/announcements/{announcement}", id))
     }
 }

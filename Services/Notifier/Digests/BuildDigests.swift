@@ -224,7 +224,7 @@ extension Digests {
         guard let content = LetterContent(for: guardian, from: material, now: now, words) else { return nil }
         let sheet = LetterSheet(
             content: content, language: words.language, site: publicAddress,
-            unsubscribe: publicAddress + "/notifier/unsubscribe/\(token.text)")
+            unsubscribe: publicAddress + Unsubscribing.path(token, .digest))
         guard let html = pages.render(sheet, template: "letter/html", language: words.language),
             let text = pages.render(sheet, template: "letter/text", language: words.language)
         else { return nil }

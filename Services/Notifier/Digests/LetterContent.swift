@@ -104,7 +104,7 @@ struct LetterContent: Sendable, Codable {
         self.announced = announced.map {
             Announced(
                 title: $0.title, time: words.format.moment($0.publishedAt, now: now), text: $0.text,
-                path: "/notifier/announcements/\($0.id.text)", asksConfirmation: $0.asksConfirmation)
+                path: Routes.address("/notifier/announcements/{announcement}", $0.id), asksConfirmation: $0.asksConfirmation)
         }
         self.kids = kids
         staff = comings.map {
@@ -149,9 +149,10 @@ extension LetterContent.Kid {
             homeworkTitle = story.homework.isEmpty ? nil : words.tr("Homework")
         }
         homework = story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". ")
-        let place = "/journal/children/\(story.child.id.text)/extra-homework"
         files = story.homeworkFiles.map { task, file in
-            LetterContent.File(name: file.name, path: "\(place)/\(task.text)/files/\(file.id.text)")
+            LetterContent.File(
+                name: file.name,
+                path: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", story.child.id, task, file.id))
         }
     }
 }

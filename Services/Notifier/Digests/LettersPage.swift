@@ -75,6 +75,6 @@ extension LettersPage {
             select id, subject from digest where person_id = \(visit.viewer.personID) and state = 'sent' and content is not null
             order by until desc limit \(Digests.keptDays)
             """, as: UUID.self, String.self
-        ).map { Past(href: "/notifier/letters/\($0.0.text)", subject: $0.1) }
+        ).map { id, subject in Past(href: Routes.address("/notifier/letters/{letter}", id), subject: subject) }
     }
 }

@@ -8,7 +8,13 @@ struct HelpPage: Page {
     enum Part: CaseIterable, Sendable {
         case instructions, videos, questions
 
-        var address: String { self == .instructions ? "/notifier/help" : "/notifier/help/\(self)" }
+        var address: String {
+            switch self {
+            case .instructions: "/notifier/help"
+            case .videos: "/notifier/help/videos"
+            case .questions: "/notifier/help/questions"
+            }
+        }
 
         func title(for visit: Visit) -> String {
             switch self {

@@ -25,11 +25,13 @@ extension HomeNews {
         let announced = (open.filter(\.asksConfirmation) + open.filter { !$0.asksConfirmation }).prefix(most).map {
             HomeNews(
                 title: $0.title, note: visit.format.moment($0.publishedAt, now: visit.now),
-                address: "/notifier/announcements/\($0.id.text)",
+                address: Routes.address("/notifier/announcements/{announcement}", $0.id),
                 isWaiting: $0.asksConfirmation)
         }
         let answered = try Appeal.unseen(by: reader, in: tx).prefix(most).map {
-            HomeNews(title: $0.subject, note: visit.tr("answered"), address: "/notifier/appeals/\($0.id.text)", isWaiting: false)
+            HomeNews(
+                title: $0.subject, note: visit.tr("answered"), address: Routes.address("/notifier/appeals/{appeal}", $0.id),
+                isWaiting: false)
         }
         let unread = try Mailbox(owner: reader).unread(in: tx)
         let messages = HomeNews(

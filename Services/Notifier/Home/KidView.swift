@@ -100,7 +100,7 @@ struct KidView: Encodable, Sendable {
             (nextTitle, nextWord, nextNote) = (nil, "", "")
         }
 
-        mealsPath = day.isToday && day.sharing.meals && day.modules.has(.canteen) ? "/canteen/children/\(day.child.id.text)/today" : nil
+        mealsPath = day.isToday && day.sharing.meals && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
         log = day.notices.map { notice in
             let mark = notice.mark
             let amount = day.showsAmounts || notice.kind == .topUp ? notice.listedAmount : nil
@@ -117,12 +117,12 @@ struct KidView: Encodable, Sendable {
             : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary
         more = day.homework.isEmpty ? words.tr("The whole day and homework") : words.trn(day.homework.count, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
-        diaryPath = day.sharing.isPupil ? "/journal/diary" : "/journal/diary?child=\(day.child.id.text)"
-        absencePath = day.sharing.tellsAbsence == true ? "/journal/children/\(day.child.id.text)/absence" : nil
-        remarksPath = day.sharing.remarks && !day.sharing.diary ? "/journal/children/\(day.child.id.text)/results/remarks" : nil
-        livePath = "/notifier/children/\(day.child.id.text)/live"
+        diaryPath = day.sharing.isPupil ? "/journal/diary" : Routes.address("/journal/diary", query: ["child": day.child.id])
+        absencePath = day.sharing.tellsAbsence == true ? Routes.address("/journal/children/{child}/absence", day.child.id) : nil
+        remarksPath = day.sharing.remarks && !day.sharing.diary ? Routes.address("/journal/children/{child}/results/remarks", day.child.id) : nil
+        livePath = Routes.address("/notifier/children/{child}/live", day.child.id)
         statisticsPath =
-            day.isToday && day.sharing.diary && day.child.classID != nil ? "/journal/children/\(day.child.id.text)/statistics/short" : nil
+            day.isToday && day.sharing.diary && day.child.classID != nil ? Routes.address("/journal/children/{child}/statistics/short", day.child.id) : nil
     }
 
     private static func link(_ notice: Notice, of day: ChildDay, _ words: Words) -> Link? {
@@ -136,7 +136,7 @@ struct KidView: Encodable, Sendable {
         }
     }
 
-    static func topUpPath(of child: UUID) -> String { "/ledger/children/\(child.text)/top-up" }
+    static func topUpPath(of child: UUID) -> String { Routes.address("/ledger/children/{child}/top-up", child) }
 
     private static func capital(_ text: String) -> String { text.prefix(1).uppercased() + text.dropFirst() }
 }

@@ -48,7 +48,7 @@ enum WaitsAtWork {
             let text = visit.trn(count, "%d note of absence waits for your consent", "%d notes of absence wait for your consent")
             return WaitsForReader(
                 text: classes.count == 1 ? text : "\(one.name.text): \(text)", action: visit.tr("Read and confirm"),
-                address: "/journal/classes/\(one.id.text)/today#notes")
+                address: Routes.address("/journal/classes/{class}/today", one.id, fragment: "notes"))
         }
     }
 
@@ -63,7 +63,8 @@ enum WaitsAtWork {
                 text: isOne
                     ? visit.words(catalogue).line(first, try StaffNames(for: [first], in: tx))
                     : visit.trn(asked.count, "%d pupil asks for a place at the school", "%d pupils ask for a place at the school"),
-                action: visit.tr("Decide"), address: isOne ? "/identity/transfers/\(first.transferID.text)" : "/identity/transfers")
+                action: visit.tr("Decide"),
+                address: isOne ? Routes.address("/identity/transfers/{transfer}", first.transferID) : "/identity/transfers")
         ]
     }
 
@@ -93,7 +94,7 @@ enum WaitsAtWork {
                     ? visit.tr("“%@” waits for an answer until %@", first.subject, visit.format.date(first.dueDay))
                     : visit.trn(
                         open.count, "%d question or complaint waits for an answer", "%d questions and complaints wait for an answer"),
-                action: visit.tr("Answer"), address: isOne ? "/notifier/appeals/\(first.id.text)" : "/notifier/appeals")
+                action: visit.tr("Answer"), address: isOne ? Routes.address("/notifier/appeals/{appeal}", first.id) : "/notifier/appeals")
         ]
     }
 }

@@ -100,7 +100,8 @@ extension LetterFatesPage {
             silent: read.silent.map { person, stopped in
                 Silent(
                     who: read.people.line(person, visit), address: stopped.address, reason: stopped.reason,
-                    since: visit.format.moment(stopped.since, now: visit.now), again: "/notifier/fates/\(person.text)/again")
+                    since: visit.format.moment(stopped.since, now: visit.now),
+                    again: Routes.address("/notifier/fates/{person}/again", person))
             }, hasSilent: !read.silent.isEmpty, rows: rows,
             empty: !rows.isEmpty || !read.silent.isEmpty
                 ? nil

@@ -45,12 +45,11 @@ struct Unsubscribing: Sendable {
 
     /// The address that ends letters of a kind, in each of them.
     static func path(_ token: UUID, _ kind: LetterKind) -> String {
-        let all = "/notifier/unsubscribe/\(token.text)"
-        return switch kind {
-        case .access, .digest: all
-        case .alert: all + "/alerts"
-        case .announcement: all + "/announcements"
-        case .message: all + "/messages"
+        switch kind {
+        case .access, .digest: Routes.address("/notifier/unsubscribe/{token}", token)
+        case .alert: Routes.address("/notifier/unsubscribe/{token}/{kind}", token, "alerts")
+        case .announcement: Routes.address("/notifier/unsubscribe/{token}/{kind}", token, "announcements")
+        case .message: Routes.address("/notifier/unsubscribe/{token}/{kind}", token, "messages")
         }
     }
 

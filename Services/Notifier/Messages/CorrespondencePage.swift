@@ -52,7 +52,7 @@ extension CorrespondencePage {
                     to: addressed.line(message, most: 40, visit))
             }
         }
-        func address(_ day: Day) -> String { "/notifier/messages/log?day=\(day.iso)" }
+        func address(_ day: Day) -> String { Routes.address("/notifier/messages/log", query: ["day": day]) }
         self.init(
             title: visit.tr("Who wrote to whom"),
             days: Pager(

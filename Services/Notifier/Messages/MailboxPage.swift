@@ -90,19 +90,18 @@ extension MailboxPage {
         }
         let rows = zip(read.messages, read.lines).prefix(Self.most).map { message, who in
             Row(
-                id: message.id, address: "/notifier/messages/\(message.id.text)", who: who, subject: message.subject,
+                id: message.id, address: Routes.address("/notifier/messages/{message}", message.id), who: who, subject: message.subject,
                 time: visit.format.moment(message.sentAt, now: visit.now), isNew: message.readAt == nil,
                 files: message.files == 0 ? nil : visit.trn(message.files, "%d file", "%d files"),
                 hasLink: message.link != nil, readers: read.readers[message.id].map { visit.tr("Read by %@ of %@", $0.read, $0.all) })
         }
         func address(_ page: Int) -> String {
-            let query = [
-                ("box", isSent ? "sent" : nil), ("order", order == .date ? nil : order.rawValue), ("words", words), ("page", "\(page)"),
-            ]
-            return "/notifier/messages?"
-                + query.compactMap { name, value in
-                    value.flatMap { $0.isEmpty ? nil : "\(name)=\($0.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" }
-                }.joined(separator: "&")
+            Routes.address(
+                "/notifier/messages",
+                query: [
+                    "box": isSent ? "sent" : nil, "order": order == .date ? nil : order.rawValue, "words": words.isEmpty ? nil : words,
+                    "page": page,
+                ])
         }
         let isMore = read.messages.count > Self.most
         self.init(

@@ -60,14 +60,14 @@ extension MessagePage {
                 ? visit.tr("To: %@", try Addressed([message], on: today, in: tx).line(message, most: 40, visit))
                 : people.line(message.writtenBy, visit), time: visit.format.moment(message.sentAt, now: visit.now), text: message.text,
             said: TextPiece.all(of: message.text), link: message.link.flatMap(WebLink.address), signature: message.signature,
-            files: files.map { $0.link(below: "/notifier/messages/\(id.text)", for: visit) },
-            hasFiles: !files.isEmpty, answer: mayAnswer ? "/notifier/messages/new?answers=\(id.text)" : nil,
+            files: files.map { $0.link(below: Routes.address("/notifier/messages/{message}", id), for: visit) },
+            hasFiles: !files.isEmpty, answer: mayAnswer ? Routes.address("/notifier/messages/new", query: ["answers": id]) : nil,
             silence: message.isOwn || mayAnswer ? nil : try silence(about: message, visit, in: tx),
             readers: opened.map { visit.tr("Read by %@ of %@", $0.read, $0.all) },
             earlier: chain.map {
                 Earlier(
                     who: people.name($0.writtenBy, visit), time: visit.format.moment($0.sentAt, now: visit.now), text: $0.text,
-                    said: TextPiece.all(of: $0.text), address: "/notifier/messages/\($0.id.text)")
+                    said: TextPiece.all(of: $0.text), address: Routes.address("/notifier/messages/{message}", $0.id))
             }, hasEarlier: !chain.isEmpty, done: visit.isAsked(.done) ? visit.tr("It is sent.") : nil)
     }
 

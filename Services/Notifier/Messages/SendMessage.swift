@@ -51,7 +51,7 @@ struct SendMessage: Sendable {
             }
             try copies.send(said, to: Array(to.people.keys), at: visit.now, in: tx)
         }
-        return .seeOther("/notifier/messages/\(id.text)?done=1")
+        return .seeOther(Routes.address("/notifier/messages/{message}", id, query: ["done": 1]))
     }
 
     private static func name(of person: UUID, in tx: borrowing Transaction) throws -> String {

@@ -116,7 +116,7 @@ extension WriteMessagePage {
                 let section = Section(
                     id: "people-\(index)", title: title, whole: entry.isWhole ? whole : nil, people: people,
                     more: isShown
-                        ? nil : "/notifier/messages/new?open=\(key.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")",
+                        ? nil : Routes.address("/notifier/messages/new", query: ["open": key]),
                     isOpen: isOpen,
                     note: audience.people == .pupils && !entry.isWhole && !reader.isPupil
                         ? visit.tr("What you write to a child of another family, its parents read too.") : nil)

@@ -27,7 +27,7 @@ extension MissingConsent {
             all.append(
                 MissingConsent(
                     text: visit.tr("%@: there is no consent to the processing of personal data, and letters tell nothing.", child.name),
-                    href: "/identity/children/\(child.id.text)/consents"))
+                    href: Routes.address("/identity/children/{child}/consents", child.id)))
         }
         return all
     }

@@ -27,7 +27,7 @@ struct EditSchoolForm: Sendable {
         let page = SchoolPage(schoolID: id, isOpen: isOpen, address: address, about: about, shows: Set(parts))
         try await database.transaction { try page.save(in: $0) }
         RecentSchools.shared.forget(id)
-        return .seeOther(EditSchoolPage.path(of: id) + "?saved=1")
+        return .seeOther(Routes.address("/notifier/schools/{school}/page", id, query: ["saved": 1]))
     }
 }
 

@@ -28,7 +28,7 @@ struct EditSchoolPage: Page {
     let wrongParts: String?
     let saved: String?
 
-    static func path(of school: UUID) -> String { "/notifier/schools/\(school.text)/page" }
+    static func path(of school: UUID) -> String { Routes.address("/notifier/schools/{school}/page", school) }
 }
 
 extension EditSchoolPage {
@@ -41,7 +41,7 @@ extension EditSchoolPage {
         title = visit.tr("Public page of the school")
         name = school.name
         action = Self.path(of: id)
-        shown = kept?.isOpen == true ? "/notifier/schools/\(id.text)" : nil
+        shown = kept?.isOpen == true ? Routes.address("/notifier/schools/{school}", id) : nil
         isOpen = form.reader?.has(inputs.isOpen) ?? page.isOpen
         address = form.field(inputs.address, page.address)
         about = form.field(inputs.about, page.about)

@@ -64,7 +64,7 @@ extension ApplicationPage {
             guard read.known != nil else { return wish.kind == .passages }
             return read.children.contains { read.choices.isOn(wish.kind, by: wish.channel, for: person, about: $0.id) }
         }
-        let address = "/notifier/applications/\(person.text)"
+        let address = Routes.address("/notifier/applications/{person}", person)
         self.init(
             title: visit.tr("Application to be informed"), person: read.people.name(person, visit),
             children: read.children.compactMap { child in
@@ -83,6 +83,6 @@ extension ApplicationPage {
                 : Confirmation(
                     id: "end", button: visit.tr("End the application"), heading: visit.tr("End the application?"),
                     sentence: visit.tr("This telephone and address are forgotten. What the parent has chosen in the cabinet stays."),
-                    action: address + "/end", decision: visit.tr("End it")))
+                    action: Routes.address("/notifier/applications/{person}/end", person), decision: visit.tr("End it")))
     }
 }

@@ -76,7 +76,7 @@ extension ApplicationsPage {
             return (found, all, try Correspondents(of: Set(found + all.map(\.personID)), at: applicants.schools, on: today, in: tx))
         }
         func row(_ person: UUID, _ note: String) -> Row {
-            Row(name: read.people.name(person, visit), note: note, address: "/notifier/applications/\(person.text)")
+            Row(name: read.people.name(person, visit), note: note, address: Routes.address("/notifier/applications/{person}", person))
         }
         let found = read.found.map { row($0, read.people.what($0, visit) ?? "") }
         let rows = read.all.map { one in

@@ -23,13 +23,13 @@ struct ErrandLine: Sendable, Equatable {
             title = words.tr("%@: no money for the meals of %@", schoolClass, day)
             text = words.tr("There is no money on the account: %@. The parents have been told.", names.joined(separator: "; "))
             action = words.tr("Who has eaten")
-            address = "/canteen/classes/\(first.classID?.text ?? "")/eaten?day=\(first.day)"
+            address = Routes.address("/canteen/classes/{class}/eaten", first.classID?.text ?? "", query: ["day": first.day])
         case .missingMenu:
             title = words.tr("There is no menu for %@", day)
             let until = first.until.map { words.format.date(words.zone.day(of: $0)) + ", " + words.format.time($0) } ?? ""
             text = words.tr("The monitoring of school meals waits for it until %@.", until)
             action = words.tr("Write the menu")
-            address = "/canteen/kitchen/day?day=\(first.day)"
+            address = Routes.address("/canteen/kitchen/day", query: ["day": first.day])
         case .visitor:
             title = words.tr("Somebody has come to you")
             text = errands.compactMap(\.about).joined(separator: "; ")

@@ -99,7 +99,8 @@ struct ComposePings: Sendable {
             let expires = notices.map(\.at).min()?.addingTimeInterval(kind.longest) ?? now
             return Ping(
                 id: .v7(at: now), personID: person, channel: channel, kind: kind, title: said.title, text: said.text,
-                path: "/notifier/children/\(group.child.text)/day", expiresAt: expires, schoolID: due.children[group.child]?.schoolID)
+                path: Routes.address("/notifier/children/{child}/day", group.child), expiresAt: expires,
+                schoolID: due.children[group.child]?.schoolID)
         }
     }
 }

@@ -28,17 +28,18 @@ extension EventPage {
     init(for visit: Visit, _ database: Database) async throws {
         let id = try visit.uuid("event")
         let found = try await database.read { try Found(id, for: visit.viewer, in: $0) }
-        let (event, facts, address) = (found.event, found.event.facts, "/notifier/events/\(id.text)")
+        let (event, facts) = (found.event, found.event.facts)
         let isOpen = !event.isCancelled && facts.ends > visit.now
         self.init(
             title: facts.title, organisation: found.school?.name ?? "", when: visit.when(facts, at: found.school), place: facts.place,
-            people: facts.people, text: facts.text.isEmpty ? nil : facts.text, calendar: isOpen ? "\(address)/calendar.ics" : nil,
-            change: found.isOwn && isOpen ? "\(address)/change" : nil,
+            people: facts.people, text: facts.text.isEmpty ? nil : facts.text,
+            calendar: isOpen ? Routes.address("/notifier/events/{event}/calendar.ics", id) : nil,
+            change: found.isOwn && isOpen ? Routes.address("/notifier/events/{event}/change", id) : nil,
             cancellation: found.isOwn && isOpen
                 ? Confirmation(
                     id: "cancel", button: visit.tr("Call off"), heading: visit.tr("Call the event off?"),
                     sentence: visit.tr("It stays on the page with the words «will not take place», so that nobody comes in vain."),
-                    action: "\(address)/end", decision: visit.tr("Call off")) : nil,
+                    action: Routes.address("/notifier/events/{event}/end", id), decision: visit.tr("Call off")) : nil,
             cancelled: event.isCancelled ? visit.tr("The event will not take place.") : nil,
             done: visit.isAsked(.done) ? visit.tr("Everybody can read it now.") : nil)
     }

@@ -47,7 +47,8 @@ extension EventsPage {
             return Row(
                 id: one.id, title: one.facts.title, when: visit.when(one.facts, at: school),
                 note: [one.facts.place, one.facts.people, school?.name].compactMap(\.self).joined(separator: " · "),
-                address: "/notifier/events/\(one.id.text)", state: one.isCancelled ? .alarm(visit.tr("will not take place")) : nil)
+                address: Routes.address("/notifier/events/{event}", one.id),
+                state: one.isCancelled ? .alarm(visit.tr("will not take place")) : nil)
         }
         self.init(
             title: visit.tr("Events"), tabs: visit.newsTabs("/notifier/events"),

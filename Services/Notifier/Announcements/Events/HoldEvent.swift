@@ -41,7 +41,7 @@ struct HoldEvent: Sendable {
             try SchoolEvent(id: id, schoolID: school.id, facts: facts, version: 1, isCancelled: false)
                 .hold(by: visit.viewer.personID, in: tx)
         }
-        return .seeOther("/notifier/events/\(id.text)?done=1")
+        return .seeOther(Routes.address("/notifier/events/{event}", id, query: ["done": 1]))
     }
 
     func change(_ visit: Visit) async throws -> Answer {
@@ -51,7 +51,7 @@ struct HoldEvent: Sendable {
             guard found.isOwn else { throw Problem.notFound }
             try SchoolEvent.change(id, to: Self.facts(reader, in: found.school?.zone ?? visit.zone), in: tx)
         }
-        return .seeOther("/notifier/events/\(id.text)?done=1")
+        return .seeOther(Routes.address("/notifier/events/{event}", id, query: ["done": 1]))
     }
 
     func cancel(_ visit: Visit) async throws -> Answer {
@@ -60,7 +60,7 @@ struct HoldEvent: Sendable {
             guard try EventPage.Found(id, for: visit.viewer, in: tx).isOwn else { throw Problem.notFound }
             try SchoolEvent.cancel(id, at: visit.now, in: tx)
         }
-        return .seeOther("/notifier/events/\(id.text)")
+        return .seeOther(Routes.address("/notifier/events/{event}", id))
     }
 
     /// - Throws: `FieldErrors`, all of them at once.

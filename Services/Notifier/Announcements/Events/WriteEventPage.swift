@@ -34,7 +34,7 @@ extension WriteEventPage {
         ]
         self.init(
             title: id == nil ? visit.tr("New event") : visit.tr("Change the event"),
-            address: id.map { "/notifier/events/\($0.text)/change" } ?? "/notifier/events",
+            address: id.map { Routes.address("/notifier/events/{event}/change", $0) } ?? "/notifier/events",
             school: known == nil && right.schools.count > 1
                 ? form.field(HoldEvent.school, among: right.schools.map { (value: $0.id, title: $0.name) }) : nil,
             fields: fields, isNew: id == nil)

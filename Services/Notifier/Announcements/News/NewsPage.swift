@@ -53,7 +53,6 @@ extension NewsPage {
             )
         }
         let shown = stories.prefix(NewsStory.page)
-        let filter = chosen.map { "from=\($0.text)&" } ?? ""
         self.init(
             title: visit.tr("News"), tabs: visit.newsTabs("/notifier/news"),
             from: publishers.count < 2
@@ -65,9 +64,10 @@ extension NewsPage {
                 Row(
                     id: one.id, title: one.title,
                     note: [one.publisher.name, visit.format.moment(one.publishedAt, now: visit.now)].joined(separator: " · "),
-                    lead: Self.lead(one.text), address: "/notifier/news/\(one.id.text)")
+                    lead: Self.lead(one.text), address: Routes.address("/notifier/news/{news}", one.id))
             },
-            earlier: stories.count > NewsStory.page ? shown.last.map { "/notifier/news?\(filter)before=\($0.id.text)" } : nil,
+            earlier: stories.count > NewsStory.page
+                ? shown.last.map { Routes.address("/notifier/news", query: ["from": chosen, "before": $0.id]) } : nil,
             mayPublish: !right.schools.isEmpty,
             publicPages: right.schools.map { SchoolLink(name: $0.name, address: EditSchoolPage.path(of: $0.id)) },
             empty: stories.isEmpty

@@ -73,7 +73,7 @@ struct PublishStory: Sendable {
             return school.id
         }
         RecentSchools.shared.forget(school)
-        return .seeOther("/notifier/news/\(id.text)?done=1")
+        return .seeOther(Routes.address("/notifier/news/{news}", id, query: ["done": 1]))
     }
 
     func withdraw(_ visit: Visit) async throws -> Answer {
@@ -85,6 +85,6 @@ struct PublishStory: Sendable {
             return story.schoolID
         }
         RecentSchools.shared.forget(school)
-        return .seeOther("/notifier/news/\(id.text)")
+        return .seeOther(Routes.address("/notifier/news/{news}", id))
     }
 }

@@ -29,7 +29,7 @@ extension StoryPage {
             withdrawal: isOwn && !story.isWithdrawn
                 ? Confirmation(
                     id: "withdraw", button: visit.tr("Take back"), heading: visit.tr("Take the news back?"),
-                    sentence: visit.tr("Nobody will find it any more."), action: "/notifier/news/\(id.text)/end",
+                    sentence: visit.tr("Nobody will find it any more."), action: Routes.address("/notifier/news/{news}/end", id),
                     decision: visit.tr("Take back")) : nil,
             withdrawn: story.isWithdrawn ? visit.tr("The news was taken back: nobody else sees it.") : nil,
             done: visit.isAsked(.done) ? visit.tr("The news is published.") : nil)

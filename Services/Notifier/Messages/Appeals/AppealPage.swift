@@ -33,13 +33,16 @@ struct AppealPage: Page {
 extension AppealPage {
     init(_ found: Found, _ entries: [Appeal.Entry], _ form: FormRenderer, in tx: borrowing Transaction) throws {
         let (visit, appeal) = (form.visit, found.appeal)
-        let address = "/notifier/appeals/\(appeal.id.text)"
+        let address = Routes.address("/notifier/appeals/{appeal}", appeal.id)
         let people = try Correspondents(of: Set(entries.map(\.writtenBy)), at: [appeal.schoolID], on: visit.today, in: tx)
         let files = try AttachedFile.on(entries.map(\.id), in: tx)
         let said = entries.map { entry in
             Said(
                 who: people.line(entry.writtenBy, visit), time: visit.format.moment(entry.saidAt, now: visit.now), text: entry.text,
-                files: (files[entry.id] ?? []).map { $0.link(below: "\(address)/\(entry.id.text)", for: visit) })
+                files: (files[entry.id] ?? []).map { file in
+                    let address = Routes.address("/notifier/appeals/{appeal}/{entry}/files/{file}", appeal.id, entry.id, file.id)
+                    return AttachedLink(file.name, address, size: visit.format.size(file.size))
+                })
         }
         self.init(
             title: appeal.subject, note: [visit.tr("No. %@", appeal.number), visit.name(of: appeal.addressee)].joined(separator: " · "),

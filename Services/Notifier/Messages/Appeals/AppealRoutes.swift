@@ -66,7 +66,7 @@ struct AppealRoutes: Sendable {
             guard let appeal = try Appeal.one(id, in: tx) else { return }
             try Self.tell(appeal, entry, text, to: appeal.answerers(in: tx), by: copies, visit, in: tx)
         }
-        return .seeOther("/notifier/appeals/\(id.text)?done=1")
+        return .seeOther(Routes.address("/notifier/appeals/{appeal}", id, query: ["done": 1]))
     }
 
     /// Whoever it waits for now hears of it as of a message.
@@ -77,7 +77,7 @@ struct AppealRoutes: Sendable {
         let writer = visit.viewer.personID
         let said = SendCopies.Said(
             id: entry, kind: .message, title: appeal.subject, text: text, from: try Directory.person(writer, in: tx)?.name.full ?? "",
-            school: appeal.schoolID, place: "/notifier/appeals/\(appeal.id.text)")
+            school: appeal.schoolID, place: Routes.address("/notifier/appeals/{appeal}", appeal.id))
         try copies.send(said, to: people.filter { $0 != writer }, at: visit.now, in: tx)
     }
 
@@ -102,7 +102,7 @@ struct AppealRoutes: Sendable {
             let others = try found.isOwn ? found.appeal.answerers(in: tx) : [found.appeal.writtenBy]
             try Self.tell(found.appeal, entry, text, to: others, by: copies, visit, in: tx)
         }
-        return .seeOther("/notifier/appeals/\(id.text)?done=1")
+        return .seeOther(Routes.address("/notifier/appeals/{appeal}", id, query: ["done": 1]))
     }
 
     /// Who answers takes it up; who asked closes it.
@@ -113,7 +113,7 @@ struct AppealRoutes: Sendable {
             guard found.isOwn == (state == .closed) else { throw Problem.notFound }
             if state == .closed || found.appeal.state == .asked { try found.appeal.become(state, in: tx) }
         }
-        return .seeOther("/notifier/appeals/\(id.text)")
+        return .seeOther(Routes.address("/notifier/appeals/{appeal}", id))
     }
 
     private func file(_ visit: Visit) async throws -> Answer {

@@ -39,7 +39,7 @@ extension AppealsPage {
         }
         func row(_ appeal: Appeal, from: String?) -> Row {
             Row(
-                address: "/notifier/appeals/\(appeal.id.text)", title: appeal.subject,
+                address: Routes.address("/notifier/appeals/{appeal}", appeal.id), title: appeal.subject,
                 note: [visit.tr("No. %@", appeal.number), visit.format.moment(appeal.askedAt, now: visit.now), from].compactMap(\.self)
                     .joined(separator: " · "), state: visit.tag(of: appeal))
         }
