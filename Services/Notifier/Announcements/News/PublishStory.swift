@@ -65,7 +65,8 @@ struct PublishStory: Sendable {
             guard let school = chosen.map({ id in right.schools.first { $0.id == id } }) ?? right.schools.first,
                 kind == .organisation || right.isForAuthorities
             else { throw Problem.badRequest }
-            let publisher = name.map { Publisher.authority(kind, $0) } ?? Publisher(id: school.id, kind: kind, name: school.name)
+            let publisher =
+                try name.map { try Publisher.authority(kind, $0, in: tx) } ?? Publisher(id: school.id, kind: kind, name: school.name)
             try NewsStory(
                 id: id, publisher: publisher, schoolID: school.id, writtenBy: visit.viewer.personID, title: title, text: text,
                 publishedAt: visit.now, isWithdrawn: false, isPublic: kind == .organisation && reader.has(inputs.isPublic)

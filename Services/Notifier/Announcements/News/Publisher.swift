@@ -16,10 +16,12 @@ struct Publisher: Sendable, Hashable {
     let kind: Kind
     let name: String
 
-    /// An authority goes by its name, however that is typed.
-    static func authority(_ kind: Kind, _ name: String) -> Publisher {
-        let words = name.lowercased().replacing("ё", with: "е").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        return Publisher(id: .derived(from: nobody, "\(kind.rawValue) \(words)"), kind: kind, name: name)
+    /// An authority is identified by its folded name. One that has news keeps the identifier of that news, which earlier versions
+    /// derived without joining letters with their accents.
+    static func authority(_ kind: Kind, _ name: String, in tx: borrowing Transaction) throws -> Publisher {
+        let words = name.foldedLine
+        let known = try all(in: tx).first { $0.kind == kind && $0.name.foldedLine == words }
+        return Publisher(id: known?.id ?? .derived(from: nobody, "\(kind.rawValue) \(words)"), kind: kind, name: name)
     }
 
     private static let nobody = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
