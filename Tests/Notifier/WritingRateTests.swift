@@ -31,7 +31,7 @@ import Web
 
     @Test("messages have a rate by the hour and by the day, each account its own") func messages() async throws {
         let school = TalkingSchool(seed: 21)
-        let (inHour, inDay) = WritingRate.messages.most(isStaff: false)
+        let (inHour, inDay) = WritingRate.messages.maximum(isStaff: false)
         let to = Recipient(Audience(.administration, school.schools[0]), school.person(.director).id).key
         let form = [("to", to), ("text", "Не теряется")]
         try await school.story { browsers in
@@ -53,7 +53,7 @@ import Web
 
     @Test("appeals have a rate, and so has what is added to them") func appeals() async throws {
         let school = TalkingSchool(seed: 22)
-        let (appeals, words) = (WritingRate.appeals.most(isStaff: false).inHour, WritingRate.appealWords.most(isStaff: false).inHour)
+        let (appeals, words) = (WritingRate.appeals.maximum(isStaff: false).inHour, WritingRate.appealWords.maximum(isStaff: false).inHour)
         let form = [("addressee", "school"), ("subject", "Вопрос"), ("text", "Не теряется")]
         try await school.story { browsers in
             let mother = try await browsers.of(school.mother(0))

@@ -29,20 +29,20 @@ struct AlertChoices: Sendable {
     /// What anybody has chosen about these children.
     init(about children: [UUID], in tx: borrowing Transaction) throws { try self.init("child_id = any(\(children))", in: tx) }
 
-    /// - Parameter child: himself where it is about no child.
+    /// - Parameter child: the person himself for alerts that concern no child.
     func isOn(_ kind: AlertKind, by channel: AlertChannel, for person: UUID, about child: UUID) -> Bool {
         chosen[Key(person: person, child: child, kind: kind.rawValue, channel: channel.rawValue)] ?? kind.isOn(by: channel)
     }
 
-    /// Writes down what one person wants; what was never chosen and is as proposed stays unsaid.
+    /// Stores one person's choices. For anything without a stored choice the default of its kind applies.
     static func choose(
-        _ wishes: [(child: UUID, kind: AlertKind, channel: AlertChannel, isOn: Bool)], for person: UUID, in tx: borrowing Transaction
+        _ choices: [(child: UUID, kind: AlertKind, channel: AlertChannel, isOn: Bool)], for person: UUID, in tx: borrowing Transaction
     ) throws {
         try tx.execute(
             """
             insert into alert_choice (person_id, child_id, kind, channel, is_on)
-            select \(person), t.* from unnest(\(wishes.map(\.child)), \(wishes.map(\.kind.rawValue)), \(wishes.map(\.channel.rawValue)),
-                \(wishes.map(\.isOn))) as t
+            select \(person), t.* from unnest(\(choices.map(\.child)), \(choices.map(\.kind.rawValue)), \(choices.map(\.channel.rawValue)),
+                \(choices.map(\.isOn))) as t
             on conflict (person_id, child_id, kind, channel) do update set is_on = excluded.is_on
             """)
     }

@@ -32,8 +32,8 @@ enum AlertKind: String, Sendable, CaseIterable {
         if notice.isUnpaidMeal { self = .money } else { self.init(notice.kind) }
     }
 
-    /// After so long it is news to nobody (BY-13): the evening letter tells it.
-    var longest: TimeInterval {
+    /// An alert older than this is dropped (BY-13); the evening letter still tells of it.
+    var lifetime: TimeInterval {
         switch self {
         case .passages, .meals: 3600
         case .absences: 4 * 3600
@@ -41,10 +41,10 @@ enum AlertKind: String, Sendable, CaseIterable {
         }
     }
 
-    /// Whether somebody waits for it now: a telephone tells it without gathering, and rings even when it sleeps.
+    /// Whether it is sent to telephones without delay and with high urgency.
     var isUrgent: Bool { self == .passages }
 
-    /// Whether it comes so long as nobody has chosen: by mail only what asks for a parent before the evening.
+    /// The default until the reader chooses. Mail is on only for what cannot wait for the evening letter.
     func isOn(by channel: AlertChannel) -> Bool {
         switch channel {
         case .cabinet: true

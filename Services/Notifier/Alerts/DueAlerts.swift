@@ -7,7 +7,7 @@ import Web
 
 /// What is known of some people who have alerts waiting by one channel.
 struct DueAlerts: Sendable {
-    /// Of who is told by mail.
+    /// Empty unless the channel is e-mail.
     let readers: [UUID: MailReaders.Reader]
     let children: [UUID: ChildRecord]
     private let channel: AlertChannel
@@ -88,9 +88,9 @@ struct DueAlerts: Sendable {
         return .now(told.sorted { ($0.at, $0.id) < ($1.at, $1.id) }, dropped: all.map(\.notice).filter { !ids.contains($0) })
     }
 
-    /// Whether it is still true, still news, and still his.
+    /// Whether the notice is still valid and recent, and the person may and can still be told of it.
     private func isWanted(_ notice: Notice, _ kind: AlertKind?, by person: UUID, at now: Date) -> Bool {
-        guard let kind, AlertKind(notice) == kind, !notice.isEnded, now.timeIntervalSince(notice.at) < kind.longest,
+        guard let kind, AlertKind(notice) == kind, !notice.isEnded, now.timeIntervalSince(notice.at) < kind.lifetime,
             reach.gets(person, from: children[notice.childID]?.schoolID),
             !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
             let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)
@@ -106,7 +106,7 @@ struct DueAlerts: Sendable {
 extension AlertChannel {
     /// Who can be told by a channel, and what.
     struct Reach: Sendable {
-        /// Who needs no address for it.
+        /// The people whom the channel reaches without an address.
         var direct: Set<UUID> = []
         var addresses: [UUID: Addresses] = [:]
 

@@ -7,7 +7,7 @@ import Postgres
 /// When something happens to a child, whoever wants to be told gets an alert by each way he has chosen: in the transaction that writes the
 /// notice, so that neither is without the other.
 enum PlanAlerts {
-    /// So long what happens together is gathered into one letter, or one ring of the telephone.
+    /// An alert waits this long, so that events close in time share one letter or ping.
     static let gathering: TimeInterval = 60
 
     private struct Alert {
@@ -42,7 +42,7 @@ enum PlanAlerts {
 
     static func plan(_ notices: [Notice], at now: Date, in tx: borrowing Transaction) throws {
         let all = notices.compactMap { notice -> (notice: Notice, kind: AlertKind)? in
-            guard !notice.isOld, !notice.isEnded, let kind = AlertKind(notice), now.timeIntervalSince(notice.at) < kind.longest else {
+            guard !notice.isOld, !notice.isEnded, let kind = AlertKind(notice), now.timeIntervalSince(notice.at) < kind.lifetime else {
                 return nil
             }
             return (notice, kind)

@@ -18,7 +18,7 @@ struct SendAlerts: RepeatedWork {
     let logger: Logger
     var pause: Duration { .seconds(10) }
 
-    /// After a letter the next one to the same person waits so long, and gathers.
+    /// The minimum time between two alert letters to one person; alerts in between go into the next letter.
     static let apart: TimeInterval = 600
     private static let portion = 100
 
@@ -88,6 +88,6 @@ struct SendAlerts: RepeatedWork {
             html: pages.render(content, template: "alert/html", language: words.language) ?? "",
             // One letter for what it tells, however often it is begun.
             name: "alert.\(UUID.derived(from: person, told.map(\.id.text).sorted().joined()).text)", unsubscribeToken: token,
-            expiresAt: now.addingTimeInterval(AlertKind.marks.longest))
+            expiresAt: now.addingTimeInterval(AlertKind.marks.lifetime))
     }
 }

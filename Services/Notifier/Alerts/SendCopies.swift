@@ -33,7 +33,7 @@ struct SendCopies: Sendable {
         }
     }
 
-    /// One letter for each reader, whoever asks for it again.
+    /// The identifier of a reader's copy; it is derived, so a repeat makes no second letter.
     static func letter(of said: UUID, to person: UUID) -> UUID { .derived(from: said, "letter to \(person.text)") }
 
     func send(_ said: Said, to people: [UUID], at now: Date, in tx: borrowing Transaction) throws {
@@ -64,7 +64,7 @@ struct SendCopies: Sendable {
             return places.map { place in
                 Ping(
                     id: .v7(at: now), personID: person, channel: channel, deviceID: place, kind: said.alert, about: said.id,
-                    title: text.title, text: text.text, path: said.path, expiresAt: now.addingTimeInterval(said.alert.longest),
+                    title: text.title, text: text.text, path: said.path, expiresAt: now.addingTimeInterval(said.alert.lifetime),
                     notBefore: (hours[person] ?? .usual).next(after: now, in: zone), schoolID: said.school)
             }
         }

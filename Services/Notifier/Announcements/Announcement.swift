@@ -14,10 +14,10 @@ struct Announcement: Sendable, Equatable {
     /// Whether everybody is asked to say that he has read it.
     let asksConfirmation: Bool
     let publishedAt: Date
-    /// Until its end it is news.
+    /// The last day on which it is shown as new.
     let lastDay: Day
     let isWithdrawn: Bool
-    /// By the reader.
+    /// When the reader opened it.
     let readAt: Date?
     let confirmedAt: Date?
 }
@@ -45,12 +45,12 @@ extension Announcement {
             """, as: Announcement.self)
     }
 
-    /// By which one is told to these audiences and not to its author.
+    /// The condition that an announcement is for one of these audiences, is not withdrawn, and was not written by the reader.
     private static func isFor(_ audiences: Set<Audience>, _ reader: UUID) -> SQL {
         "a.audiences && \(audiences.map(\.key)) and a.written_by <> \(reader) and a.withdrawn_at is null"
     }
 
-    /// One of them, whoever asks.
+    /// One announcement, without a check that the reader may see it.
     static func one(_ id: UUID, by reader: UUID, in tx: borrowing Transaction) throws -> Announcement? {
         try found("a.id = \(id)", by: reader, in: tx).first
     }
@@ -60,12 +60,12 @@ extension Announcement {
         try found(isFor(audiences, reader), by: reader, in: tx)
     }
 
-    /// By which it is news and still wants something of its reader.
+    /// The condition that an announcement is current and the reader has yet to read or confirm it.
     private static func isOpen(on today: Day) -> SQL {
         "a.last_on >= \(today) and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null end"
     }
 
-    /// News that still wants something of a reader, newest first.
+    /// Current announcements that a reader has yet to read or confirm, newest first.
     static func open(for audiences: Set<Audience>, by reader: UUID, on today: Day, in tx: borrowing Transaction) throws -> [Announcement] {
         try found("\(isFor(audiences, reader)) and \(isOpen(on: today))", by: reader, in: tx)
     }

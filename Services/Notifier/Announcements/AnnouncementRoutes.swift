@@ -16,7 +16,7 @@ struct AnnouncementRoutes: Sendable {
         }
         book.form(
             "/notifier/announcements", .writeAnnouncements, about: .anySchool, inputs: WriteAnnouncement.inputs,
-            again: { try await WriteAnnouncementPage(for: $0, database, wrong: $1) }, { try await writing.publish($0) })
+            again: { try await WriteAnnouncementPage(for: $0, database, errors: $1) }, { try await writing.publish($0) })
         book.page("/notifier/announcements/{announcement}", .readMessages, about: .oneself, inputs: Input<Bool>.done) {
             try await AnnouncementPage(for: $0, database, catalogue)
         }

@@ -15,7 +15,7 @@ struct AnnouncementsPage: Page {
         let address: String
         /// Not opened yet.
         let isNew: Bool
-        /// «Read» is waited for.
+        /// Whether the reader has yet to confirm that he has read it.
         let isWaiting: Bool
         /// How many have read it; only for those who may know.
         let readers: String?
@@ -109,7 +109,7 @@ struct AuthorNames: Sendable {
         try self.init(of: Set(announcements.map(\.writtenBy)), in: tx)
     }
 
-    /// In the order in which one is called by them.
+    /// An author is shown with the first of these roles that he holds.
     private static let foremost: [Role] = [.director, .deputyHead, .secretary, .classTeacher]
 
     func line(_ announcement: Announcement, _ visit: Visit) -> String {

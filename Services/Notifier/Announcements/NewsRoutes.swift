@@ -12,7 +12,7 @@ struct NewsRoutes: Sendable {
         book.page("/notifier/news/new", .publishNews, about: .anySchool) { try await WriteStoryPage(for: $0, database) }
         book.form(
             "/notifier/news", .publishNews, about: .anySchool, inputs: PublishStory.inputs,
-            again: { try await WriteStoryPage(for: $0, database, wrong: $1) }
+            again: { try await WriteStoryPage(for: $0, database, errors: $1) }
         ) { try await news.publish($0) }
         book.page("/notifier/news/{news}", .readMessages, about: .oneself, inputs: Input<Bool>.done) {
             try await StoryPage(for: $0, database)
@@ -23,7 +23,7 @@ struct NewsRoutes: Sendable {
         book.page("/notifier/events/new", .publishNews, about: .anySchool) { try await WriteEventPage(for: $0, database) }
         book.form(
             "/notifier/events", .publishNews, about: .anySchool, inputs: HoldEvent.inputs.and(HoldEvent.school),
-            again: { try await WriteEventPage(for: $0, database, wrong: $1) }
+            again: { try await WriteEventPage(for: $0, database, errors: $1) }
         ) { try await events.hold($0) }
         book.page("/notifier/events/{event}", .readMessages, about: .oneself, inputs: Input<Bool>.done) {
             try await EventPage(for: $0, database)
@@ -34,7 +34,7 @@ struct NewsRoutes: Sendable {
         }
         book.form(
             "/notifier/events/{event}/change", .publishNews, about: .anySchool, inputs: HoldEvent.inputs,
-            again: { try await WriteEventPage(for: $0, database, changing: $0.uuid("event"), wrong: $1) }
+            again: { try await WriteEventPage(for: $0, database, changing: $0.uuid("event"), errors: $1) }
         ) { try await events.change($0) }
         book.post("/notifier/events/{event}/end", .publishNews, about: .anySchool) { try await events.cancel($0) }
     }

@@ -33,8 +33,8 @@ struct WriteAnnouncementPage: Page {
 }
 
 extension WriteAnnouncementPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), WriteAnnouncement.inputs)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), WriteAnnouncement.inputs)
         let places = try await database.read { try AnnouncementPlaces(of: visit.viewer, in: $0) }
         let (people, chosen) = (form.reader.map { $0[inputs.people] ?? [] } ?? [.guardians], form.reader?[inputs.classes] ?? [])
         let only = places.classes.count == 1 && places.schools.isEmpty ? places.classes.first : nil
@@ -43,13 +43,13 @@ extension WriteAnnouncementPage {
             people: places.kinds.map {
                 Box(
                     id: "people-\($0.rawValue)", value: $0.rawValue, title: visit.name(of: $0), isTicked: people.contains($0))
-            }, wrongPeople: wrong[inputs.people],
+            }, wrongPeople: errors[inputs.people],
             classes: only == nil
                 ? places.classes.map {
                     Box(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id))
                 }
                 : [],
-            wrongClasses: wrong[inputs.classes],
+            wrongClasses: errors[inputs.classes],
             hasClasses: only == nil && !places.classes.isEmpty, isNarrowed: !chosen.isEmpty, place: only?.name.text,
             school: places.schools.count > 1
                 ? form.field(inputs.school, among: places.schools.map { (value: $0.id, title: $0.name) }) : nil,

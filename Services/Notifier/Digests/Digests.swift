@@ -61,7 +61,7 @@ struct Digests: Sendable {
         return Dictionary(withdrawn + further) { ofFirst, _ in ofFirst }
     }
 
-    /// Forgets what nobody will read again.
+    /// Erases the content of letters that are too old to be read again.
     static func sweep(at now: Date, in tx: borrowing Transaction) throws {
         let today = SchoolZone.moscow.day(of: now)
         // A subject names children, who are found by the content alone when they are forgotten.

@@ -9,26 +9,26 @@ struct HomeNews: Encodable, Sendable, Equatable {
     let title: String
     let note: String
     let address: String
-    /// «Read» is waited for.
+    /// Whether the reader has yet to confirm that he has read it.
     let isWaiting: Bool
 }
 
 extension HomeNews {
-    /// The most that stand there; the rest is one touch further.
-    private static let most = 3
+    /// How many announcements, and how many answers, the home page shows.
+    private static let maximumShown = 3
 
     /// What is waited for first, then the newest; then answers and messages.
     static func all(for visit: Visit, in tx: borrowing Transaction) throws -> [HomeNews] {
         let reader = visit.viewer.personID
         let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
         let open = try Announcement.open(for: audiences, by: reader, on: visit.today, in: tx)
-        let announced = (open.filter(\.asksConfirmation) + open.filter { !$0.asksConfirmation }).prefix(most).map {
+        let announced = (open.filter(\.asksConfirmation) + open.filter { !$0.asksConfirmation }).prefix(maximumShown).map {
             HomeNews(
                 title: $0.title, note: visit.format.moment($0.publishedAt, now: visit.now),
                 address: Routes.address("/notifier/announcements/{announcement}", $0.id),
                 isWaiting: $0.asksConfirmation)
         }
-        let answered = try Appeal.unseen(by: reader, in: tx).prefix(most).map {
+        let answered = try Appeal.unseen(by: reader, in: tx).prefix(maximumShown).map {
             HomeNews(
                 title: $0.subject, note: visit.tr("answered"), address: Routes.address("/notifier/appeals/{appeal}", $0.id),
                 isWaiting: false)

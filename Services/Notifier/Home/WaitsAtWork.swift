@@ -71,7 +71,7 @@ enum WaitsAtWork {
     /// AX-06: a book that he has borrowed himself and that is due, until it is back or has more time.
     private static func books(_ visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let asked = try Notice.remindersOfBooks(of: [visit.viewer.personID], in: tx)
-        // A book that is late was due before: the newest word about its day counts.
+        // An overdue book has an earlier reminder too; only the newest is shown.
         var newest: [String: Notice] = [:]
         for notice in asked {
             if case .loanReminder(_, let title, let dueOn) = notice.facts { newest["\(title) \(dueOn.iso)"] = notice }

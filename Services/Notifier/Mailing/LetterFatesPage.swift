@@ -39,7 +39,7 @@ struct LetterFatesPage: Page {
     let done: String?
 }
 
-/// A letter as whoever asks after it may know it.
+/// A letter's delivery state, without its content.
 private struct LetterFate: Sendable {
     let personID: UUID
     let kind: LetterKind
@@ -61,7 +61,7 @@ extension LetterFatesPage {
     }
 
     static let query = Query()
-    private static let most = 100
+    private static let maximumRows = 100
     private static let days = 14
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -78,7 +78,7 @@ extension LetterFatesPage {
             let fates = try Self.fates(of: people, at: schools, isAll: isAll || !words.isEmpty, since: since, in: tx)
             let silent = people.compactMap { person in stopped[person].map { (person: person, stopped: $0) } }
                 .sorted { $0.stopped.since > $1.stopped.since }
-            let shown = Array(silent.prefix(Self.most))
+            let shown = Array(silent.prefix(Self.maximumRows))
             let named = Set(fates.map(\.personID) + shown.map(\.person))
             return (fates, shown, try Correspondents(of: named, at: Set(schools), on: today, in: tx))
         }
@@ -141,7 +141,7 @@ extension LetterFatesPage {
             where person_id = any(\(people)) and queued_at > \(since)
                 and not \(ContactAddress.isOfOthers("letter.email", of: "letter.person_id", than: schools))
                 and (\(isAll) or state in ('returned', 'refused') or state in ('waiting', 'sending') and last_error is not null)
-            order by queued_at desc, id limit \(most)
+            order by queued_at desc, id limit \(maximumRows)
             """
         ) { row -> LetterFate? in
             guard let kind = LetterKind(rawValue: try row["kind"]) else { return nil }

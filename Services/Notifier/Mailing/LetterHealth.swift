@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Service
 
-/// Letters that the mail server does not take because of us: the operator reads it, the pages go on.
+/// Reports to the operator letters that the mail server refuses because of our settings. Pages are still served.
 enum LetterHealth {
     struct Held: Sendable, Equatable {
         let count: Int

@@ -123,7 +123,7 @@ enum LetterQueue {
         return over
     }
 
-    /// Takes people's letters of a kind out that wait and cannot have arrived.
+    /// Withdraws these people's waiting letters of a kind, unless an earlier attempt may have delivered them.
     ///
     /// - Returns: which letters.
     static func withdraw(_ kind: LetterKind, from people: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
@@ -134,7 +134,7 @@ enum LetterQueue {
             """, as: UUID.self)
     }
 
-    /// Takes these letters out, as far as they wait and cannot have arrived.
+    /// Withdraws those of these letters that still wait, unless an earlier attempt may have delivered them.
     static func withdraw(_ letters: [UUID], in tx: borrowing Transaction) throws {
         guard !letters.isEmpty else { return }
         try tx.execute(

@@ -10,7 +10,7 @@ enum MailReaders {
         let token: UUID
     }
 
-    /// Everybody of these who has ever said how to reach him. Whoever has chosen nothing gets his row here, with the token.
+    /// Those of these people who have a contact. Creates the default letter choice, with its token, where there is none.
     static func of(_ people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Reader] {
         let unchosen = LetterChoice.unchosen
         try tx.execute(

@@ -24,12 +24,12 @@ enum LetterKind: String, Sendable, CaseIterable {
 
     /// How long a letter waits that was not taken: twice as long each time, up to a bound.
     func pause(after attempts: Int) -> TimeInterval {
-        let (first, longest): (Double, Double) =
+        let (first, maximum): (Double, Double) =
             switch self {
             case .access, .alert: (30, 600)
             case .announcement, .message, .digest: (60, 3600)
             }
-        return min(longest, first * Double(1 << min(6, max(0, attempts - 1))))
+        return min(maximum, first * Double(1 << min(6, max(0, attempts - 1))))
     }
 }
 

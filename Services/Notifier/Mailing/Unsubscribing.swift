@@ -17,7 +17,7 @@ struct UnsubscribePage: Page {
 struct Unsubscribing: Sendable {
     let database: Database
 
-    /// A look changes nothing: programs that scan letters follow every address.
+    /// Only shows the question, because mail scanners follow every link.
     func ask(_ visit: Visit) async throws -> UnsubscribePage {
         let token = try visit.uuid("token")
         let known = try await database.rows("select person_id from letter_choice where unsubscribe_token = \(token)", as: UUID.self)

@@ -49,7 +49,7 @@ extension CorrespondencePage {
             return messages.map { message in
                 Row(
                     time: visit.format.time(message.sentAt), from: people.line(message.writtenBy, visit),
-                    to: addressed.line(message, most: 40, visit))
+                    to: addressed.line(message, maximumNames: 40, visit))
             }
         }
         func address(_ day: Day) -> String { Routes.address("/notifier/messages/log", query: ["day": day]) }

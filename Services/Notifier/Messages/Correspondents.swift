@@ -9,7 +9,7 @@ import Web
 struct Correspondents: Sendable {
     private let people: [UUID: PersonRecord]
     private let roles: [UUID: [RoleHeld]]
-    /// Of a guardian, or himself.
+    /// A guardian's children; for a pupil, himself.
     private let children: [UUID: [ChildRecord]]
 
     /// As they are known at the schools with which the reader has to do.
@@ -56,7 +56,7 @@ struct Correspondents: Sendable {
 }
 
 extension Mailbox {
-    /// Whom he named one by one when he wrote these, by name of the message; whoever was written to together stands in its audiences.
+    /// The individually chosen recipients, by message. Those addressed as a group are in the message's audiences.
     static func named(in messages: [UUID], in tx: borrowing Transaction) throws -> [UUID: [UUID]] {
         let rows = try tx.rows(
             "select message_id, person_id from message_copy where message_id = any(\(messages)) and is_named order by person_id",
@@ -83,12 +83,12 @@ struct Addressed: Sendable {
         audiences = try AudienceNames(of: messages.reduce(into: []) { $0.formUnion($1.audiences) }, in: tx)
     }
 
-    /// - Parameter most: how many names stand there; the others are counted.
-    func line(_ message: Message, most: Int, _ visit: Visit) -> String {
+    /// - Parameter maximumNames: how many names stand there; the others are counted.
+    func line(_ message: Message, maximumNames: Int, _ visit: Visit) -> String {
         let together = message.audiences.sorted { $0.key < $1.key }.map { audiences.name(of: $0, visit) }
         let single = (named[message.id] ?? []).map { people.name($0, visit) }
         let all = together + single
-        let rest = all.count - most
-        return all.prefix(most).joined(separator: "; ") + (rest > 0 ? " " + visit.trn(rest, "and %d more", "and %d more") : "")
+        let rest = all.count - maximumNames
+        return all.prefix(maximumNames).joined(separator: "; ") + (rest > 0 ? " " + visit.trn(rest, "and %d more", "and %d more") : "")
     }
 }

@@ -64,7 +64,7 @@ extension MailboxPage {
     }
 
     static let query = Query()
-    private static let most = 50
+    private static let pageSize = 50
 
     init(for visit: Visit, _ database: Database) async throws {
         let (isSent, order) = (visit.query(Self.query.isSent) ?? false, visit.query(Self.query.order) ?? .date)
@@ -73,11 +73,12 @@ extension MailboxPage {
         let box = Mailbox(owner: visit.viewer.personID)
         let today = visit.today
         let read = try await database.read { tx -> Reading in
-            let messages = try box.messages(sent: isSent, order: order, words: words, after: page * Self.most, limit: Self.most + 1, in: tx)
+            let messages = try box.messages(
+                sent: isSent, order: order, words: words, after: page * Self.pageSize, limit: Self.pageSize + 1, in: tx)
             let lines: [String]
             if isSent {
                 let addressed = try Addressed(messages, on: today, in: tx)
-                lines = messages.map { addressed.line($0, most: 2, visit) }
+                lines = messages.map { addressed.line($0, maximumNames: 2, visit) }
             } else {
                 let people = try Correspondents(of: Set(messages.map(\.writtenBy)), for: visit, in: tx)
                 lines = messages.map { people.line($0.writtenBy, visit) }
@@ -88,7 +89,7 @@ extension MailboxPage {
                 managesPeople: !Directory.places(of: visit.viewer, .managePeople, in: tx).isEmpty,
                 waiting: Appeal.waiting(for: visit.viewer.personID, in: tx))
         }
-        let rows = zip(read.messages, read.lines).prefix(Self.most).map { message, who in
+        let rows = zip(read.messages, read.lines).prefix(Self.pageSize).map { message, who in
             Row(
                 id: message.id, address: Routes.address("/notifier/messages/{message}", message.id), who: who, subject: message.subject,
                 time: visit.format.moment(message.sentAt, now: visit.now), isNew: message.readAt == nil,
@@ -103,7 +104,7 @@ extension MailboxPage {
                     "page": page,
                 ])
         }
-        let isMore = read.messages.count > Self.most
+        let isMore = read.messages.count > Self.pageSize
         self.init(
             title: visit.tr("Messages"),
             boxes: visit.boxes(isSent ? .sent : .received, unread: read.unread, waiting: read.waiting), box: isSent ? "sent" : "received",

@@ -14,7 +14,7 @@ struct Message: Sendable, Equatable {
     let audiences: Set<Audience>
     let files: Int
     let sentAt: Date
-    /// Whose box it is in sent it.
+    /// Whether the owner of the mailbox sent it.
     let isOwn: Bool
     let readAt: Date?
     /// The page on the web that was attached.

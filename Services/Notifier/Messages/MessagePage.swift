@@ -57,7 +57,7 @@ extension MessagePage {
         return MessagePage(
             title: message.subject, id: id, box: message.isOwn ? "sent" : "received",
             who: message.isOwn
-                ? visit.tr("To: %@", try Addressed([message], on: today, in: tx).line(message, most: 40, visit))
+                ? visit.tr("To: %@", try Addressed([message], on: today, in: tx).line(message, maximumNames: 40, visit))
                 : people.line(message.writtenBy, visit), time: visit.format.moment(message.sentAt, now: visit.now), text: message.text,
             said: TextPiece.all(of: message.text), link: message.link.flatMap(WebLink.address), signature: message.signature,
             files: files.map { $0.link(below: Routes.address("/notifier/messages/{message}", id), for: visit) },
@@ -84,10 +84,10 @@ extension MessagePage {
 
 extension Mailbox {
     /// What a message answers, and what that one answers, the last first; as far as the owner has it.
-    func chain(before message: Message, most: Int = 10, in tx: borrowing Transaction) throws -> [Message] {
+    func chain(before message: Message, limit: Int = 10, in tx: borrowing Transaction) throws -> [Message] {
         var chain: [Message] = []
         var next = message.answers
-        while let id = next, chain.count < most, let earlier = try self.message(id, in: tx) {
+        while let id = next, chain.count < limit, let earlier = try self.message(id, in: tx) {
             chain.append(earlier)
             next = earlier.answers
         }

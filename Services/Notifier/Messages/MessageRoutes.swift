@@ -28,7 +28,7 @@ struct MessageRoutes: Sendable {
         }
         book.form(
             "/notifier/messages", .readMessages, about: .oneself, most: AttachedFile.mostOfForm, inputs: SendMessage.inputs,
-            again: { try await WriteMessagePage(for: $0, database, wrong: $1) }, { try await sending.send($0) })
+            again: { try await WriteMessagePage(for: $0, database, errors: $1) }, { try await sending.send($0) })
         book.post("/notifier/messages/marked", .readMessages, about: .oneself, inputs: Self.marking) { try await mark($0) }
         book.page("/notifier/messages/log", .seeCorrespondence, about: .anySchool, inputs: CorrespondencePage.day) {
             try await CorrespondencePage(for: $0, database)

@@ -12,13 +12,15 @@ struct SendMessage: Sendable {
 
     static let inputs = MessageInputs()
     /// The most people whom a family writes to at once.
-    private static let mostOfFamily = 40
+    private static let maximumRecipientsOfFamily = 40
 
     func send(_ visit: Visit) async throws -> Answer {
         do {
             return try await deliver(visit)
         } catch let reached as WritingRate.Reached {
-            return try await reached.answer(visit, beside: Self.inputs.text) { try await WriteMessagePage(for: visit, database, wrong: $0) }
+            return try await reached.answer(visit, beside: Self.inputs.text) {
+                try await WriteMessagePage(for: visit, database, errors: $0)
+            }
         }
     }
 
@@ -79,8 +81,8 @@ struct SendMessage: Sendable {
         }
         guard var to = try book.addressees(chosen, on: today, in: tx) else { throw Problem.notFound }
         to.people[writer.personID] = nil
-        if to.audiences.isEmpty, to.people.count > mostOfFamily {
-            throw FieldErrors(inputs.recipients, visit.tr("Write to %@ people at most at once.", mostOfFamily))
+        if to.audiences.isEmpty, to.people.count > maximumRecipientsOfFamily {
+            throw FieldErrors(inputs.recipients, visit.tr("Write to %@ people at most at once.", maximumRecipientsOfFamily))
         }
         return to
     }

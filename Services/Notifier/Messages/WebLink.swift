@@ -38,14 +38,14 @@ struct TextPiece: Encodable, Sendable, Equatable {
 }
 
 enum WebLink {
-    static let longest = 1_000
+    static let maximumLength = 1_000
 
     /// An address as a link leads there; nil for what is none.
     ///
     /// Before an `@` could stand the name of another site than the one that it leads to.
     static func address(_ text: String) -> String? {
         let beginning = text.prefix(8).lowercased()
-        guard text.count <= longest, let scheme = ["https://", "http://"].first(where: { beginning.hasPrefix($0) }),
+        guard text.count <= maximumLength, let scheme = ["https://", "http://"].first(where: { beginning.hasPrefix($0) }),
             !text.contains(where: { $0.isWhitespace || "<>\"\\".contains($0) })
         else { return nil }
         let site = text.dropFirst(scheme.count).prefix { !"/?#".contains($0) }

@@ -53,15 +53,15 @@ extension WriteMessagePage {
     /// The audience whose people are shown one by one.
     private static let opened = Input.line("open", maximumLength: 100)
     static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened)
-    /// Up to so many audiences show their people at once.
-    private static let most = 12
+    /// With more audiences than this, a group's people are listed only when it is opened.
+    private static let maximumExpanded = 12
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), SendMessage.inputs)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), SendMessage.inputs)
         let sent = form.reader ?? visit.queryReader
         let (answers, ticked) = (sent[inputs.answers], Set((sent[inputs.recipients] ?? []).map(\.key)))
         let read = try await database.read { tx -> Reading in
-            try Reading(for: visit, answering: answers, ticked: ticked, most: Self.most, in: tx)
+            try Reading(for: visit, answering: answers, ticked: ticked, maximumExpanded: Self.maximumExpanded, in: tx)
         }
         self.init(
             title: read.receiver == nil ? visit.tr("New message") : visit.tr("Answer"),
@@ -70,7 +70,7 @@ extension WriteMessagePage {
             answers: answers?.text, school: read.sections.filter { !$0.isFurther }.map(\.section),
             further: read.sections.filter(\.isFurther).map(\.section), hasFurther: read.sections.contains(where: \.isFurther),
             hasNobody: read.receiver == nil && read.sections.isEmpty,
-            wrongPeople: wrong[inputs.recipients], subject: form.field(inputs.subject, read.subject), text: form.field(inputs.text),
+            wrongPeople: errors[inputs.recipients], subject: form.field(inputs.subject, read.subject), text: form.field(inputs.text),
             files: form.field(inputs.files),
             link: form.field(inputs.link), signature: read.signature)
     }
@@ -82,7 +82,7 @@ extension WriteMessagePage {
         var signature: String?
         var sections: [(section: Section, isFurther: Bool)] = []
 
-        init(for visit: Visit, answering: UUID?, ticked: Set<String>, most: Int, in tx: borrowing Transaction) throws {
+        init(for visit: Visit, answering: UUID?, ticked: Set<String>, maximumExpanded: Int, in tx: borrowing Transaction) throws {
             let (reader, today) = (visit.viewer, visit.today)
             signature = try tx.first("select signature from contact where person_id = \(reader.personID)", as: String?.self) ?? nil
             let book = try AddressBook(of: reader, at: visit.now, in: tx)
@@ -99,7 +99,8 @@ extension WriteMessagePage {
             let opened = visit.query(WriteMessagePage.opened)
             for (index, entry) in book.entries.enumerated() {
                 let (audience, key) = (entry.audience, entry.audience.key)
-                let isShown = !entry.isWhole || book.entries.count <= most || opened == key || ticked.contains { $0.hasPrefix(key + " ") }
+                let isShown =
+                    !entry.isWhole || book.entries.count <= maximumExpanded || opened == key || ticked.contains { $0.hasPrefix(key + " ") }
                 let people = isShown ? try Self.people(entry, ticked, visit, in: tx) : []
                 if isShown, people.isEmpty { continue }
                 let isFurther = try Directory.group(audience.place, in: tx).map { AddressBook.further.contains($0.kind) } ?? false

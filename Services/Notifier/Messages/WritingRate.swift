@@ -22,27 +22,27 @@ enum WritingRate: Sendable, CaseIterable {
             _ visit: Visit, beside text: Input<String>, _ again: (FieldErrors) async throws -> some Page
         ) async throws -> Answer {
             let time = visit.format.moment(until.addingTimeInterval(60), now: visit.now)
-            let wrong = FieldErrors(text, visit.tr("You have written much in a short time. This can be sent later: %@.", time))
-            return Answer.page(try await again(wrong), .tooManyRequests)
+            let errors = FieldErrors(text, visit.tr("You have written much in a short time. This can be sent later: %@.", time))
+            return Answer.page(try await again(errors), .tooManyRequests)
                 .with(.retryAfter, "\(max(1, Int(until.timeIntervalSince(visit.now))))")
         }
     }
 
     /// - Parameter isStaff: whoever works at a school answers many families.
-    func most(isStaff: Bool) -> (inHour: Int, inDay: Int) {
+    func maximum(isStaff: Bool) -> (inHour: Int, inDay: Int) {
         switch self {
         case .appeals: (5, 10)
         case .messages, .appealWords: isStaff ? (200, 1000) : (30, 100)
         }
     }
 
-    /// Lets him write one more in this transaction.
+    /// Checks the writer's limits, and holds his lock until the transaction ends.
     ///
     /// - Throws: ``Reached``.
     func admit(_ writer: UUID, at now: Date, in tx: borrowing Transaction) throws {
         // What he sends at once is counted one after the other.
         try tx.execute("select pg_advisory_xact_lock(hashtextextended(\("notifier writer \(writer.text)"), 0))")
-        let (inHour, inDay) = most(isStaff: try !Directory.roles(of: writer, in: tx).isEmpty)
+        let (inHour, inDay) = maximum(isStaff: try !Directory.roles(of: writer, in: tx).isEmpty)
         let since = now.addingTimeInterval(-86_400)
         let written: SQL =
             switch self {
@@ -51,8 +51,8 @@ enum WritingRate: Sendable, CaseIterable {
             case .appealWords: "select said_at from appeal_entry where written_by = \(writer) and said_at > \(since)"
             }
         let moments = try tx.rows("\(written) order by 1 desc limit \(inDay)", as: Date.self)
-        let windows: [(most: Int, seconds: TimeInterval)] = [(inHour, 3600), (inDay, 86_400)]
-        let ends = windows.filter { moments.count >= $0.most }.map { moments[$0.most - 1].addingTimeInterval($0.seconds) }
+        let windows: [(maximum: Int, seconds: TimeInterval)] = [(inHour, 3600), (inDay, 86_400)]
+        let ends = windows.filter { moments.count >= $0.maximum }.map { moments[$0.maximum - 1].addingTimeInterval($0.seconds) }
         if let until = ends.max(), until > now { throw Reached(until: until) }
     }
 }

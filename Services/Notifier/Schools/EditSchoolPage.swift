@@ -32,11 +32,11 @@ struct EditSchoolPage: Page {
 }
 
 extension EditSchoolPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("school")
         let (school, kept) = try await database.read { tx in (try Directory.school(id, in: tx), try SchoolPage.of(id, in: tx)) }
         guard let school else { throw Problem.notFound }
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), EditSchoolForm.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), EditSchoolForm.inputs)
         let page = kept ?? SchoolPage(schoolID: id)
         title = visit.tr("Public page of the school")
         name = school.name
@@ -49,7 +49,7 @@ extension EditSchoolPage {
         parts = SchoolPage.Part.allCases.map {
             Tick(id: "shows-\($0.rawValue)", value: $0.rawValue, title: Self.title(of: $0, visit), isTicked: ticked.contains($0))
         }
-        wrongParts = wrong[inputs.parts]
+        wrongParts = errors[inputs.parts]
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 

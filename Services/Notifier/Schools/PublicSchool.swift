@@ -16,7 +16,7 @@ struct PublicSchool: Sendable {
     let day: Day
 
     /// So many pieces of news stand on the page.
-    private static let mostNews = 10
+    private static let maximumNews = 10
 
     /// Nil for a school that has no open page.
     init?(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
@@ -37,11 +37,11 @@ struct PublicSchool: Sendable {
         bells = page.shows.contains(.bells) ? hours?.bells ?? [] : []
         holidays = page.shows.contains(.holidays) ? (hours?.holidays ?? []).filter { $0.last >= day } : []
         meals = menus.flatMap(\.value)
-        news = try NewsStory.open(of: id, most: Self.mostNews, in: tx)
+        news = try NewsStory.open(of: id, limit: Self.maximumNews, in: tx)
     }
 }
 
-/// Remembers them for a minute: whoever has no sign-in may ask as often as he likes, and the database hears of it once a minute.
+/// Caches public schools for a minute, so that anonymous requests cause one database read a minute.
 final class RecentSchools: Sendable {
     private struct Kept: Sendable {
         let school: PublicSchool

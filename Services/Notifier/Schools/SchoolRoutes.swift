@@ -12,7 +12,7 @@ enum SchoolRoutes {
         book.page(edit, .publishNews, about: school, inputs: Input<Bool>.saved) { try await EditSchoolPage(for: $0, database) }
         book.form(
             edit, .publishNews, about: school, inputs: EditSchoolForm.inputs,
-            again: { try await EditSchoolPage(for: $0, database, wrong: $1) }
+            again: { try await EditSchoolPage(for: $0, database, errors: $1) }
         ) { try await EditSchoolForm(database: database).save($0) }
     }
 }

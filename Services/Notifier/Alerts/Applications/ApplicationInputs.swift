@@ -10,8 +10,8 @@ struct ApplicationInputs: Inputs {
         hint: .tr("An address that the parent has confirmed in the cabinet goes before this one.")
     ).assisted(type: "email").converted(emailError, read: { InformationApplication.email($0) }, written: { $0 }).explained(emailError)
     let day = Input.day("day", .tr("Date of the application")).within(days: -3660...0).explained(.tr("Choose a day up to today."))
-    /// The ticked ones of ``ApplicationWish``; one that is not offered means nothing.
-    let wishes = Input.line("on", maximumLength: 100).many
+    /// The ticked ones of ``ApplicationOption``; one that is not offered means nothing.
+    let options = Input.line("on", maximumLength: 100).many
 
     private static let phoneError = Phrase.tr("Write a number like +7 916 123-45-67.")
     private static let emailError = Phrase.tr("Write an address like name@example.org.")

@@ -25,28 +25,28 @@ struct ApplicationPage: Page {
     let day: Field
     let wishes: [Box]
     let wrongWishes: String?
-    /// For an application that stands.
+    /// Nil while there is no application.
     let end: Confirmation?
 }
 
-/// What an application can switch on, and by which ways this installation has.
-struct ApplicationWish: Sendable, Equatable {
+/// A kind of alert and a channel that an application can switch on.
+struct ApplicationOption: Sendable, Equatable {
     let kind: AlertKind
     let channel: AlertChannel
 
     var value: String { "\(kind.rawValue) \(channel.rawValue)" }
 
-    static func all(by channels: [AlertChannel]) -> [ApplicationWish] {
+    static func all(by channels: [AlertChannel]) -> [ApplicationOption] {
         [AlertKind.passages, .meals].flatMap { kind in
-            channels.filter { $0 != .push }.map { ApplicationWish(kind: kind, channel: $0) }
+            channels.filter { $0 != .push }.map { ApplicationOption(kind: kind, channel: $0) }
         }
     }
 }
 
 extension ApplicationPage {
-    init(for visit: Visit, _ database: Database, _ offered: OfferedChannels, wrong: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, _ offered: OfferedChannels, errors: FieldErrors = FieldErrors()) async throws {
         let person = try visit.uuid("person")
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), ApplicationRoutes.inputs)
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), ApplicationRoutes.inputs)
         let today = visit.today
         let read = try await database.read {
             tx -> (children: [ChildRecord], known: InformationApplication?, people: Correspondents, choices: AlertChoices) in
@@ -57,12 +57,12 @@ extension ApplicationPage {
                 try Correspondents(of: [person], at: schools, on: today, in: tx), try AlertChoices(of: [person], in: tx)
             )
         }
-        let on = form.reader?[inputs.wishes]
-        func isOn(_ wish: ApplicationWish) -> Bool {
-            if let on { return on.contains(wish.value) }
+        let on = form.reader?[inputs.options]
+        func isOn(_ option: ApplicationOption) -> Bool {
+            if let on { return on.contains(option.value) }
             // Entry and exit are what one applies for.
-            guard read.known != nil else { return wish.kind == .passages }
-            return read.children.contains { read.choices.isOn(wish.kind, by: wish.channel, for: person, about: $0.id) }
+            guard read.known != nil else { return option.kind == .passages }
+            return read.children.contains { read.choices.isOn(option.kind, by: option.channel, for: person, about: $0.id) }
         }
         let address = Routes.address("/notifier/applications/{person}", person)
         self.init(
@@ -73,11 +73,11 @@ extension ApplicationPage {
             .joined(separator: "; "), address: address,
             phone: form.field(inputs.phone, read.known?.phone), email: form.field(inputs.email, read.known?.email),
             day: form.field(inputs.day, read.known?.day ?? today),
-            wishes: ApplicationWish.all(by: offered.all).map { wish in
+            wishes: ApplicationOption.all(by: offered.all).map { option in
                 Box(
-                    id: "on-\(wish.kind.rawValue)-\(wish.channel.rawValue)", value: wish.value,
-                    title: "\(visit.name(of: wish.kind)), \(offered.name(of: wish.channel, visit))", isTicked: isOn(wish))
-            }, wrongWishes: wrong[inputs.wishes],
+                    id: "on-\(option.kind.rawValue)-\(option.channel.rawValue)", value: option.value,
+                    title: "\(visit.name(of: option.kind)), \(offered.name(of: option.channel, visit))", isTicked: isOn(option))
+            }, wrongWishes: errors[inputs.options],
             end: read.known == nil
                 ? nil
                 : Confirmation(

@@ -21,14 +21,14 @@ struct ApplicationRoutes: Sendable {
         }
         book.form(
             "/notifier/applications/{person}", .managePeople, about: .anySchool, inputs: Self.inputs,
-            again: { try await ApplicationPage(for: $0, database, offered, wrong: $1) }, { try await record($0) })
+            again: { try await ApplicationPage(for: $0, database, offered, errors: $1) }, { try await record($0) })
         book.post("/notifier/applications/{person}/end", .managePeople, about: .anySchool) { try await end($0) }
     }
 
     private func record(_ visit: Visit) async throws -> Answer {
         let (person, inputs) = (try visit.uuid("person"), Self.inputs)
-        let (phone, email, day, on) = try await visit.formReader().read(inputs.phone, inputs.email, inputs.day, inputs.wishes)
-        let wishes = ApplicationWish.all(by: offered.all)
+        let (phone, email, day, on) = try await visit.formReader().read(inputs.phone, inputs.email, inputs.day, inputs.options)
+        let options = ApplicationOption.all(by: offered.all)
         try await database.transaction { tx in
             guard let children = try Applicants(for: visit, in: tx).children[person] else { throw Problem.notFound }
             for school in Set(children.map(\.schoolID)).sorted() {
@@ -37,7 +37,7 @@ struct ApplicationRoutes: Sendable {
             }
             try AlertChoices.choose(
                 children.flatMap { child in
-                    wishes.map { (child: child.id, kind: $0.kind, channel: $0.channel, isOn: on.contains($0.value)) }
+                    options.map { (child: child.id, kind: $0.kind, channel: $0.channel, isOn: on.contains($0.value)) }
                 }, for: person, in: tx)
         }
         return .seeOther("/notifier/applications?done=1")

@@ -43,7 +43,7 @@ struct Applicants: Sendable {
         self.children = children
     }
 
-    /// Those who have such a name, or a child with it.
+    /// The adults whose name, or whose child's name, matches the search.
     func called(_ words: String, in tx: borrowing Transaction) throws -> [UUID] {
         let people = try Directory.people(Array(children.keys), in: tx)
         return children.filter { person, children in
@@ -61,14 +61,14 @@ extension ApplicationsPage {
     }
 
     static let query = Query()
-    private static let most = 50
+    private static let maximumFound = 50
 
     init(for visit: Visit, _ database: Database) async throws {
         let search = Search(Self.query.words, for: visit)
         let (words, today) = (search.words, visit.today)
         let read = try await database.read { tx -> (found: [UUID], all: [InformationApplication], people: Correspondents) in
             let applicants = try Applicants(for: visit, in: tx)
-            let found = words.isEmpty ? [] : Array(try applicants.called(words, in: tx).prefix(Self.most))
+            let found = words.isEmpty ? [] : Array(try applicants.called(words, in: tx).prefix(Self.maximumFound))
             // One paper that holds for several schools of the reader stands there once.
             var seen: Set<[String]> = []
             let all = try InformationApplication.of(Array(applicants.children.keys), at: applicants.schools, in: tx)

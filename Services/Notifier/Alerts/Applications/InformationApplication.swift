@@ -46,7 +46,7 @@ struct InformationApplication: Sendable, Equatable {
         try forgetOfBefore(person, in: tx)
     }
 
-    /// Copies of the version before read one application for all schools from `contact`: it does not outlast what was made of it.
+    /// Clears the single application that the previous version kept in `contact`, so that an old instance stops using it.
     private static func forgetOfBefore(_ person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute(
             """

@@ -6,7 +6,7 @@ import Web
 
 /// What staff read of errands that belong together, on their home page and in the letter.
 struct ErrandLine: Sendable, Equatable {
-    /// Names no child: it stands on telephones.
+    /// Names no child, because telephones show it.
     let title: String
     let text: String
     let action: String

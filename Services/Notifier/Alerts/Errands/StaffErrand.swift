@@ -73,8 +73,8 @@ struct StaffErrand: Sendable, Equatable {
         return Dictionary(grouping: open, by: \.place).values.sorted { ($0[0].day, $0[0].id) < ($1[0].day, $1[0].id) }
     }
 
-    /// What nobody has been told of yet and was heard before a moment; whoever asks tells it, the other copies pass by. A visitor stands
-    /// at the door: of him it is told at once.
+    /// Claims the errands that arrived before a moment and are not yet sent; other instances skip them. A visitor is claimed at once,
+    /// because he waits at the door.
     static func takeUntold(heardBefore moment: Date, at now: Date, in transaction: borrowing Transaction) throws -> [StaffErrand] {
         try found(
             """

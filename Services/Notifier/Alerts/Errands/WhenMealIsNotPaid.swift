@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Who has eaten with his class and could not pay: his class teacher reads it until it is paid, once for a child and day.
+/// Keeps one errand per child and day for the class teacher while a meal with the class is unpaid.
 enum WhenMealIsNotPaid {
     /// There is no money, or no account that it could be on.
     static let reasons: Set<DeclineReason> = [.notEnoughMoney, .noAccount, .accountClosed]
@@ -33,7 +33,7 @@ enum WhenMealIsNotPaid {
         }
     }
 
-    /// The money has come, and the tutor has asked for it again: nothing is left to be done, and the refusal is news no more.
+    /// Ends the errand and the notice of refusal once a refused meal has been paid.
     static func settle(_ completed: [Received<SaleCompleted>], in tx: borrowing Transaction) throws {
         let paid = completed.map(\.event).filter { $0.kind == .collective }
         guard !paid.isEmpty else { return }

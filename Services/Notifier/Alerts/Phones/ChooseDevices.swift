@@ -8,7 +8,7 @@ import Web
 /// «Подписка»: a browser tells its reader from now on, or no longer.
 struct ChooseDevices: Sendable {
     struct Fields: Inputs {
-        let address = Input.secret("address", maximumLength: PushAddress.longest)
+        let address = Input.secret("address", maximumLength: PushAddress.maximumLength)
         /// This and `secret` are in base64url.
         let key = Input.secret("key", maximumLength: 200)
         let secret = Input.secret("secret", maximumLength: 200)

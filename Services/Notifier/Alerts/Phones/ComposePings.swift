@@ -13,13 +13,13 @@ struct ComposePings: Sendable {
     /// So many alerts are looked at together.
     static let portion = 500
 
-    /// What is told together: a child's arrival never stands behind other news of him.
+    /// The notices that share one ping; a child's entry and exit get a ping of their own.
     private struct Group: Hashable {
         let child: UUID
         let isUrgent: Bool
     }
 
-    /// What becomes of some alerts.
+    /// The new state and due time of each alert.
     private struct Verdicts {
         var alerts: [(notice: UUID, person: UUID)] = []
         var states: [String] = []
@@ -96,7 +96,7 @@ struct ComposePings: Sendable {
         return groups.sorted { ($0.key.child, $0.value[0].at) < ($1.key.child, $1.value[0].at) }.map { group, notices in
             let said = PingText(notices, of: due.children[group.child], words)
             let kind = notices.last.flatMap { AlertKind($0) } ?? .passages
-            let expires = notices.map(\.at).min()?.addingTimeInterval(kind.longest) ?? now
+            let expires = notices.map(\.at).min()?.addingTimeInterval(kind.lifetime) ?? now
             return Ping(
                 id: .v7(at: now), personID: person, channel: channel, kind: kind, title: said.title, text: said.text,
                 path: Routes.address("/notifier/children/{child}/day", group.child), expiresAt: expires,

@@ -18,18 +18,18 @@ struct Ping: Sendable, Equatable {
     /// What opens when it is pressed.
     let path: String
     let expiresAt: Date
-    /// Nobody is woken.
+    /// The end of the reader's quiet hours.
     var notBefore: Date?
     /// How often it was begun, this time included.
     var attempts = 0
-    /// Whose news it is: the number from an application gets that school's only.
+    /// The school that it concerns. A number from an application gets only that school's pings.
     var schoolID: UUID?
 }
 
 /// How an attempt to hand over a ping ended.
 enum PingOutcome: Sendable, Equatable {
     case sent
-    /// The browser takes no more messages: whoever asked it has stopped them, or it is no more.
+    /// The browser's subscription was cancelled or has expired.
     case gone
     /// It will never be taken.
     case refused(String)
@@ -110,7 +110,7 @@ enum PingQueue {
     /// 2, 4, 8 … seconds, and at most ten minutes.
     static func pause(after attempts: Int) -> TimeInterval { min(600, Double(1 << min(max(attempts, 1), 10))) }
 
-    /// Takes back what tells people of these messages and announcements, as far as it waits.
+    /// Deletes the unsent pings to these people about these messages and announcements.
     static func withdraw(_ said: [UUID], from people: [UUID], in tx: borrowing Transaction) throws {
         try tx.execute("delete from ping where about = any(\(said)) and person_id = any(\(people)) and state = 'waiting'")
     }

@@ -9,7 +9,7 @@ struct PingText: Sendable, Equatable {
     let title: String
     let text: String
 
-    private static let (mostLines, longest) = (3, 240)
+    private static let (maximumLines, maximumLength) = (3, 240)
 
     /// - Parameter told: notices of one child.
     init(_ told: [Notice], of child: ChildRecord?, _ words: Words) {
@@ -20,7 +20,7 @@ struct PingText: Sendable, Equatable {
             if !lines.contains(line) { lines.append(line) }
         }
         let all =
-            lines.count > Self.mostLines
+            lines.count > Self.maximumLines
             ? words.trn(told.count, "%d piece of news", "%d pieces of news") : lines.joined(separator: "\n")
         text = Self.short(all)
     }
@@ -39,5 +39,5 @@ struct PingText: Sendable, Equatable {
         }
     }
 
-    private static func short(_ text: String) -> String { text.count > longest ? text.prefix(longest - 1) + "…" : text }
+    private static func short(_ text: String) -> String { text.count > maximumLength ? text.prefix(maximumLength - 1) + "…" : text }
 }

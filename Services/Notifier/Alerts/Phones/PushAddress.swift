@@ -23,14 +23,14 @@ struct PushHosts: Sendable, Equatable {
 /// it is over TLS at a host that the operator's settings name.
 struct PushAddress: Sendable, Equatable {
     let text: String
-    /// Whom our signature is for.
+    /// The audience of our VAPID signature.
     let origin: String
 
-    static let longest = 2000
+    static let maximumLength = 2000
 
     init?(_ text: String, among hosts: PushHosts) {
         // Read strictly, so that nobody who reads it after us finds another host in it.
-        guard text.utf8.count <= Self.longest, let parts = text.wholeMatch(of: /https:\/\/([a-z0-9.\-]+)(?::([0-9]{1,5}))?\/[!-~]*/),
+        guard text.utf8.count <= Self.maximumLength, let parts = text.wholeMatch(of: /https:\/\/([a-z0-9.\-]+)(?::([0-9]{1,5}))?\/[!-~]*/),
             hosts.contains(String(parts.output.1), port: parts.output.2.map(String.init))
         else { return nil }
         self.text = text

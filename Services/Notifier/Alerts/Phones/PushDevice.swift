@@ -4,9 +4,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A browser that somebody has asked to tell him, closed or not.
+/// A browser's web push subscription.
 struct PushDevice: Sendable, Equatable {
-    /// With what it reads messages (RFC 8291).
+    /// The keys with which messages to it are encrypted (RFC 8291).
     struct Keys: Sendable, Equatable {
         let publicKey: Data
         let secret: Data
@@ -26,11 +26,11 @@ struct PushDevice: Sendable, Equatable {
     let name: String
     let addedAt: Date
 
-    /// By this its own browser knows it on the page, and nobody could send anything there.
+    /// A hash of the address: a browser recognises its own subscription by it, and the page need not show the address.
     var mark: String { Data(SHA256.hash(data: Data(address.utf8)).prefix(12)).base64URL }
 
-    /// More than that nobody has in use; the oldest make way.
-    static let most = 12
+    /// Beyond this number a person's oldest subscriptions are deleted.
+    static let maximumPerPerson = 12
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [PushDevice] {
         let rows = try tx.records(
@@ -58,7 +58,7 @@ struct PushDevice: Sendable, Equatable {
         ids.isEmpty ? [] : try found("id = any(\(ids))", in: tx)
     }
 
-    /// A browser tells one person: who asks it last.
+    /// Stores the subscription. A browser belongs to the person who subscribed in it last.
     func add(session: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from push_device where address = \(address)")
         try tx.execute(
@@ -69,11 +69,11 @@ struct PushDevice: Sendable, Equatable {
         try tx.execute(
             """
             delete from push_device where id in (
-                select id from push_device where person_id = \(personID) order by added_at desc, id offset \(Self.most))
+                select id from push_device where person_id = \(personID) order by added_at desc, id offset \(Self.maximumPerPerson))
             """)
     }
 
-    /// Ended sessions are known for a day.
+    /// Deletes the subscriptions of ended sessions, which the directory remembers for a day only.
     static func sweep(in tx: borrowing Transaction) throws {
         let ended = try Directory.endedSessions(in: tx)
         if !ended.isEmpty { try tx.execute("delete from push_device where session_id = any(\(Array(ended)))") }

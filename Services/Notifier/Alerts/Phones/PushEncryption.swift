@@ -4,7 +4,7 @@ import Foundation
 /// Makes a message that one browser can read and nobody on the way (RFC 8291): one record of the content coding `aes128gcm` (RFC 8188).
 enum PushEncryption {
     /// Push services carry 4096 bytes, of which 86 stand before the content and 17 behind it.
-    static let longest = 4096 - 86 - 17
+    static let maximumLength = 4096 - 86 - 17
 
     /// - Parameters:
     ///   - own: made for this message alone, as the salt is; given by tests only.

@@ -47,7 +47,7 @@ struct PushService: Sendable {
         do {
             let content = try JSONEncoder().encode(
                 Content(id: ping.id.text, title: ping.title, text: ping.text, path: ping.path, icon: icon))
-            guard content.count <= PushEncryption.longest else { return .refused("longer than a push service carries") }
+            guard content.count <= PushEncryption.maximumLength else { return .refused("longer than a push service carries") }
             let answer = try await client.send(
                 .post, address.text,
                 [

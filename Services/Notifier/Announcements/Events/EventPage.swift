@@ -59,7 +59,7 @@ extension EventPage {
         }
     }
 
-    /// For the reader's calendar; taken once more it changes what stands there.
+    /// The event as an iCalendar file; importing it again updates the entry.
     static func calendar(_ visit: Visit, _ database: Database) async throws -> Answer {
         let id = try visit.uuid("event")
         let found = try await database.read { try Found(id, for: visit.viewer, in: $0) }

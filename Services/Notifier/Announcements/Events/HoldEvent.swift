@@ -24,7 +24,7 @@ struct HoldEvent: Sendable {
     static let school = Input.identifier("school", .tr("Who holds it")).optional
     private static let dayError = Phrase.tr("Choose a day from today on, within a year.")
     /// How far ahead one plans, in days.
-    private static let longest = 400
+    private static let maximumDaysAhead = 400
 
     let database: Database
 
@@ -67,7 +67,7 @@ struct HoldEvent: Sendable {
     private static func facts(_ reader: FormReader, in zone: SchoolZone) throws -> SchoolEvent.Facts {
         // Today is that of the event's school, which need not be the visit's.
         let today = zone.day(of: reader.visit.now)
-        let comingDay = inputs.day.checked(dayError) { day, _ in (0...longest).contains(today.days(until: day)) }
+        let comingDay = inputs.day.checked(dayError) { day, _ in (0...maximumDaysAhead).contains(today.days(until: day)) }
         var errors = FieldErrors()
         if let begins = reader[inputs.begins], let ends = reader[inputs.ends], ends <= begins {
             errors[inputs.ends] = reader.visit.tr("It ends after it has begun.")

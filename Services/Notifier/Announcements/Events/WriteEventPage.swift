@@ -19,8 +19,8 @@ struct WriteEventPage: Page {
 
 extension WriteEventPage {
     /// - Parameter id: of the event that is changed; nil for a new one.
-    init(for visit: Visit, _ database: Database, changing id: UUID? = nil, wrong: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), HoldEvent.inputs)
+    init(for visit: Visit, _ database: Database, changing id: UUID? = nil, errors: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), HoldEvent.inputs)
         let (known, right) = try await database.read { tx -> (EventPage.Found?, PublishingRight) in
             (try id.map { try EventPage.Found($0, for: visit.viewer, in: tx) }, try PublishingRight(of: visit.viewer, in: tx))
         }

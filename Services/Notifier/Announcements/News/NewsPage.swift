@@ -82,7 +82,7 @@ extension NewsPage {
 }
 
 extension Visit {
-    /// What is said to the reader, what is told to all, and what is held: side by side, for one looks for them together.
+    /// The tabs for announcements, news and events.
     func newsTabs(_ current: String) -> LinkRow {
         LinkRow(
             tr("Announcements"),

@@ -48,9 +48,9 @@ struct NewsStory: Sendable, Equatable {
             """, page + 1, in: tx)
     }
 
-    /// What a school has told those without a sign-in, too.
-    static func open(of school: UUID, most: Int, in tx: borrowing Transaction) throws -> [NewsStory] {
-        try found("withdrawn_at is null and is_public and publisher_kind = 'organisation' and publisher_id = \(school)", most, in: tx)
+    /// The news on a school's public page.
+    static func open(of school: UUID, limit: Int, in tx: borrowing Transaction) throws -> [NewsStory] {
+        try found("withdrawn_at is null and is_public and publisher_kind = 'organisation' and publisher_id = \(school)", limit, in: tx)
     }
 
     func publish(in tx: borrowing Transaction) throws {

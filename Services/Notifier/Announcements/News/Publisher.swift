@@ -36,7 +36,7 @@ struct Publisher: Sendable, Hashable {
         return try named(found, in: tx).sorted { $0.place < $1.place }
     }
 
-    /// By what they stand in a list.
+    /// The sort key.
     private var place: (Int, String, String) { (kind == .organisation ? 1 : 0, name, id.text) }
 
     /// The same, with schools as they are called now.

@@ -20,8 +20,8 @@ struct WriteStoryPage: Page {
 }
 
 extension WriteStoryPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), PublishStory.inputs)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), PublishStory.inputs)
         let right = try await database.read { try PublishingRight(of: visit.viewer, in: $0) }
         var names: [(value: PublishStory.Sender?, title: String)] = right.schools.map { (value: .school($0.id), title: $0.name) }
         if right.isForAuthorities {
@@ -33,7 +33,7 @@ extension WriteStoryPage {
         self.init(
             title: visit.tr("New piece of news"),
             from: names.count < 2 ? nil : form.field(inputs.sender, among: names),
-            authority: right.isForAuthorities || wrong[inputs.authority] != nil ? form.field(inputs.authority) : nil,
+            authority: right.isForAuthorities || errors[inputs.authority] != nil ? form.field(inputs.authority) : nil,
             headline: form.field(inputs.headline), text: form.field(inputs.text), isPublic: form.reader?.has(inputs.isPublic) ?? false)
     }
 }

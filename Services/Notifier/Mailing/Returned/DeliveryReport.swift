@@ -3,7 +3,7 @@ import Kernel
 
 /// What a mail server says of a letter that it took and could not deliver (RFC 3464), as far as it matters here.
 struct DeliveryReport: Sendable, Equatable {
-    /// Of the letter.
+    /// The return token of the letter.
     let token: UUID
     /// It will not arrive any more; false while the server still tries.
     let hasFailed: Bool
@@ -12,11 +12,11 @@ struct DeliveryReport: Sendable, Equatable {
     let reason: String
 
     /// More than this of a letter is not looked at: reports stand at its beginning, and what was sent at its end.
-    private static let most = 256 << 10
+    private static let maximumBytes = 256 << 10
 
     /// Nil for everything else that comes into a mailbox: thanks, questions, «I am on holiday».
     init?(_ letter: Data) {
-        let text = String(decoding: letter.prefix(Self.most), as: UTF8.self).replacing("\r\n", with: "\n")
+        let text = String(decoding: letter.prefix(Self.maximumBytes), as: UTF8.self).replacing("\r\n", with: "\n")
         guard let token = ReturnAddress.token(in: text), let fields = Self.fields(of: text), let action = fields["action"]?.lowercased()
         else {
             return nil

@@ -8,9 +8,9 @@ import Web
 ///
 /// Letters about access do: somebody waits for them, and may have mended his mailbox just now. Another address begins anew.
 enum ReturnedAddresses {
-    /// On so many days a mailbox may be in trouble.
-    private static let most = 3
-    /// Days that lie further apart than this have nothing to do with each other.
+    /// An address is stopped once letters have come back on this many days.
+    private static let maximumDays = 3
+    /// The count starts anew after this many days without a returned letter.
     private static let memory = 14
 
     struct Returned: Sendable {
@@ -34,12 +34,12 @@ enum ReturnedAddresses {
                     days = case when known.last_on = excluded.last_on then known.days
                         when known.last_on < \(today - memory) then 1 else known.days + 1 end,
                     stopped_at = coalesce(known.stopped_at, excluded.stopped_at, case
-                        when known.last_on between \(today - memory) and \(today - 1) and known.days + 1 >= \(most) then \(now)::timestamptz end)
+                        when known.last_on between \(today - memory) and \(today - 1) and known.days + 1 >= \(maximumDays) then \(now)::timestamptz end)
                 """)
         }
     }
 
-    /// By which an address `e` of a `contact c` still gets letters.
+    /// The condition that an address `e` of a `contact c` is not stopped.
     static let isOpen: SQL = """
         not exists (
             select from returned_address r where r.person_id = c.person_id and r.address = lower(e.address) and r.stopped_at is not null)
@@ -50,13 +50,13 @@ enum ReturnedAddresses {
         let reason: String
         let since: Date
 
-        /// To whoever has it.
+        /// The sentence for the owner of the address.
         func words(_ visit: Visit) -> String {
             visit.tr("Letters to %@ came back, and no more are sent there.", address)
         }
     }
 
-    /// Of these people whose address gets none any more.
+    /// The stopped addresses of these people.
     ///
     /// - Parameter schools: whose office asks; it learns nothing of applications to others.
     static func stopped(_ people: [UUID], at schools: [UUID]? = nil, in tx: borrowing Transaction) throws -> [UUID: Stopped] {
@@ -78,13 +78,13 @@ enum ReturnedAddresses {
         try tx.execute("delete from returned_address where person_id = \(person)")
     }
 
-    /// The office of these schools says so.
+    /// Lifts the stop for a school's office, except on addresses known only from applications to other schools.
     static func forget(_ person: UUID, at schools: [UUID], in tx: borrowing Transaction) throws {
         let isOfOthers = ContactAddress.isOfOthers("r.address", of: "r.person_id", than: schools)
         try tx.execute("delete from returned_address r where r.person_id = \(person) and not \(isOfOthers)")
     }
 
-    /// Forgets what has long been mended.
+    /// Deletes old counts that never led to a stop.
     static func sweep(at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("delete from returned_address where stopped_at is null and last_on < \(SchoolZone.moscow.day(of: now) - memory)")
     }

@@ -79,7 +79,7 @@ struct Appeal: Sendable, Equatable {
         try addressed(to: roles, "state in ('asked', 'taken') order by due_on, asked_at, id", in: tx)
     }
 
-    /// The latest of those that wait for him no more.
+    /// The latest answered or closed appeals to somebody with these roles.
     static func done(by roles: [RoleHeld], in tx: borrowing Transaction) throws -> [Appeal] {
         try addressed(to: roles, "state in ('answered', 'closed') order by asked_at desc, id limit 300", in: tx)
     }
@@ -133,7 +133,7 @@ struct Appeal: Sendable, Equatable {
 
     // MARK: - Said
 
-    /// - Returns: the identifier of what was said: files hang on it.
+    /// - Returns: the identifier of the first entry, to which files are attached.
     static func ask(
         _ id: UUID, _ subject: String, _ text: String, to addressee: Addressee, at school: UUID, by person: UUID, on today: Day,
         at now: Date,
@@ -159,7 +159,7 @@ struct Appeal: Sendable, Equatable {
         return id
     }
 
-    /// One more word: an answer ends the waiting, a word of the one who asked begins it again.
+    /// Adds an entry. An answer marks the appeal answered; an entry by its author opens it again.
     func add(_ text: String, by person: UUID, isAnswer: Bool, on today: Day, at now: Date, in tx: borrowing Transaction) throws -> UUID {
         let next: State = isAnswer ? .answered : .asked
         try tx.execute(

@@ -21,18 +21,18 @@ struct AppealRoutes: Sendable {
         book.form(
             "/notifier/appeals", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
             inputs: AppealInputs.question.and(AppealInputs.words),
-            again: { try await AskPage(for: $0, database, wrong: $1) }, { try await ask($0) })
+            again: { try await AskPage(for: $0, database, errors: $1) }, { try await ask($0) })
         book.page("/notifier/appeals/{appeal}", .readMessages, about: .oneself, inputs: Input<Bool>.done) { try await open($0) }
         book.form(
             "/notifier/appeals/{appeal}", .readMessages, about: .oneself, most: AttachedFile.mostOfForm, inputs: AppealInputs.words,
-            again: { try await open($0, wrong: $1) }, { try await answer($0) })
+            again: { try await open($0, errors: $1) }, { try await answer($0) })
         book.post("/notifier/appeals/{appeal}/state", .readMessages, about: .oneself, inputs: AppealInputs.state) { try await change($0) }
         book.get("/notifier/appeals/{appeal}/{entry}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
     }
 
     /// Whoever opens an appeal has seen what was said in it, and needs no copy by mail.
-    private func open(_ visit: Visit, wrong: FieldErrors = FieldErrors()) async throws -> AppealPage {
-        let (id, form) = (try visit.uuid("appeal"), try await FormRenderer(for: visit, errors: wrong))
+    private func open(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> AppealPage {
+        let (id, form) = (try visit.uuid("appeal"), try await FormRenderer(for: visit, errors: errors))
         return try await database.transaction { tx in
             let found = try AppealPage.Found(id, for: visit, in: tx)
             if found.isOwn { try found.appeal.noteSeen(at: visit.now, in: tx) }
@@ -46,7 +46,7 @@ struct AppealRoutes: Sendable {
         do {
             return try await begin(visit)
         } catch let reached as WritingRate.Reached {
-            return try await reached.answer(visit, beside: AppealInputs.words.text) { try await AskPage(for: visit, database, wrong: $0) }
+            return try await reached.answer(visit, beside: AppealInputs.words.text) { try await AskPage(for: visit, database, errors: $0) }
         }
     }
 
@@ -69,7 +69,7 @@ struct AppealRoutes: Sendable {
         return .seeOther(Routes.address("/notifier/appeals/{appeal}", id, query: ["done": 1]))
     }
 
-    /// Whoever it waits for now hears of it as of a message.
+    /// Sends a copy to the other side of the appeal, as for a message.
     private static func tell(
         _ appeal: Appeal, _ entry: UUID, _ text: String, to people: [UUID], by copies: SendCopies, _ visit: Visit,
         in tx: borrowing Transaction
@@ -85,7 +85,7 @@ struct AppealRoutes: Sendable {
         do {
             return try await say(visit)
         } catch let reached as WritingRate.Reached {
-            return try await reached.answer(visit, beside: AppealInputs.words.text) { try await open(visit, wrong: $0) }
+            return try await reached.answer(visit, beside: AppealInputs.words.text) { try await open(visit, errors: $0) }
         }
     }
 
