@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 import Service
+import Web
 
 /// `ledger partners`: who may bring money by terminal or bank (AC-03).
 struct PartnersCommand: AsyncParsableCommand {
@@ -61,9 +62,9 @@ struct AddPartnerCommand: AsyncParsableCommand {
         let partner = try partner(password: password)
         let address = try await withParts(of: LedgerService.self, options) { parts in
             try await parts.database.transaction { try $0.keep(partner, at: Date()) }
-            return parts.publicAddress
+            return parts.publicAddress + Routes.address("/ledger/partners/{partner}", name)
         }
-        print("address  \(address)/ledger/partners/\(name)" + (signs ? "\nsecret   \(password)" : "\nuser     \(partner.userName)\npassword \(password)"))
+        print("address  \(address)" + (signs ? "\nsecret   \(password)" : "\nuser     \(partner.userName)\npassword \(password)"))
     }
 }
 
