@@ -202,7 +202,8 @@ let serviceTests: [Target] = services.map { name in
 }
 let wholeTests: [Target] = [
     .testTarget(
-        name: "ArchitectureTests", dependencies: ["Support"], path: "Tests/Architecture", swiftSettings: .strict),
+        name: "ArchitectureTests", dependencies: ["Support"], path: "Tests/Architecture", exclude: ["released-flags.txt"],
+        swiftSettings: .strict),
     .testTarget(
         name: "JourneysTests", dependencies: services.map { Target.Dependency(stringLiteral: $0) } + serviceParts + ["Lists", "Support", "Tables", .jwt],
         path: "Tests/Journeys", exclude: ["save_lists.py", "validate_openapi.py"], swiftSettings: .strict),

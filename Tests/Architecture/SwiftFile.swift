@@ -1,0 +1,70 @@
+import Support
+
+/// A Swift file as tokens, and what the tests of single files look for in it.
+struct SwiftFile {
+    let path: String
+    let tokens: [SwiftToken]
+
+    /// The services and the shared modules, read once for all tests.
+    static let product = Result {
+        try ["Services", "Shared"].flatMap { SourceTree.files(in: $0, ending: ".swift") }.map { SwiftFile($0, try SourceTree.text($0)) }
+    }
+
+    init(_ path: String, _ source: String) {
+        self.path = path
+        tokens = SwiftToken.all(in: source)
+    }
+
+    /// `Ledger` for `Services/Ledger/Books/Account.swift`.
+    var module: String { path.split(separator: "/").dropFirst().first.map(String.init) ?? "" }
+
+    /// The lines that read a statement into a tuple of more than four, give such a tuple a name, or use the position `.4` or a later one.
+    var longTuples: [Int] {
+        lines { tokens, index in
+            if let elements = tokens[index].inside("(") {
+                let isType = tokens.at(index + 2)?.word == "self" && tokens.at(index - 2)?.word == "as"
+                return (isType || tokens.at(index - 3)?.word == "typealias") && elements.arguments.count > 4
+            }
+            guard tokens[index].isSign("."), let position = tokens.at(index + 1)?.word.flatMap({ Int($0) }) else { return false }
+            // Foundation gives the bytes of a UUID as a tuple.
+            return position >= 4 && tokens.at(index - 1)?.isSign(".") == false && tokens[index - 1].word != "uuid"
+        }
+    }
+
+    /// The lines that name the letter «ё» by itself in Swift.
+    var foldsInSwift: [Int] { lines { tokens, index in tokens[index].constant == "ё" } }
+
+    /// The lines that name the letter «ё» by itself in a statement.
+    var foldsInSQL: [Int] {
+        lines { tokens, index in tokens[index].texts?.contains { $0.utf8.contains(0x27) && $0.contains("'ё'") } == true }
+    }
+
+    /// `Type.hasRows` for each stored flag `has…` that is set to `!something.isEmpty`.
+    var notEmptyFlags: Set<String> {
+        var set: Set<String> = []
+        var declared: [(type: String, flag: String)] = []
+        tokens.walk { tokens, index in
+            guard let word = tokens[index].word else { return }
+            if word == "struct", let type = tokens.at(index + 1)?.word {
+                let members = tokens[index...].lazy.compactMap { $0.inside("{") }.first ?? []
+                for place in members.indices where members[place].word == "Bool" && members.at(place + 1)?.inside("{") == nil {
+                    if let flag = members.at(place - 2)?.word { declared.append((type, flag)) }
+                }
+            }
+            guard word.hasPrefix("has"), tokens.at(index + 2)?.isSign("!") == true else { return }
+            var end = index + 3
+            while tokens.at(end + 1)?.isSign(".") == true { end += 2 }
+            let goesOn = tokens.at(end + 1).map { $0.isSign("&") || $0.isSign("|") } ?? false
+            if tokens.at(end)?.word == "isEmpty", !goesOn { set.insert(word) }
+        }
+        return Set(declared.filter { set.contains($0.flag) }.map { "\($0.type).\($0.flag)" })
+    }
+
+    private func lines(where isFound: ([SwiftToken], Int) -> Bool) -> [Int] {
+        var lines: [Int] = []
+        tokens.walk { tokens, index in
+            if isFound(tokens, index) { lines.append(tokens[index].line) }
+        }
+        return lines
+    }
+}
