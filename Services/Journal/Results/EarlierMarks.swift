@@ -19,13 +19,17 @@ struct EarlierMarks: Sendable, Equatable {
     static func of(
         _ people: [UUID], subject: String? = nil, from: Day, to: Day, in transaction: borrowing Transaction
     ) throws -> [EarlierMarks] {
-        try transaction.rows(
+        try transaction.records(
             """
             select person_id, subject, day, school, marks, noted_by_name, noted_at from earlier_mark
             where person_id = any(\(people)) and day between \(from) and \(to) and (\(subject)::text is null or subject = \(subject))
             order by subject, day
-            """, as: UUID.self, String.self, Day.self, String.self, [String].self, String.self, Date.self
-        ).map { EarlierMarks(personID: $0.0, subject: $0.1, day: $0.2, school: $0.3, marks: $0.4, by: $0.5, at: $0.6) }
+            """
+        ) { row in
+            try EarlierMarks(
+                personID: row["person_id"], subject: row["subject"], day: row["day"], school: row["school"], marks: row["marks"],
+                by: row["noted_by_name"], at: row["noted_at"])
+        }
     }
 
     /// As they are typed: `5 4 4 3`.

@@ -36,24 +36,26 @@ struct StudyPeriods: Sendable, Equatable {
         for (index, (year, terms)) in years.enumerated() {
             let terms = terms.sorted { $0.starts < $1.starts }
             let hasHalves = terms.count == 4 && (grade ?? 0) >= Self.firstGradeWithHalves
-            let parts =
+            let parts: [(name: String, starts: Day, ends: Day)] =
                 hasHalves
                 ? [("1 полугодие", terms[0].starts, terms[1].ends), ("2 полугодие", terms[2].starts, terms[3].ends)]
                 : terms.map { ($0.name, $0.starts, $0.ends) }
-            let first = index == 0 ? min(Day(year: year, month: 7, day: 1) ?? parts[0].1, parts[0].1) : parts[0].1
+            let first = index == 0 ? min(Day(year: year, month: 7, day: 1) ?? parts[0].starts, parts[0].starts) : parts[0].starts
             let next = years.indices.contains(index + 1) ? years[index + 1].value.map(\.starts).min() : nil
-            let end = parts[parts.count - 1].2
+            let end = parts[parts.count - 1].ends
             // Years without terms belong to no period.
             let last =
                 next.map { min($0 - 1, end + SchoolCalendar.Term.longest) } ?? max(Day(year: year + 1, month: 8, day: 31) ?? end, end)
             periods += parts.enumerated().map { place, part -> Period in
                 Period(
-                    year: year, number: place + 1, name: part.0, firstDay: part.1, lastDay: part.2, starts: place == 0 ? first : part.1,
-                    ends: max(part.1, place + 1 < parts.count ? parts[place + 1].1 - 1 : last))
+                    year: year, number: place + 1, name: part.name, firstDay: part.starts, lastDay: part.ends,
+                    starts: place == 0 ? first : part.starts,
+                    ends: max(part.starts, place + 1 < parts.count ? parts[place + 1].starts - 1 : last))
             }
             periods.append(
                 Period(
-                    year: year, number: 0, name: "", firstDay: parts[0].1, lastDay: parts[parts.count - 1].2, starts: first, ends: last))
+                    year: year, number: 0, name: "", firstDay: parts[0].starts, lastDay: parts[parts.count - 1].ends, starts: first,
+                    ends: last))
         }
         all = periods.isEmpty ? [Self.bareYear(with: today)] : periods
     }

@@ -95,24 +95,26 @@ struct WorkMark: Sendable, Equatable {
     ) throws -> [WorkMark] {
         let schools = Dictionary(
             try Directory.children(people, in: transaction).map { ($0.id, $0.schoolID) }, uniquingKeysWith: { first, _ in first })
-        return try transaction.rows(
+        return try transaction.records(
             """
-            select mark.person_id, mark.lesson_id, day, number, subject, mark.value, \(LessonWork.joinedTenths), \(LessonWork.joinedTitle),
-                comment, mark.previous, change.reason, given_by_name, given_at, mark.place, mark.part, mark.attempt, \(isReplaced),
-                lesson.school_id, \(sharers)
+            select mark.person_id, mark.lesson_id, day, number, subject, mark.value, \(LessonWork.joinedTenths) as tenths,
+                \(LessonWork.joinedTitle) as work, comment, mark.previous, change.reason, given_by_name, given_at, mark.place, mark.part,
+                mark.attempt, \(isReplaced) as is_replaced, lesson.school_id, \(sharers) as sharers
             from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
             left join assessment_rule on assessment_rule.school_id = lesson.school_id
             left join mark_change change on change.mark_id = mark.id and changed_at = given_at
             where mark.person_id = any(\(people)) and not mark.ended and number <> \(ClubLessons.number) and day between \(from) and \(to)
                 and (\(subject)::text is null or subject = \(subject))
             order by day, number, mark.place, mark.part, mark.attempt, mark.id
-            """, as: UUID.self, UUID.self, Day.self, Int.self, String.self, String.self, Int.self, String?.self, String?.self, String?.self,
-            String?.self, String.self, Date.self, Int.self, Int.self, Int.self, Bool.self, UUID.self, Int.self
-        ).map {
-            WorkMark(
-                personID: $0.0, lessonID: $0.1, day: $0.2, number: $0.3, subject: $0.4, value: $0.5, tenths: $0.6, work: $0.7,
-                comment: $0.8, previous: $0.9, reason: $0.10, by: $0.11, at: $0.12, place: $0.13, part: $0.14, attempt: $0.15,
-                isReplaced: $0.16, sharers: $0.18, isFromElsewhere: (schools[$0.0] ?? $0.17) != $0.17)
+            """
+        ) { row in
+            let (person, school) = try (row["person_id", as: UUID.self], row["school_id", as: UUID.self])
+            return try WorkMark(
+                personID: person, lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
+                value: row["value"], tenths: row["tenths"], work: row["work"], comment: row["comment"], previous: row["previous"],
+                reason: row["reason"], by: row["given_by_name"], at: row["given_at"], place: row["place"], part: row["part"],
+                attempt: row["attempt"], isReplaced: row["is_replaced"], sharers: row["sharers"],
+                isFromElsewhere: (schools[person] ?? school) != school)
         }
     }
 
@@ -120,22 +122,22 @@ struct WorkMark: Sendable, Equatable {
     private static func owed(
         _ people: [UUID], _ subject: String?, from: Day, to: Day, today: Day, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
-        try transaction.rows(
+        try transaction.records(
             """
-            select person_id, mark.lesson_id, day, number, subject, \(LessonWork.joinedTenths), \(LessonWork.joinedTitle), noted_by_name,
-                noted_at, mark.place, mark.due_on, mark.homework,
-                case when counts_owed and mark.due_on < \(today) then case when gives_ones then 1 else 2 end end
+            select person_id, mark.lesson_id, day, number, subject, \(LessonWork.joinedTenths) as tenths,
+                \(LessonWork.joinedTitle) as work, noted_by_name, noted_at, mark.place, mark.due_on, mark.homework,
+                case when counts_owed and mark.due_on < \(today) then case when gives_ones then 1 else 2 end end as missing
             from owed_mark as mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
             left join assessment_rule on assessment_rule.school_id = lesson.school_id
             where person_id = any(\(people)) and number <> \(ClubLessons.number) and day between \(from) and \(to)
                 and (\(subject)::text is null or subject = \(subject))
-            """, as: UUID.self, UUID.self, Day.self, Int.self, String.self, Int.self, String?.self, String.self, Date.self, Int.self,
-            Day?.self, String?.self, Int?.self
-        ).map {
-            let owed = OwedMark(due: $0.10, homework: $0.11.flatMap(HomeworkState.init(rawValue:)))
-            return WorkMark(
-                personID: $0.0, lessonID: $0.1, day: $0.2, number: $0.3, subject: $0.4, value: owed.sign, tenths: $0.5, work: $0.6,
-                comment: nil, previous: nil, reason: nil, by: $0.7, at: $0.8, place: $0.9, owed: owed, missing: $0.12)
+            """
+        ) { row in
+            let owed = try OwedMark(row: row)
+            return try WorkMark(
+                personID: row["person_id"], lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
+                value: owed.sign, tenths: row["tenths"], work: row["work"], comment: nil, previous: nil, reason: nil,
+                by: row["noted_by_name"], at: row["noted_at"], place: row["place"], owed: owed, missing: row["missing"])
         }
     }
 }

@@ -66,6 +66,7 @@ extension SchoolTimetable {
         // A teacher of two shifts has the first lesson of the second after the last of the first.
         let begins = found.map { meeting in bell(meeting.slot.number, of: meeting.classes[0], on: day)?.starts.minutes }
         guard begins.allSatisfy({ $0 != nil }) else { return found.sorted { $0.slot.number < $1.slot.number } }
-        return zip(found, begins).sorted { ($0.1 ?? 0, $0.0.slot.number) < ($1.1 ?? 0, $1.0.slot.number) }.map(\.0)
+        return zip(found, begins).map { (meeting: $0, begins: $1 ?? 0) }
+            .sorted { ($0.begins, $0.meeting.slot.number) < ($1.begins, $1.meeting.slot.number) }.map(\.meeting)
     }
 }

@@ -9,11 +9,10 @@ struct OwnGroups: Sendable {
     private let stays: [UUID: [GroupPeople.Learner]]
 
     static func of(_ pupils: [UUID], in transaction: borrowing Transaction) throws -> OwnGroups {
-        let rows = try transaction.rows(
-            "select group_id, person_id, from_on, until_on from study_group_member where person_id = any(\(pupils))",
-            as: UUID.self, UUID.self, Day?.self, Day?.self)
-        return OwnGroups(
-            stays: Dictionary(grouping: rows.map { .init(groupID: $0.0, personID: $0.1, from: $0.2, until: $0.3) }, by: \.personID))
+        let stays = try transaction.records(
+            "select group_id, person_id, from_on, until_on from study_group_member where person_id = any(\(pupils))"
+        ) { try GroupPeople.Learner(groupID: $0["group_id"], personID: $0["person_id"], from: $0["from_on"], until: $0["until_on"]) }
+        return OwnGroups(stays: Dictionary(grouping: stays, by: \.personID))
     }
 
     /// Whether a pupil learns with a part of his class on a day; nil is the whole class.

@@ -43,7 +43,17 @@ struct AbsenceNote: Sendable, Equatable {
 
 // MARK: - Reading
 
-extension AbsenceNote {
+extension AbsenceNote: Record {
+    init(row: DatabaseRow) throws {
+        let term = try AbsenceTerm(
+            from: row["from_on"], until: row["until_on"], firstLesson: row["first_lesson"], lastLesson: row["last_lesson"])
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], classID: row["class_id"], personID: row["person_id"], term: term,
+            reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
+            writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
+            version: row["version"])
+    }
+
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
             confirmed_by, confirmed_at, ended, version
@@ -51,16 +61,8 @@ extension AbsenceNote {
         """
 
     static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
-        try transaction.rows(
-            "\(columns) where \(condition)", as: UUID.self, UUID.self, UUID.self, UUID.self, Day.self, Day.self, Int?.self, Int?.self,
-            String.self, String?.self, UUID.self, Date.self, UUID?.self, Date?.self, Bool.self, Int64.self
-        ).map {
-            AbsenceNote(
-                id: $0.0, schoolID: $0.1, classID: $0.2, personID: $0.3,
-                term: AbsenceTerm(from: $0.4, until: $0.5, firstLesson: $0.6, lastLesson: $0.7),
-                reason: AbsenceNoteReason(rawValue: $0.8) ?? .other, words: $0.9, writtenBy: $0.10, writtenAt: $0.11, confirmedBy: $0.12,
-                confirmedAt: $0.13, isWithdrawn: $0.14, version: $0.15)
-        }
+        try transaction.records(
+            "\(columns) where \(condition)", as: AbsenceNote.self)
     }
 
     /// A child's notes that were not over before a day, the latest first; those taken back too.

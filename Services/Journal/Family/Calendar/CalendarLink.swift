@@ -16,12 +16,12 @@ struct CalendarLink: Sendable, Equatable {
     static let most = 10
 
     static func of(_ child: UUID, for person: UUID, in transaction: borrowing Transaction) throws -> [CalendarLink] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, created_at, read_at from calendar_link
             where person_id = \(person) and child_id = \(child) and not ended order by created_at
-            """, as: UUID.self, Date.self, Date?.self
-        ).map { CalendarLink(id: $0.0, createdAt: $0.1, readAt: $0.2) }
+            """
+        ) { try CalendarLink(id: $0["id"], createdAt: $0["created_at"], readAt: $0["read_at"]) }
     }
 
     /// - Returns: the secret part of the new address, which is never shown again; nil when there are too many.

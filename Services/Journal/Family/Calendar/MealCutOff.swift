@@ -25,12 +25,12 @@ struct MealCutOff: Sendable, Equatable {
     }
 
     static func of(_ school: UUID, from first: Day, through last: Day, in transaction: borrowing Transaction) throws -> [MealCutOff] {
-        try transaction.rows(
+        try transaction.records(
             """
             select day, order_until from meal_cut_off
             where school_id = \(school) and day between \(first) and \(last) and order_until is not null and not ended order by day
-            """, as: Day.self, Date.self
-        ).map { MealCutOff(day: $0.0, until: $0.1) }
+            """
+        ) { try MealCutOff(day: $0["day"], until: $0["order_until"]) }
     }
 
     /// The last quarter of an hour: long enough to be seen in a calendar, and to act.

@@ -72,11 +72,11 @@ struct DueHomework: Sendable {
     ) throws -> [Given] {
         // Of earlier lessons only the last of each subject can be due now, unless a day was named. The groups stand in an array, for which
         // an index is used; `in (select …)` beside another condition reads the lessons of the whole school.
-        try transaction.rows(
+        try transaction.records(
             """
             select day, number, subject, homework, due_on, group_id, id, exists (
                 select from homework_done as done
-                where done.person_id = \(pupil) and done.lesson_id = given.id and done.homework = given.homework)
+                where done.person_id = \(pupil) and done.lesson_id = given.id and done.homework = given.homework) as is_done
             from lesson as given
             where homework is not null and day < \(to) and (class_id = \(schoolClass)
                 or group_id = any(array(select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))) and (
@@ -85,11 +85,12 @@ struct DueHomework: Sendable {
                         and later.group_id is not distinct from given.group_id
                         and later.day < \(from) and (later.day, later.number) > (given.day, given.number))))
             order by day, number
-            """, as: Day.self, Int.self, String.self, String.self, Day?.self, UUID?.self, UUID.self, Bool.self
-        ).map { day, number, subject, text, due, group, lesson, isDone in
-            Given(
-                lesson: LessonKey(classID: schoolClass, day: day, number: number, groupID: group), due: due,
-                task: Task(subject: subject, text: text, given: day, lesson: lesson, isDone: isDone))
+            """
+        ) { row in
+            let lesson = try LessonKey(classID: schoolClass, day: row["day"], number: row["number"], groupID: row["group_id"])
+            let task = try Task(
+                subject: row["subject"], text: row["homework"], given: lesson.day, lesson: row["id"], isDone: row["is_done"])
+            return try Given(lesson: lesson, due: row["due_on"], task: task)
         }
     }
 

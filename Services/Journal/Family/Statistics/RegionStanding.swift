@@ -15,17 +15,23 @@ struct RegionStanding: Sendable, Equatable {
 
     /// Nil as long as only one school has marks.
     static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> RegionStanding? {
-        let weeks = try transaction.rows(
+        let weeks = try transaction.records(
             """
-            select own.counted_at, count(*) filter (where other.marks * own.weights > own.marks * other.weights), count(*),
-                count(distinct other.school_id)
+            select own.counted_at, count(*) filter (where other.marks * own.weights > own.marks * other.weights) as better,
+                count(*) as among, count(distinct other.school_id) as schools
             from term_standing own join term_standing other on other.grade = own.grade and other.week = own.week
             where own.person_id = \(child) group by own.week, own.counted_at order by own.week desc
-            """, as: Date.self, Int.self, Int.self, Int.self
-        ).filter { $0.3 > 1 }
-        guard let (countedAt, better, among, _) = weeks.first else { return nil }
+            """
+        ) { row in
+            try (
+                countedAt: row["counted_at", as: Date.self], better: row["better", as: Int.self], among: row["among", as: Int.self],
+                schools: row["schools", as: Int.self]
+            )
+        }.filter { $0.schools > 1 }
+        guard let last = weeks.first else { return nil }
         return RegionStanding(
-            place: better + 1, among: among, risen: weeks.count > 1 ? weeks[1].1 - better : nil, countedAt: countedAt)
+            place: last.better + 1, among: last.among, risen: weeks.count > 1 ? weeks[1].better - last.better : nil,
+            countedAt: last.countedAt)
     }
 }
 

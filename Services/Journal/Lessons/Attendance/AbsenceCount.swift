@@ -46,18 +46,14 @@ struct AbsenceCount: Sendable, Equatable {
         _ people: [UUID], _ schoolClass: UUID, from: Day, to: Day, _ timetable: SchoolTimetable, in transaction: borrowing Transaction
     ) throws -> [UUID: AbsenceCount] {
         var entries: [UUID: [Entry]] = [:]
-        for (person, classID, day, number, state, reason) in try transaction.rows(
+        let missed = try transaction.records(
             """
             select person_id, class_id, day, number, state, reason from attendance join lesson on lesson.id = lesson_id
             where person_id = any(\(people)) and day between \(from) and \(to) and state <> 'present'
                 and number <> \(ClubLessons.number)
-            """, as: UUID.self, UUID.self, Day.self, Int.self, String.self, String?.self)
-        {
-            entries[person, default: []].append(
-                Entry(
-                    classID: classID, day: day, number: number, state: AttendanceState(rawValue: state) ?? .present,
-                    reason: reason.flatMap(AbsenceReason.init)))
-        }
+            """
+        ) { try (person: $0["person_id", as: UUID.self], entry: Entry(row: $0)) }
+        for (person, entry) in missed { entries[person, default: []].append(entry) }
         let written = Dictionary(grouping: try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction).values, by: \.day)
         let groups = try OwnGroups.of(people, in: transaction)
         var held: [Day: [SchoolTimetable.Slot]] = [:]
@@ -72,5 +68,13 @@ struct AbsenceCount: Sendable, Equatable {
             }
         }
         return found
+    }
+}
+
+extension AbsenceCount.Entry: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            classID: row["class_id"], day: row["day"], number: row["number"], state: AttendanceState(rawValue: row["state"]) ?? .present,
+            reason: row["reason", as: String?.self].flatMap(AbsenceReason.init))
     }
 }

@@ -18,7 +18,7 @@ struct GiveReason {
     @discardableResult
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let state = RegisterSign.state(for: reason)
-        let changed = try transaction.rows(
+        let events = try transaction.records(
             """
             update attendance set state = \(state.rawValue), reason = \(reason.rawValue), version = attendance.version + 1
             from lesson
@@ -27,14 +27,15 @@ struct GiveReason {
                 and (\(term.lastLesson)::bigint is null or lesson.number <= \(term.lastLesson))
                 and (state = 'absent' and reason is null or \(replaces) and state in ('absent', 'excused')
                     and reason is distinct from \(reason.rawValue))
-            returning attendance.id, attendance.version, noted_at, lesson.id, class_id, day, number, subject, topic
-            """, as: UUID.self, Int64.self, Date.self, UUID.self, UUID.self, Day.self, Int.self, String.self, String?.self)
-        let events = changed.map { row in
-            LessonFacts(
-                key: LessonKey(classID: row.4, day: row.5, number: row.6), id: row.3, subject: row.7, topic: row.8
-            ).changed(NotedAttendance(id: row.0, version: row.1, person: person, state: state, lateMinutes: nil, reason: reason, at: row.2))
+            returning attendance.id, attendance.version, noted_at, lesson.id as lesson_id, class_id, day, number, subject, topic
+            """
+        ) { row in
+            let key = try LessonKey(classID: row["class_id"], day: row["day"], number: row["number"])
+            let attendance = try NotedAttendance(
+                id: row["id"], version: row["version"], person: person, state: state, lateMinutes: nil, reason: reason, at: row["noted_at"])
+            return try LessonFacts(key: key, id: row["lesson_id"], subject: row["subject"], topic: row["topic"]).changed(attendance)
         }
         try outbox.publish(events, in: transaction)
-        return changed.count
+        return events.count
     }
 }

@@ -69,23 +69,19 @@ struct WatchDiscrepancies {
     }
 
     private func known(on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Known] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
             select id, person_id, kind, lessons, passed_at, found_at, version, ended from discrepancy
             where class_id = \(schoolClass.id) and day = \(day)
-            """, as: UUID.self, UUID.self, String.self, [Int].self, TimeOfDay?.self, Date.self, Int64.self, Bool.self)
-        return Dictionary(
-            rows.compactMap { row in
-                DiscrepancyKind(rawValue: row.2).map { kind in
-                    (
-                        row.0,
-                        Known(
-                            person: row.1, discrepancy: Discrepancy(kind: kind, lessons: row.3, passedAt: row.4), foundAt: row.5,
-                            version: row.6,
-                            hasEnded: row.7)
-                    )
-                }
-            }, uniquingKeysWith: { $1 })
+            """
+        ) { row -> (UUID, Known)? in
+            guard let kind = DiscrepancyKind(rawValue: try row["kind"]) else { return nil }
+            let known = try Known(
+                person: row["person_id"], discrepancy: Discrepancy(kind: kind, lessons: row["lessons"], passedAt: row["passed_at"]),
+                foundAt: row["found_at"], version: row["version"], hasEnded: row["ended"])
+            return (try row["id"], known)
+        }
+        return Dictionary(rows.compactMap(\.self), uniquingKeysWith: { $1 })
     }
 
     private func save(

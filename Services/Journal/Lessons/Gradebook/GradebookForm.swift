@@ -30,10 +30,10 @@ struct GradebookForm {
             let learners = try Learners(visit, in: tx)
             return (learners, try AssessmentRules.of(school: learners.school, in: tx))
         }
-        let place = try learners.only.map { ($0.held.day, $0.held.number) } ?? Self.place(visit)
+        let place = try learners.place(visit)
         let (inputs, reader) = (Self.inputs, try await visit.formReader())
         let form = reader.form
-        var reading = LessonEntries(whole: reader, on: place.0, by: rules)
+        var reading = LessonEntries(whole: reader, on: place.day, by: rules)
         if learners.home.name.grade == 1 { reading.refuseMarks(visit) }
         let typed = reading
         guard typed.errors.messages.isEmpty else {
@@ -92,13 +92,6 @@ struct GradebookForm {
         case .undecided(let fields):
             return .page(try await GradebookPage(for: visit, database, at: place, typed: form, undecided: fields), .conflict)
         }
-    }
-
-    private static func place(_ visit: Visit) throws -> (Day, Int) {
-        guard let day = Day(try visit.parameter("day")), let number = Int(count: try visit.parameter("number")) else {
-            throw Problem.notFound
-        }
-        return (day, number)
     }
 
     /// A further work has a name as long as there is a mark for it.

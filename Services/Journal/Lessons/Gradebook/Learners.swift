@@ -48,6 +48,15 @@ struct Learners: Sendable {
         return only.map { $0.lesson == slot.change?.lesson } ?? may.allows(slot)
     }
 
+    /// The day and number of the lesson that the request's path names.
+    func place(_ visit: Visit) throws -> (day: Day, number: Int) {
+        if let held = only?.held { return (held.day, held.number) }
+        guard let day = Day(try visit.parameter("day")), let number = Int(count: try visit.parameter("number")) else {
+            throw Problem.notFound
+        }
+        return (day, number)
+    }
+
     /// Where a lesson of theirs is written.
     func address(_ day: Day, _ number: Int) -> String {
         if let only { return "/journal/lessons/\(only.heldID.text)" }

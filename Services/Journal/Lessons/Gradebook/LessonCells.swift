@@ -60,6 +60,17 @@ struct LessonCells: Sendable, Equatable {
             lateMinutes: attendance?.lateMinutes, reason: attendance?.reason, owed: owed[place])
     }
 
+    /// The lesson and the pupil that a row belongs to.
+    private struct Owner: Record {
+        let lesson: UUID
+        let person: UUID
+
+        init(row: DatabaseRow) throws {
+            lesson = try row["lesson_id"]
+            person = try row["person_id"]
+        }
+    }
+
     /// The written cells of one lesson by pupil.
     static func of(_ lesson: UUID, in transaction: borrowing Transaction) throws -> [UUID: LessonCells] {
         try of([lesson], in: transaction)[lesson] ?? [:]
@@ -68,30 +79,40 @@ struct LessonCells: Sendable, Equatable {
     /// The written cells of several lessons.
     static func of(_ lessons: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [UUID: LessonCells]] {
         var cells: [UUID: [UUID: LessonCells]] = [:]
-        let marks = try transaction.rows(
+        let marks = try transaction.records(
             """
             select lesson_id, person_id, place, part, attempt, value, comment, previous from mark
             where lesson_id = any(\(lessons)) and not ended order by part, attempt
-            """, as: UUID.self, UUID.self, Int.self, Int.self, Int.self, String.self, String?.self, String?.self)
-        for row in marks {
-            cells[row.0, default: [:]][row.1, default: LessonCells()].marks[row.2, default: Mark(given: [])].given
-                .append(Given(part: row.3, attempt: row.4, value: row.5, comment: row.6, previous: row.7))
+            """
+        ) { row in
+            let given = try Given(
+                part: row["part"], attempt: row["attempt"], value: row["value"], comment: row["comment"], previous: row["previous"])
+            return try (owner: Owner(row: row), place: row["place", as: Int.self], given: given)
         }
-        for (lesson, person, place, due, homework) in try transaction.rows(
-            "select lesson_id, person_id, place, due_on, homework from owed_mark where lesson_id = any(\(lessons))", as: UUID.self,
-            UUID.self, Int.self, Day?.self, String?.self)
-        {
-            cells[lesson, default: [:]][person, default: LessonCells()].owed[place] = OwedMark(
-                due: due, homework: homework.flatMap(HomeworkState.init(rawValue:)))
+        for (owner, place, given) in marks {
+            cells[owner.lesson, default: [:]][owner.person, default: LessonCells()].marks[place, default: Mark(given: [])].given.append(
+                given)
         }
-        let attendances = try transaction.rows(
-            "select lesson_id, person_id, state, late_minutes, reason from attendance where lesson_id = any(\(lessons))", as: UUID.self,
-            UUID.self, String.self, Int?.self, String?.self)
-        for row in attendances {
-            let state = AttendanceState(rawValue: row.2) ?? .present
-            cells[row.0, default: [:]][row.1, default: LessonCells()].attendance = Attendance(
-                state: state, lateMinutes: row.3, reason: RegisterSign.reason(row.4.flatMap(AbsenceReason.init), of: state))
+        let owed = try transaction.records(
+            "select lesson_id, person_id, place, due_on, homework from owed_mark where lesson_id = any(\(lessons))"
+        ) { try (owner: Owner(row: $0), place: $0["place", as: Int.self], mark: OwedMark(row: $0)) }
+        for (owner, place, mark) in owed { cells[owner.lesson, default: [:]][owner.person, default: LessonCells()].owed[place] = mark }
+        let attendances = try transaction.records(
+            "select lesson_id, person_id, state, late_minutes, reason from attendance where lesson_id = any(\(lessons))"
+        ) { row in
+            let state = AttendanceState(rawValue: try row["state"]) ?? .present
+            let reason = RegisterSign.reason(try row["reason", as: String?.self].flatMap(AbsenceReason.init), of: state)
+            return try (owner: Owner(row: row), attendance: Attendance(state: state, lateMinutes: row["late_minutes"], reason: reason))
+        }
+        for (owner, attendance) in attendances {
+            cells[owner.lesson, default: [:]][owner.person, default: LessonCells()].attendance = attendance
         }
         return cells
+    }
+}
+
+extension OwedMark: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(due: row["due_on"], homework: row["homework", as: String?.self].flatMap(HomeworkState.init(rawValue:)))
     }
 }

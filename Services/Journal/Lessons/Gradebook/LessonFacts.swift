@@ -24,7 +24,7 @@ struct GivenMark: Sendable {
     ///
     /// - Parameter reason: why they were corrected.
     static func rows(_ change: SQL, reason: String? = nil, in transaction: borrowing Transaction) throws -> [GivenMark] {
-        try transaction.rows(
+        try transaction.records(
             """
             with written as (
                 \(change) returning id, version, person_id, place, attempt, value, comment, previous, given_by, given_by_name, given_at, ended
@@ -43,12 +43,12 @@ struct GivenMark: Sendable {
                 where written.version > 1 and mark.given_at <> written.given_at on conflict do nothing
             )
             select id, version, person_id, place, attempt, value, comment, previous, given_by_name, given_at, ended from written
-            """, as: UUID.self, Int64.self,
-            UUID.self, Int.self, Int.self, String.self, String?.self, String?.self, String.self, Date.self, Bool.self
-        ).map {
-            GivenMark(
-                id: $0.0, version: $0.1, person: $0.2, place: $0.3, attempt: $0.4, value: $0.5, comment: $0.6, previous: $0.7, by: $0.8,
-                at: $0.9, ended: $0.10)
+            """
+        ) { row in
+            try GivenMark(
+                id: row["id"], version: row["version"], person: row["person_id"], place: row["place"], attempt: row["attempt"],
+                value: row["value"], comment: row["comment"], previous: row["previous"], by: row["given_by_name"], at: row["given_at"],
+                ended: row["ended"])
         }
     }
 }
@@ -65,13 +65,13 @@ struct NotedAttendance: Sendable {
 
     /// What a statement has written; it ends before its `returning`.
     static func rows(_ change: SQL, in transaction: borrowing Transaction) throws -> [NotedAttendance] {
-        try transaction.rows(
-            "\(change) returning id, version, person_id, state, late_minutes, reason, noted_at", as: UUID.self, Int64.self, UUID.self,
-            String.self, Int?.self, String?.self, Date.self
-        ).map {
-            NotedAttendance(
-                id: $0.0, version: $0.1, person: $0.2, state: AttendanceState(rawValue: $0.3) ?? .present, lateMinutes: $0.4,
-                reason: $0.5.flatMap(AbsenceReason.init), at: $0.6)
+        try transaction.records(
+            "\(change) returning id, version, person_id, state, late_minutes, reason, noted_at"
+        ) { row in
+            try NotedAttendance(
+                id: row["id"], version: row["version"], person: row["person_id"],
+                state: AttendanceState(rawValue: row["state"]) ?? .present, lateMinutes: row["late_minutes"],
+                reason: row["reason", as: String?.self].flatMap(AbsenceReason.init), at: row["noted_at"])
         }
     }
 }

@@ -46,20 +46,26 @@ extension LessonWork {
 
     /// The works of lessons that are written down, by lesson and place.
     static func all(of lessons: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Int: LessonWork]] {
-        try transaction.rows(
-            "select id, work, coalesce(tenths, weight * 10) from lesson where id = any(\(lessons))", as: UUID.self, String?.self, Int.self
-        ).reduce(into: try further(of: lessons, in: transaction)) {
-            $0[$1.0, default: [:]][first] = LessonWork(title: $1.1, tenths: $1.2)
+        var works = try further(of: lessons, in: transaction)
+        for (lesson, title, tenths) in try transaction.rows(
+            "select id, work, coalesce(tenths, weight * 10) from lesson where id = any(\(lessons))", as: UUID.self, String?.self, Int.self)
+        {
+            works[lesson, default: [:]][first] = LessonWork(title: title, tenths: tenths)
         }
+        return works
     }
 
     /// What lessons have beside their first work, by lesson and place.
     static func further(of lessons: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Int: LessonWork]] {
         guard !lessons.isEmpty else { return [:] }
-        return try transaction.rows(
+        var works: [UUID: [Int: LessonWork]] = [:]
+        for (lesson, place, title, tenths) in try transaction.rows(
             "select lesson_id, place, title, tenths from further_work where lesson_id = any(\(lessons))", as: UUID.self, Int.self,
-            String.self, Int.self
-        ).reduce(into: [:]) { $0[$1.0, default: [:]][$1.1] = LessonWork(title: $1.2, tenths: $1.3) }
+            String.self, Int.self)
+        {
+            works[lesson, default: [:]][place] = LessonWork(title: title, tenths: tenths)
+        }
+        return works
     }
 }
 
@@ -112,7 +118,7 @@ enum WorkKind: String, CaseIterable, Sendable {
     }
 
     /// By how a name begins, for teachers write «Контрольная № 2» and «к/р».
-    private static let beginnings: [(String, WorkKind)] =
+    private static let beginnings: [(text: String, kind: WorkKind)] =
         allCases.map { (String($0.title.lowercased().prefix(6)), $0) }
         + [
             ("к/р", .control), ("с/р", .independent), ("провер", .independent), ("д/з", .homework), ("зачет", .credit), ("егэ", .trial),
@@ -122,7 +128,7 @@ enum WorkKind: String, CaseIterable, Sendable {
     /// Nil where a name says of no sort that it is one.
     init?(of title: String) {
         let name = title.lowercased()
-        guard let found = Self.beginnings.first(where: { name.hasPrefix($0.0) }) else { return nil }
-        self = found.1
+        guard let found = Self.beginnings.first(where: { name.hasPrefix($0.text) }) else { return nil }
+        self = found.kind
     }
 }

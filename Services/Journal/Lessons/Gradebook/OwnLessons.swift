@@ -48,10 +48,10 @@ struct OwnLessons: Sendable {
     func missing(in lesson: Lesson) -> [Part] {
         let known = written[lesson.key.lessonID]
         // The first grade has no homework.
-        let parts: [(Part, Bool?)] = [
+        let parts: [(part: Part, isWritten: Bool?)] = [
             (.topic, known?.hasTopic), (.homework, lesson.grade == 1 ? true : known?.hasHomework), (.roll, known?.isCalled),
         ]
-        return parts.filter { $0.1 != true }.map(\.0)
+        return parts.filter { $0.isWritten != true }.map(\.part)
     }
 }
 
@@ -103,14 +103,19 @@ extension OwnLessons {
 
     private static func written(_ lessons: [UUID], in tx: borrowing Transaction) throws -> [UUID: Written] {
         Dictionary(
-            try tx.rows(
+            try tx.records(
                 """
-                select wanted.id, lesson.topic is not null,
-                    lesson.homework is not null or exists (select from homework_task where lesson_id = wanted.id),
+                select wanted.id, lesson.topic is not null as has_topic,
+                    lesson.homework is not null or exists (select from homework_task where lesson_id = wanted.id) as has_homework,
                     lesson.called_at is not null or exists (select from attendance where lesson_id = wanted.id)
-                        or exists (select from mark where lesson_id = wanted.id and not ended)
+                        or exists (select from mark where lesson_id = wanted.id and not ended) as is_called
                 from unnest(\(lessons)) as wanted (id) left join lesson on lesson.id = wanted.id
-                """, as: UUID.self, Bool.self, Bool.self, Bool.self
-            ).map { ($0.0, Written(hasTopic: $0.1, hasHomework: $0.2, isCalled: $0.3)) }, uniquingKeysWith: { first, _ in first })
+                """
+            ) { row in
+                try (
+                    row["id", as: UUID.self],
+                    Written(hasTopic: row["has_topic"], hasHomework: row["has_homework"], isCalled: row["is_called"])
+                )
+            }, uniquingKeysWith: { first, _ in first })
     }
 }

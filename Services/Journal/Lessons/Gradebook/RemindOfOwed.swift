@@ -16,23 +16,26 @@ struct RemindOfOwed {
     @discardableResult
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        let owed = try transaction.rows(
+        let reminders = try transaction.records(
             """
-            select mark.lesson_id, person_id, mark.place, mark.due_on, subject, \(LessonWork.joinedTitle), noted_by, noted_by_name
+            select mark.lesson_id, person_id, mark.place, mark.due_on, subject, \(LessonWork.joinedTitle) as work, noted_by, noted_by_name
             from owed_mark as mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
             where school_id = \(school) and mark.due_on between \(today) and \(today + Self.ahead) and noted_by is not null
             order by mark.lesson_id, person_id
-            """, as: UUID.self, UUID.self, Int.self, Day.self, String.self, String?.self, UUID.self, String.self)
+            """
+        ) { row in
+            let (person, due) = try (row["person_id", as: UUID.self], row["due_on", as: Day.self])
+            let (place, work) = try (row["place", as: Int.self], row["work", as: String?.self])
+            return try WriteRemark(
+                id: .derived(from: row["lesson_id", as: UUID.self], "reminder \(person) \(place) \(due)"), school: school, person: person,
+                day: today, subject: row["subject", as: String.self], text: "До \(due.short) нужно сдать: \(work ?? "работу на оценку").",
+                isForParentsOnly: false, by: row["noted_by"], byName: row["noted_by_name"])
+        }
         var count = 0
-        for (lesson, person, place, due, subject, work, by, name) in owed {
-            let id = UUID.derived(from: lesson, "reminder \(person) \(place) \(due)")
+        for reminder in reminders {
             // Taken back by the teacher, it does not come again.
-            guard try transaction.first("select id from comment where id = \(id)", as: UUID.self) == nil else { continue }
-            let text = "До \(due.short) нужно сдать: \(work ?? "работу на оценку")."
-            try WriteRemark(
-                id: id, school: school, person: person, day: today, subject: subject, text: text, isForParentsOnly: false, by: by,
-                byName: name
-            ).run(at: now, in: transaction, outbox: outbox)
+            guard try transaction.first("select id from comment where id = \(reminder.id)", as: UUID.self) == nil else { continue }
+            try reminder.run(at: now, in: transaction, outbox: outbox)
             count += 1
         }
         return count

@@ -11,7 +11,7 @@ struct WrittenLesson: Sendable, Equatable {
     let topic: String?
     let homework: String?
     /// What was marked in it, by place; the first is always there.
-    let works: [Int: LessonWork]
+    private(set) var works: [Int: LessonWork]
     /// The day for which the homework is; nil for the next lesson.
     let due: Day?
     /// Who learned, where it was not the whole class.
@@ -21,18 +21,18 @@ struct WrittenLesson: Sendable, Equatable {
     var work: LessonWork { works[LessonWork.first] ?? LessonWork() }
 
     private static let columns: SQL =
-        "select id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10), due_on, group_id from lesson"
+        "select id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10) as tenths, due_on, group_id from lesson"
 
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [WrittenLesson] {
-        let rows = try transaction.rows(
-            sql, as: UUID.self, Day.self, Int.self, String.self, String?.self, String?.self, String?.self, Int.self, Day?.self,
-            UUID?.self)
-        let further = try LessonWork.further(of: rows.map(\.0), in: transaction)
-        return rows.map {
-            let works = [LessonWork.first: LessonWork(title: $0.6, tenths: $0.7)].merging(further[$0.0] ?? [:]) { $1 }
-            return WrittenLesson(
-                id: $0.0, day: $0.1, number: $0.2, subject: $0.3, topic: $0.4, homework: $0.5, works: works, due: $0.8, groupID: $0.9)
+        var lessons = try transaction.records(sql) { row in
+            try WrittenLesson(
+                id: row["id"], day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"],
+                homework: row["homework"], works: [LessonWork.first: LessonWork(title: row["work"], tenths: row["tenths"])],
+                due: row["due_on"], groupID: row["group_id"])
         }
+        let further = try LessonWork.further(of: lessons.map(\.id), in: transaction)
+        for index in lessons.indices { lessons[index].works.merge(further[lessons[index].id] ?? [:]) { $1 } }
+        return lessons
     }
 
     static func find(_ id: UUID, in transaction: borrowing Transaction) throws -> WrittenLesson? {

@@ -27,15 +27,15 @@ struct ExtraHomework: Sendable, Equatable {
     private static let farthest = 60
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [ExtraHomework] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, class_id, group_id, day, number, subject, body, due_on, is_for_all, set_by_name from homework_task
             where \(condition) order by day, number, set_at, id
-            """, as: UUID.self, UUID.self, UUID?.self, Day.self, Int.self, String.self, String.self, Day?.self, Bool.self, String.self
-        ).map {
-            ExtraHomework(
-                id: $0.0, classID: $0.1, groupID: $0.2, day: $0.3, number: $0.4, subject: $0.5, text: $0.6, due: $0.7, isForAll: $0.8,
-                by: $0.9)
+            """
+        ) { row in
+            try ExtraHomework(
+                id: row["id"], classID: row["class_id"], groupID: row["group_id"], day: row["day"], number: row["number"],
+                subject: row["subject"], text: row["body"], due: row["due_on"], isForAll: row["is_for_all"], by: row["set_by_name"])
         }
     }
 
@@ -58,27 +58,29 @@ struct ExtraHomework: Sendable, Equatable {
 
     /// For whom tasks are that are not for all.
     static func pupils(of tasks: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Set<UUID>] {
-        try transaction.rows(
-            "select task_id, person_id from homework_task_pupil where task_id = any(\(tasks))", as: UUID.self, UUID.self
-        ).reduce(into: [:]) { $0[$1.0, default: []].insert($1.1) }
+        try transaction.records(
+            "select task_id, person_id from homework_task_pupil where task_id = any(\(tasks))"
+        ) { try (task: $0["task_id", as: UUID.self], pupil: $0["person_id", as: UUID.self]) }
+        .reduce(into: [:]) { $0[$1.task, default: []].insert($1.pupil) }
     }
 
     /// What others are told of tasks: those for which a day is known.
     ///
     /// - Parameter ended: whether they are taken back, after which nothing more is said of them.
     static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, class_id, group_id, subject, body, told_for, is_for_all,
-                array(select person_id from homework_task_pupil where task_id = id order by person_id),
+                array(select person_id from homework_task_pupil where task_id = id order by person_id) as pupils,
                 (select coalesce(jsonb_agg(jsonb_build_object('id', file.id, 'name', file.name) order by file.id), '[]')
-                    from attached_file file where file.thing_id = homework_task.id)
+                    from attached_file file where file.thing_id = homework_task.id) as files
             from homework_task where told_for is not null and \(condition)
-            """, as: UUID.self, UUID.self, UUID?.self, String.self, String.self, Day.self, Bool.self, [UUID].self, JSON<[HomeworkFile]>.self
-        ).map {
-            HomeworkChanged(
-                homeworkID: $0.0, version: ended ? 2 : 1, classID: $0.1, groupID: $0.2, subject: $0.3, text: $0.4, due: $0.5,
-                isForAll: $0.6, personIDs: $0.7, files: $0.8.value, ended: ended)
+            """
+        ) { row in
+            try HomeworkChanged(
+                homeworkID: row["id"], version: ended ? 2 : 1, classID: row["class_id"], groupID: row["group_id"], subject: row["subject"],
+                text: row["body"], due: row["told_for", as: Day.self], isForAll: row["is_for_all"],
+                personIDs: row["pupils", as: [UUID].self], files: row["files", as: JSON<[HomeworkFile]>.self].value, ended: ended)
         }
     }
 

@@ -13,7 +13,7 @@ struct TaughtLesson: Sendable {
 
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
         let learners = try Learners(visit, in: transaction)
-        let (day, number) = try Self.place(visit, learners)
+        let (day, number) = try learners.place(visit)
         let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: transaction)
         guard let found = timetable.lesson(of: learners.classID, near: day, number: number, where: { learners.allow($0) }) else {
             throw Problem.notFound
@@ -22,14 +22,6 @@ struct TaughtLesson: Sendable {
         key = found.key
         slot = found.slot
         next = timetable.step(from: found.key, by: 1) { $0.subject == found.slot.subject && $0.part?.id == found.slot.part?.id }?.day
-    }
-
-    private static func place(_ visit: Visit, _ learners: Learners) throws -> (day: Day, number: Int) {
-        if let held = learners.only?.held { return (held.day, held.number) }
-        guard let day = Day(try visit.parameter("day")), let number = Int(count: try visit.parameter("number")) else {
-            throw Problem.notFound
-        }
-        return (day, number)
     }
 
     /// Where it is written down.

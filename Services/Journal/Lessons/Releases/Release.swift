@@ -26,12 +26,12 @@ struct Releases: Sendable {
     private init(all: [Release]) { self.all = all }
 
     init(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws {
-        all = try transaction.rows(
+        all = try transaction.records(
             """
             select id, person_id, subject, from_on, until_on from lesson_release
             where person_id = any(\(people)) and from_on <= \(to) and until_on >= \(from) order by until_on, subject, id
-            """, as: UUID.self, UUID.self, String.self, Day.self, Day.self
-        ).map { Release(id: $0.0, personID: $0.1, subject: $0.2, from: $0.3, until: $0.4) }
+            """
+        ) { try Release(id: $0["id"], personID: $0["person_id"], subject: $0["subject"], from: $0["from_on"], until: $0["until_on"]) }
     }
 
     /// The one by which a pupil takes no part in a lesson.

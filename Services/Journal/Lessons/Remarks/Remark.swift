@@ -45,16 +45,16 @@ struct Remark: Sendable, Equatable {
     fileprivate static func read(
         isForParentsOnly: Bool, where condition: SQL, in transaction: borrowing Transaction
     ) throws -> [Remark] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, person_id, day, subject, body, written_by_name, written_by, version, written_at
             from \(unescaped: table(isForParentsOnly: isForParentsOnly)) where \(condition)
-            """, as: UUID.self, UUID.self, Day.self, String?.self, String.self, String.self, UUID.self, Int64.self, Date.self
-        ).map {
-            Remark(
-                id: $0.0, personID: $0.1, day: $0.2, subject: $0.3, text: $0.4, by: $0.5, isForParentsOnly: isForParentsOnly,
-                writtenBy: $0.6,
-                version: $0.7, at: $0.8)
+            """
+        ) { row in
+            try Remark(
+                id: row["id"], personID: row["person_id"], day: row["day"], subject: row["subject"], text: row["body"],
+                by: row["written_by_name"], isForParentsOnly: isForParentsOnly, writtenBy: row["written_by"], version: row["version"],
+                at: row["written_at"])
         }
     }
 

@@ -15,7 +15,7 @@ struct CorrectedResult: Sendable, Equatable {
 
     /// All of a pupil, newest first.
     static func of(_ person: UUID, in transaction: borrowing Transaction) throws -> [CorrectedResult] {
-        try transaction.rows(
+        try transaction.records(
             """
             select year, part, subject, before, value, reason, changed_by_name, changed_at from (
                 select r.year, r.part, r.subject, c.value, c.reason, c.changed_by_name, c.changed_at, c.is_correction, c.ended,
@@ -23,11 +23,12 @@ struct CorrectedResult: Sendable, Equatable {
                 from result_change c join result r on r.id = c.result_id where r.person_id = \(person)) changes
             where is_correction and not ended and before <> value
             order by changed_at desc
-            """, as: Int.self, String.self, String.self, String.self, String.self, String?.self, String.self, Date.self
-        ).compactMap { row in
-            ResultPart(row.1).map {
-                CorrectedResult(year: row.0, part: $0, subject: row.2, before: row.3, after: row.4, reason: row.5, by: row.6, at: row.7)
-            }
-        }
+            """
+        ) { row -> CorrectedResult? in
+            guard let part = ResultPart(try row["part"]) else { return nil }
+            return try CorrectedResult(
+                year: row["year"], part: part, subject: row["subject"], before: row["before"], after: row["value"], reason: row["reason"],
+                by: row["changed_by_name"], at: row["changed_at"])
+        }.compactMap(\.self)
     }
 }

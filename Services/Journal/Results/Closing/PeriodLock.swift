@@ -24,16 +24,18 @@ struct PeriodLock: Sendable, Equatable {
     static func of(
         _ schoolClass: ClassRecord, year: Int, _ part: ResultPart, today: Day, in transaction: borrowing Transaction
     ) throws -> PeriodLock {
-        let row = try transaction.first(
+        try transaction.record(
             """
             select closed_by_name, closed_at, (
                 select max(until_on) from period_opening o
                 where (o.school_id, o.year, o.part, o.grade) = (c.school_id, c.year, c.part, c.grade)
-                    and (o.class_id is null or o.class_id = \(schoolClass.id)) and o.until_on >= \(today) and not o.ended)
+                    and (o.class_id is null or o.class_id = \(schoolClass.id)) and o.until_on >= \(today) and not o.ended) as open_until
             from closed_period c
             where school_id = \(schoolClass.schoolID) and year = \(year) and part = \(part.key) and grade = \(schoolClass.name.grade)
-            """, as: String.self, Date.self, Day?.self)
-        return row.map { PeriodLock(closed: ($0.0, $0.1), openUntil: $0.2) } ?? .never
+            """
+        ) { row in
+            try PeriodLock(closed: (by: row["closed_by_name"], at: row["closed_at"]), openUntil: row["open_until"])
+        } ?? .never
     }
 
     /// Whether the deputy head has opened the period of a day for a class, be it closed or not: then its lessons are open, however old.

@@ -33,6 +33,12 @@ struct PeriodStates: Sendable {
         var isOpen: Bool { !openings.isEmpty }
     }
 
+    /// The grade and the part of the year that a closing or an opening is for.
+    fileprivate struct Key: Equatable {
+        let grade: Int
+        let part: String
+    }
+
     let schools: [SchoolRecord]
     let school: SchoolRecord
     let parts: ResultParts
@@ -57,15 +63,21 @@ struct PeriodStates: Sendable {
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: 0).all.map { (year: year, part: $0) } }
         rules = try AssessmentRules.of(school: school.id, in: tx)
 
-        let closings = try tx.rows(
-            "select grade, part, closed_by_name, closed_at from closed_period where school_id = \(school.id) and year = \(chosenYear)",
-            as: Int.self, String.self, String.self, Date.self)
-        let openings = try tx.rows(
+        let closings = try tx.records(
+            "select grade, part, closed_by_name, closed_at from closed_period where school_id = \(school.id) and year = \(chosenYear)"
+        ) { try (key: Key(row: $0), by: $0["closed_by_name", as: String.self], at: $0["closed_at", as: Date.self]) }
+        let openings = try tx.records(
             """
             select grade, part, class_id, until_on, reason from period_opening
             where school_id = \(school.id) and year = \(chosenYear) and until_on >= \(visit.today) and not ended
             order by opened_at
-            """, as: Int.self, String.self, UUID?.self, Day.self, String.self)
+            """
+        ) { row in
+            try (
+                key: Key(row: row), classID: row["class_id", as: UUID?.self], until: row["until_on", as: Day.self],
+                reason: row["reason", as: String.self]
+            )
+        }
         let pupils = Dictionary(grouping: try Directory.pupils(ofSchool: school.id, in: tx).filter { $0.classID != nil }) {
             $0.classID ?? $0.id
         }.mapValues { $0.map(\.id) }
@@ -76,12 +88,13 @@ struct PeriodStates: Sendable {
             let parts = ResultParts(StudyPeriods(calendar, grade: grade, today: visit.today), year: chosenYear, grade: grade)
             let same = parts.periods.first { $0.ends == end }.map { ResultPart.period($0.number) }
             guard let own = part == .year ? .year : same else { continue }
+            let key = Key(grade: grade, part: own.key)
             parallels.append(
                 Parallel(
                     grade: grade, part: own, title: parts.title(own, visit), classes: classes,
-                    closed: closings.first { $0.0 == grade && $0.1 == own.key }.map { ($0.2, $0.3) },
-                    openings: openings.filter { $0.0 == grade && $0.1 == own.key }.map { opening in
-                        Opening(className: classes.first { $0.id == opening.2 }?.name, until: opening.3, reason: opening.4)
+                    closed: closings.first { $0.key == key }.map { ($0.by, $0.at) },
+                    openings: openings.filter { $0.key == key }.map { opening in
+                        Opening(className: classes.first { $0.id == opening.classID }?.name, until: opening.until, reason: opening.reason)
                     }, missing: try classes.flatMap { try Self.missing($0, pupils[$0.id] ?? [], parts, own, in: tx) }))
         }
         self.parallels = parallels
@@ -92,18 +105,24 @@ struct PeriodStates: Sendable {
         _ schoolClass: ClassRecord, _ pupils: [UUID], _ parts: ResultParts, _ part: ResultPart, in tx: borrowing Transaction
     ) throws -> [Missing] {
         let days = parts.days(of: part)
-        return try tx.rows(
+        return try tx.records(
             """
             select subject, (
                 select count(*) from unnest(\(pupils)) as own (id) where not exists (
                     select from result
                     where person_id = own.id and year = \(parts.year.year) and part = \(part.key) and subject = taught.subject and not ended))
+                as missing
             from (
                 select distinct subject from lesson
                 where class_id = \(schoolClass.id) and day between \(days.starts) and \(days.ends)
                     and exists (select from mark where lesson_id = lesson.id and not ended)) taught
             order by 1
-            """, as: String.self, Int.self
-        ).filter { $0.1 > 0 }.map { Missing(classID: schoolClass.id, className: schoolClass.name, subject: $0.0, count: $0.1) }
+            """
+        ) { try Missing(classID: schoolClass.id, className: schoolClass.name, subject: $0["subject"], count: $0["missing"]) }
+        .filter { $0.count > 0 }
     }
+}
+
+extension PeriodStates.Key: Record {
+    init(row: DatabaseRow) throws { try self.init(grade: row["grade"], part: row["part"]) }
 }

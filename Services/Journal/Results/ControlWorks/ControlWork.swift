@@ -28,12 +28,13 @@ struct ControlWork: Sendable, Equatable {
             (class_id = \(schoolClass)
                 or group_id in (select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))
             """
-        let planned = try transaction.rows(
+        var works = try transaction.records(
             """
             select class_id, group_id, day, number, subject, title, reason, planned_by_name from control_work
             where \(own) and not ended and day between \(from) and \(to)
-            """, as: UUID.self, UUID?.self, Day.self, Int.self, String.self, String.self, String?.self, String?.self)
-        let held = try transaction.rows(
+            """
+        ) { try ControlWork(row: $0, reason: $0["reason"], by: $0["planned_by_name"]) }
+        let held = try transaction.records(
             """
             select distinct on (class_id, group_id, day, number) class_id, group_id, day, number, subject, title from (
                 select id, work as title, coalesce(tenths, weight * 10) as tenths from lesson
@@ -41,22 +42,19 @@ struct ControlWork: Sendable, Equatable {
             join lesson on lesson.id = marked.id
             where \(own) and title is not null and marked.tenths >= \(Self.weight * 10) and day between \(from) and \(to)
             order by class_id, group_id, day, number, marked.tenths desc
-            """, as: UUID.self, UUID?.self, Day.self, Int.self, String.self, String.self)
-        var works = planned.map {
-            ControlWork(
-                key: LessonKey(classID: $0.0, day: $0.2, number: $0.3, groupID: $0.1), subject: $0.4, title: $0.5, reason: $0.6, by: $0.7)
-        }
-        for (classID, groupID, day, number, subject, title) in held {
-            let key = LessonKey(classID: classID, day: day, number: number, groupID: groupID)
+            """
+        ) { try ControlWork(row: $0) }
+        for written in held {
             // What was planned for all is written by each group in its own lesson.
             let plan = works.firstIndex { work in
-                work.key == key
-                    || work.key.groupID == nil && (work.day, work.key.number, work.subject) == (day, number, subject)
+                work.key == written.key
+                    || work.key.groupID == nil
+                        && (work.day, work.key.number, work.subject) == (written.day, written.key.number, written.subject)
             }
             if let plan {
-                works[plan].title = title
+                works[plan].title = written.title
             } else {
-                works.append(ControlWork(key: key, subject: subject, title: title, reason: nil, by: nil))
+                works.append(written)
             }
         }
         return works.sorted { ($0.day, $0.key.number, $0.subject) < ($1.day, $1.key.number, $1.subject) }
@@ -64,15 +62,12 @@ struct ControlWork: Sendable, Equatable {
 
     /// What is planned at a school within days.
     static func planned(at school: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [ControlWork] {
-        try transaction.rows(
+        try transaction.records(
             """
             select class_id, group_id, day, number, subject, title from control_work
             where school_id = \(school) and not ended and day between \(from) and \(to) order by id
-            """, as: UUID.self, UUID?.self, Day.self, Int.self, String.self, String.self
-        ).map {
-            ControlWork(
-                key: LessonKey(classID: $0.0, day: $0.2, number: $0.3, groupID: $0.1), subject: $0.4, title: $0.5, reason: nil, by: nil)
-        }
+            """
+        ) { try ControlWork(row: $0) }
     }
 
     /// Whether it is planned for a lesson as it is announced to a class: for all of it, or for the group that learns there.
@@ -100,6 +95,14 @@ struct ControlWork: Sendable, Equatable {
     /// Whether those who write it may have to write another one, planned for a lesson: two groups of a subject have nobody in common.
     func concerns(_ other: LessonKey, _ subject: String) -> Bool {
         key != other && (self.subject != subject || key.groupID == nil || other.groupID == nil || key.groupID == other.groupID)
+    }
+}
+
+extension ControlWork {
+    /// Reads the lesson, the subject and the title; only the table of planned works has the other two.
+    init(row: DatabaseRow, reason: String? = nil, by: String? = nil) throws {
+        let key = try LessonKey(classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"])
+        try self.init(key: key, subject: row["subject"], title: row["title"], reason: reason, by: by)
     }
 }
 

@@ -36,15 +36,18 @@ struct Debt: Sendable, Equatable {
         {
             attempts[result, default: [:]][number] = Attempt(day: day, value: value)
         }
-        return try transaction.rows(
+        return try transaction.records(
             """
             select id, person_id, grade, year, subject, value from result
             where person_id = any(\(people)) and part = 'year' and year >= \(year) and not ended and subject <> \(Behaviour.subject)
                 and (value = any(\(failing)) or id = any(\(Array(attempts.keys))))
             order by year, subject, id
-            """, as: UUID.self, UUID.self, Int.self, Int.self, String.self, String.self
-        ).map {
-            Debt(id: $0.0, personID: $0.1, grade: $0.2, year: $0.3, subject: $0.4, value: $0.5, attempts: attempts[$0.0] ?? [:])
+            """
+        ) { row in
+            let id: UUID = try row["id"]
+            return try Debt(
+                id: id, personID: row["person_id"], grade: row["grade"], year: row["year"], subject: row["subject"], value: row["value"],
+                attempts: attempts[id] ?? [:])
         }
     }
 

@@ -114,8 +114,7 @@ extension MarkHistoryPage {
                         where id = \(lesson) and exists (select from mark where lesson_id = \(lesson) and person_id = \(id))
                         """, as: Day.self, String.self)
                 else { throw Problem.notFound }
-                day = held.0
-                subject = held.1
+                (day, subject) = held
             }
             let period = lesson == nil ? periods.period(visit.query(query.period)) ?? periods.period(on: day) : periods.period(on: day)
             let powers = try isTeacher ? Directory.groupPowers(of: visit.viewer, on: visit.today, in: tx) : nil

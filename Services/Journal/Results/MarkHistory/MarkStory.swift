@@ -41,9 +41,9 @@ struct MarkStory: Sendable, Equatable {
     static func of(
         _ person: UUID, subject: String? = nil, from: Day, to: Day, onlyGone: Bool = false, in transaction: borrowing Transaction
     ) throws -> [MarkStory] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
-            select mark.id, mark.lesson_id, class_id, group_id, day, subject, \(LessonWork.joinedTitle), mark.attempt,
+            select mark.id, mark.lesson_id, class_id, group_id, day, subject, \(LessonWork.joinedTitle) as work, mark.attempt,
                 step.value, step.previous, step.ended, step.reason, step.by_name, step.noted_at
             from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
             cross join lateral (
@@ -55,19 +55,18 @@ struct MarkStory: Sendable, Equatable {
             where mark.person_id = \(person) and number <> \(ClubLessons.number) and day between \(from) and \(to)
                 and (\(subject)::text is null or subject = \(subject)) and (mark.ended or not \(onlyGone))
             order by day desc, number desc, mark.place, mark.part, mark.attempt, mark.id, step.noted_at
-            """, as: UUID.self, UUID.self, UUID.self, UUID?.self, Day.self, String.self, String?.self, Int.self, String.self, String?.self,
-            Bool.self, String?.self, String.self, Date.self)
+            """
+        ) { row in
+            let step = try MarkStep(
+                value: row["value"], previous: row["previous"], ended: row["ended"], reason: row["reason"], by: row["by_name"],
+                at: row["noted_at"])
+            return try MarkStory(
+                id: row["id"], lessonID: row["lesson_id"], classID: row["class_id"], groupID: row["group_id"], day: row["day"],
+                subject: row["subject"], work: row["work"], attempt: row["attempt"], steps: [step])
+        }
         var stories: [MarkStory] = []
         for row in rows {
-            let step = MarkStep(value: row.8, previous: row.9, ended: row.10, reason: row.11, by: row.12, at: row.13)
-            if stories.last?.id == row.0 {
-                stories[stories.count - 1].steps.append(step)
-            } else {
-                stories.append(
-                    MarkStory(
-                        id: row.0, lessonID: row.1, classID: row.2, groupID: row.3, day: row.4, subject: row.5, work: row.6,
-                        attempt: row.7, steps: [step]))
-            }
+            if stories.last?.id == row.id { stories[stories.count - 1].steps += row.steps } else { stories.append(row) }
         }
         return stories
     }

@@ -12,24 +12,25 @@ struct ResultStory: Sendable, Equatable {
 
     /// Those of a pupil and a school year, in the order of its parts.
     static func of(_ person: UUID, subject: String, year: Int, in transaction: borrowing Transaction) throws -> [ResultStory] {
-        let rows = try transaction.rows(
+        let rows = try transaction.records(
             """
-            select id, title, value, ended, case when is_correction then reason end, changed_by_name, changed_at from (
+            select id, title, value, ended, case when is_correction then reason end as reason, changed_by_name, changed_at from (
                 select r.id, r.part, r.title, c.version, c.value, c.is_correction, c.ended, c.reason, c.changed_by_name, c.changed_at,
                     lead(c.is_correction) over (partition by c.result_id order by c.version) as next_corrects
                 from result r join result_change c on c.result_id = r.id
                 where r.person_id = \(person) and r.subject = \(subject) and r.year = \(year)) steps
             where is_correction or coalesce(next_corrects, true)
             order by part, id, version
-            """, as: UUID.self, String.self, String.self, Bool.self, String?.self, String.self, Date.self)
+            """
+        ) { row in
+            let step = try MarkStep(
+                value: row["value"], previous: nil, ended: row["ended"], reason: row["reason"], by: row["changed_by_name"],
+                at: row["changed_at"])
+            return try ResultStory(id: row["id"], title: row["title"], steps: [step])
+        }
         var stories: [ResultStory] = []
         for row in rows {
-            let step = MarkStep(value: row.2, previous: nil, ended: row.3, reason: row.4, by: row.5, at: row.6)
-            if stories.last?.id == row.0 {
-                stories[stories.count - 1].steps.append(step)
-            } else {
-                stories.append(ResultStory(id: row.0, title: row.1, steps: [step]))
-            }
+            if stories.last?.id == row.id { stories[stories.count - 1].steps += row.steps } else { stories.append(row) }
         }
         // What was taken away before anybody could read it has no story.
         return stories.filter { $0.steps.contains { !$0.ended } }

@@ -29,18 +29,16 @@ struct MissedTopics: Sendable {
     }
 
     static func of(_ child: ChildRecord, from: Day, to: Day, in tx: borrowing Transaction) throws -> MissedTopics {
-        let lessons = try tx.rows(
+        let lessons = try tx.records(
             """
             select class_id, day, number, state, reason, subject, topic, homework, late_minutes
             from attendance join lesson on lesson.id = lesson_id
             where person_id = \(child.id) and state <> 'present' and number <> \(ClubLessons.number) and day between \(from) and \(to)
-            """, as: UUID.self, Day.self, Int.self, String.self, String?.self, String.self, String?.self, String?.self, Int?.self
-        ).map { row in
-            Lesson(
-                entry: AbsenceCount.Entry(
-                    classID: row.0, day: row.1, number: row.2, state: AttendanceState(rawValue: row.3) ?? .present,
-                    reason: row.4.flatMap { AbsenceReason(rawValue: $0) }), subject: row.5, topic: row.6, homework: row.7,
-                lateMinutes: row.8)
+            """
+        ) { row in
+            try Lesson(
+                entry: AbsenceCount.Entry(row: row), subject: row["subject"], topic: row["topic"], homework: row["homework"],
+                lateMinutes: row["late_minutes"])
         }
         let groups = try OwnGroups.of([child.id], in: tx)
         var held: [UUID: [Day: Set<Int>]] = [:]

@@ -61,18 +61,18 @@ struct AssessmentRules: Sendable, Equatable {
     }
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> AssessmentRules {
-        try transaction.first(
+        try transaction.record(
             """
             select five, four, three, fewest_marks, most_missed, retakes, counts_owed, behaviour, lesson_days, results_before, results_after,
                 gives_ones
             from assessment_rule where school_id = \(school)
-            """, as: Int.self, Int.self, Int.self, Int.self, Int.self, String.self, Bool.self, String.self, Int?.self, Int?.self, Int?.self,
-            Bool.self
-        ).map {
-            AssessmentRules(
-                five: $0.0, four: $0.1, three: $0.2, fewestMarks: $0.3, mostMissed: $0.4, retakes: Retakes(rawValue: $0.5) ?? .newer,
-                countsOwed: $0.6, behaviour: Behaviour(rawValue: $0.7) ?? .pass, lessonDays: $0.8, resultsBefore: $0.9,
-                resultsAfter: $0.10, givesOnes: $0.11)
+            """
+        ) { row in
+            try AssessmentRules(
+                five: row["five"], four: row["four"], three: row["three"], fewestMarks: row["fewest_marks"], mostMissed: row["most_missed"],
+                retakes: Retakes(rawValue: row["retakes"]) ?? .newer, countsOwed: row["counts_owed"],
+                behaviour: Behaviour(rawValue: row["behaviour"]) ?? .pass, lessonDays: row["lesson_days"],
+                resultsBefore: row["results_before"], resultsAfter: row["results_after"], givesOnes: row["gives_ones"])
         } ?? AssessmentRules()
     }
 

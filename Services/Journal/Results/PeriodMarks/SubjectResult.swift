@@ -33,21 +33,20 @@ struct SubjectResult: Sendable, Equatable {
     static func of(
         _ people: [UUID], years: [Int]? = nil, subject: String? = nil, in transaction: borrowing Transaction
     ) throws -> [SubjectResult] {
-        try transaction.rows(
+        try transaction.records(
             """
             select person_id, grade, year, part, subject, value, proposal, reason, previous, set_by_name, set_at from result
             where person_id = any(\(people)) and not ended and (\(years as [Int]?) is null or year = any(\(years as [Int]?)))
                 and (\(subject)::text is null or subject = \(subject))
             order by year, subject, part
-            """, as: UUID.self, Int.self, Int.self, String.self, String.self, String.self, String?.self, String?.self, String?.self,
-            String.self, Date.self
-        ).compactMap { row in
-            ResultPart(row.3).map {
-                SubjectResult(
-                    personID: row.0, grade: row.1, year: row.2, part: $0, subject: row.4, value: row.5, proposal: row.6, reason: row.7,
-                    previous: row.8, by: row.9, at: row.10)
-            }
-        }
+            """
+        ) { row -> SubjectResult? in
+            guard let part = ResultPart(try row["part"]) else { return nil }
+            return try SubjectResult(
+                personID: row["person_id"], grade: row["grade"], year: row["year"], part: part, subject: row["subject"],
+                value: row["value"], proposal: row["proposal"], reason: row["reason"], previous: row["previous"], by: row["set_by_name"],
+                at: row["set_at"])
+        }.compactMap(\.self)
     }
 }
 
@@ -85,7 +84,7 @@ struct SetResults {
             .sorted { $0.person.uuidString < $1.person.uuidString }
         guard !changed.isEmpty else { return 0 }
         let values = changed.map { $0.entry.value ?? known[$0.person]?.value ?? "" }
-        let written = try transaction.rows(
+        let events = try transaction.records(
             """
             with written as (
                 insert into result as known (id, school_id, person_id, grade, year, part, title, subject, value, proposal, reason, ended,
@@ -107,14 +106,15 @@ struct SetResults {
                     (result_id, version, person_id, value, reason, is_correction, ended, changed_by, changed_by_name, changed_at)
                 select id, version, person_id, value, reason, \(isCorrection), ended, \(by), \(byName), \(now) from written
             )
-            select id, version, person_id, value, previous, reason, ended from written
-            """, as: UUID.self, Int64.self, UUID.self, String.self, String?.self, String?.self, Bool.self)
-        let events = written.map {
-            ResultChanged(
-                resultID: $0.0, version: $0.1, personID: $0.2, schoolID: school, grade: grade, year: year, part: part.key, title: title,
-                subject: subject, value: $0.3, previous: $0.4, day: day, by: byName, at: now, ended: $0.6)
+            select id, version, person_id, value, previous, ended from written
+            """
+        ) { row in
+            try ResultChanged(
+                resultID: row["id"], version: row["version"], personID: row["person_id"], schoolID: school, grade: grade, year: year,
+                part: part.key, title: title, subject: subject, value: row["value"], previous: row["previous"], day: day, by: byName,
+                at: now, ended: row["ended"])
         }
         if isHistory { try outbox.publish(history: events, in: transaction) } else { try outbox.publish(events, in: transaction) }
-        return written.count
+        return events.count
     }
 }

@@ -139,6 +139,6 @@ struct SubjectResults: Sendable {
                 and number <> \(ClubLessons.number) and day between \(days.starts) and \(days.ends)
             group by person_id
             """, as: UUID.self, Int.self)
-        return (held ?? 0, Dictionary(missed.map { ($0.0, $0.1) }, uniquingKeysWith: { first, _ in first }))
+        return (held ?? 0, Dictionary(missed, uniquingKeysWith: { first, _ in first }))
     }
 }

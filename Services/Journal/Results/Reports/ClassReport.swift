@@ -67,12 +67,13 @@ struct ClassReport: Sendable {
                 and day between \(days.starts) and \(days.ends)
             group by person_id
             """, as: UUID.self, Int.self, Int.self)
-        let missed = Dictionary(absences.map { ($0.0, ($0.1, $0.2)) }, uniquingKeysWith: { first, _ in first })
+        let missed = Dictionary(
+            absences.map { person, all, excused in (person, (all: all, excused: excused)) }, uniquingKeysWith: { first, _ in first })
         let rows = pupils.map { pupil in
             let own = results[pupil.id] ?? []
             return Row(
                 pupil: pupil, values: Dictionary(own.map { ($0.subject, $0.value) }, uniquingKeysWith: { first, _ in first }),
-                standing: PupilStanding(own.map(\.value)), missed: missed[pupil.id]?.0 ?? 0, excused: missed[pupil.id]?.1 ?? 0)
+                standing: PupilStanding(own.map(\.value)), missed: missed[pupil.id]?.all ?? 0, excused: missed[pupil.id]?.excused ?? 0)
         }
         self.rows = rows
         let rules = try AssessmentRules.of(school: record.schoolID, in: tx)

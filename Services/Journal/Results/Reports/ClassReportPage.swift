@@ -76,7 +76,7 @@ extension ClassReportPage {
     static func figures(_ report: ClassReport, _ visit: Visit) -> [Figure] {
         let figures = report.figures
         func share(_ value: Int?) -> String { value.map { Average.text(hundredths: $0, visit.language) + "\u{a0}%" } ?? "—" }
-        let missed = (report.rows.reduce(0) { $0 + $1.missed }, report.rows.reduce(0) { $0 + $1.excused })
+        let (missed, excused) = (report.rows.reduce(0) { $0 + $1.missed }, report.rows.reduce(0) { $0 + $1.excused })
         return [
             Figure(title: visit.tr("Pupils at the beginning"), value: "\(report.atStart)"),
             Figure(title: visit.tr("Arrived"), value: "\(report.arrived)"),
@@ -86,8 +86,8 @@ extension ClassReportPage {
             Figure(title: visit.tr("Quality"), value: share(figures.quality)),
             Figure(
                 title: visit.tr("Degree of learning"), value: figures.degree.map { Average.text(hundredths: $0, visit.language) } ?? "—"),
-            Figure(title: visit.tr("Lessons missed"), value: "\(missed.0)"),
-            Figure(title: visit.tr("of them with a good reason"), value: "\(missed.1)"),
+            Figure(title: visit.tr("Lessons missed"), value: "\(missed)"),
+            Figure(title: visit.tr("of them with a good reason"), value: "\(excused)"),
         ]
     }
 

@@ -44,8 +44,7 @@ struct TeacherReport: Sendable {
             }
         }
         guard let shown else { throw Problem.notFound }
-        periods = shown.0
-        period = shown.1
+        (periods, period) = shown
         self.rows = rows
         hasOnes = givesOnes || rows.contains { $0.figures["1"] > 0 }
     }
@@ -66,7 +65,7 @@ struct TeacherReport: Sendable {
                 select subject, count(distinct (day, number)) from lesson where class_id = \(schoolClass.id) and day between \(period.starts) and \(until)
                 group by subject
                 """, as: String.self, Int.self
-            ).map { ($0.0, $0.1) }, uniquingKeysWith: { first, _ in first })
+            ), uniquingKeysWith: { first, _ in first })
         let days = until < period.starts ? [] : Array(period.starts...until)
         return subjects.map { subject in
             Row(

@@ -10,10 +10,9 @@ struct AbsentTeacher: Sendable, Equatable {
     let until: Day
 
     private static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AbsentTeacher] {
-        try transaction.rows(
-            "select id, person_id, from_on, until_on from absent_teacher where \(condition) order by from_on, id", as: UUID.self, UUID.self,
-            Day.self, Day.self
-        ).map { AbsentTeacher(id: $0.0, person: $0.1, from: $0.2, until: $0.3) }
+        try transaction.records(
+            "select id, person_id, from_on, until_on from absent_teacher where \(condition) order by from_on, id"
+        ) { try AbsentTeacher(id: $0["id"], person: $0["person_id"], from: $0["from_on"], until: $0["until_on"]) }
     }
 
     static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> AbsentTeacher? {

@@ -34,15 +34,17 @@ struct ChangeLessons {
     private func leave(
         _ lesson: UUID, _ change: LessonChange, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
-        let written = try transaction.first(
-            "select class_id, group_id, day, number, subject, topic from lesson where id = \(lesson)", as: UUID.self, UUID?.self, Day.self,
-            Int.self, String.self, String?.self)
-        guard let (classID, groupID, day, number, subject, topic) = written else { return }
+        let written = try transaction.record(
+            "select class_id, group_id, day, number, subject, topic from lesson where id = \(lesson)"
+        ) { row in
+            let key = try LessonKey(
+                classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"], ownID: lesson)
+            return try LessonFacts(key: key, id: lesson, subject: row["subject"], topic: row["topic"])
+        }
+        guard let facts = written else { return }
         let hasMarks = try transaction.first("select exists (select from mark where lesson_id = \(lesson) and not ended)", as: Bool.self)
         if hasMarks == true { throw Refused.hasMarks(lesson: change.lesson) }
         if change.isCancelled { try transaction.execute("delete from owed_mark where lesson_id = \(lesson)") }
-        let key = LessonKey(classID: classID, day: day, number: number, groupID: groupID, ownID: lesson)
-        let facts = LessonFacts(key: key, id: lesson, subject: subject, topic: topic)
         let there = try NotedAttendance.rows(
             """
             update attendance set state = 'present', late_minutes = null, noted_at = \(now), version = version + 1
@@ -55,17 +57,17 @@ struct ChangeLessons {
     private func settle(_ change: LessonChange, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let (id, held) = (change.heldID, change.held)
         try transaction.execute("update homework_task set day = \(held.day), number = \(held.number) where lesson_id = \(id)")
-        let moved = try transaction.rows(
+        let moved = try transaction.records(
             """
             update lesson set day = \(held.day), number = \(held.number), version = version + 1
             where id = \(id) and (day, number) <> (\(held.day), \(held.number))
             returning version, class_id, subject, topic, homework, group_id
-            """, as: Int64.self, UUID.self, String.self, String?.self, String?.self, UUID?.self)
-        try outbox.publish(
-            moved.map { version, classID, subject, topic, homework, groupID in
-                LessonRecorded(
-                    lessonID: id, version: version, classID: classID, day: held.day, number: held.number, subject: subject, topic: topic,
-                    homework: homework, groupID: groupID)
-            }, in: transaction)
+            """
+        ) { row in
+            try LessonRecorded(
+                lessonID: id, version: row["version"], classID: row["class_id"], day: held.day, number: held.number,
+                subject: row["subject"], topic: row["topic"], homework: row["homework"], groupID: row["group_id"])
+        }
+        try outbox.publish(moved, in: transaction)
     }
 }

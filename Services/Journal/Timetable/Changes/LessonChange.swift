@@ -68,7 +68,20 @@ struct LessonChange: Sendable, Equatable {
     }
 }
 
-extension LessonChange {
+extension LessonChange: Record {
+    init(row: DatabaseRow) throws {
+        let (homeDay, homeNumber) = try (row["home_on", as: Day?.self], row["home_number", as: Int?.self])
+        let was = try row["was_subject", as: String?.self].map {
+            try Content(subject: $0, teachers: row["was_teacher_ids"], rooms: row["was_rooms"])
+        }
+        try self.init(
+            lesson: row["lesson_id"], group: row["group_id"],
+            home: homeDay.flatMap { day in homeNumber.map { Place(day: day, number: $0) } },
+            held: Place(day: row["held_on"], number: row["held_number"]), isCancelled: row["is_cancelled"], was: was,
+            now: Content(subject: row["subject"], teachers: row["teacher_ids"], rooms: row["rooms"]), joined: row["joined_with"],
+            remark: row["remark"])
+    }
+
     private static let columns: SQL = """
         select lesson_id, group_id, home_on, home_number, held_on, held_number, is_cancelled, was_subject, was_teacher_ids, was_rooms, subject,
             teacher_ids, rooms, joined_with, remark
@@ -76,17 +89,8 @@ extension LessonChange {
         """
 
     private static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [LessonChange] {
-        try transaction.rows(
-            "\(columns) where \(condition) order by held_on, held_number, lesson_id", as: UUID.self, UUID.self, Day?.self, Int?.self,
-            Day.self,
-            Int.self, Bool.self, String?.self, [UUID].self, [String].self, String.self, [UUID].self, [String].self, UUID?.self, String?.self
-        ).map { row in
-            LessonChange(
-                lesson: row.0, group: row.1, home: row.2.flatMap { day in row.3.map { Place(day: day, number: $0) } },
-                held: Place(day: row.4, number: row.5), isCancelled: row.6,
-                was: row.7.map { Content(subject: $0, teachers: row.8, rooms: row.9) },
-                now: Content(subject: row.10, teachers: row.11, rooms: row.12), joined: row.13, remark: row.14)
-        }
+        try transaction.records(
+            "\(columns) where \(condition) order by held_on, held_number, lesson_id", as: LessonChange.self)
     }
 
     /// - Parameter only: one class with everybody who learns in its groups; nil for all of the school.

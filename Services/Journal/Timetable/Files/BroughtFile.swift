@@ -13,10 +13,9 @@ struct BroughtFile: Sendable {
     private static let patience = 14
 
     static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> BroughtFile? {
-        try transaction.first(
-            "select name, lessons, from_on from timetable_file where id = \(id) and school_id = \(school)", as: String.self,
-            JSON<FileTimetable>.self, Day.self
-        ).map { BroughtFile(id: id, name: $0.0, timetable: $0.1.value, from: $0.2) }
+        try transaction.record(
+            "select name, lessons, from_on from timetable_file where id = \(id) and school_id = \(school)"
+        ) { try BroughtFile(id: id, name: $0["name"], timetable: $0["lessons", as: JSON<FileTimetable>.self].value, from: $0["from_on"]) }
     }
 
     func save(school: UUID, by person: UUID, at now: Date, in transaction: borrowing Transaction) throws {

@@ -32,7 +32,7 @@ struct NameBook: Sendable {
         (self.classes, self.staff) = (classes, staff)
         let all = rows.compactMap { kind, name, meaning in Kind(rawValue: kind).map { (Name(kind: $0, text: name), meaning) } }
         // A class that has ended since, or a teacher who has left, is asked for anew.
-        said = Dictionary(all.filter { Self.can($0.0, mean: $0.1, classes, staff) }, uniquingKeysWith: { $1 })
+        said = Dictionary(all.filter { name, meaning in Self.can(name, mean: meaning, classes, staff) }, uniquingKeysWith: { $1 })
         subjects = Set(try transaction.rows("select distinct subject from timetable_line where school_id = \(school)", as: String.self))
         var people: [String: Set<UUID>] = [:]
         for person in staff {
@@ -58,9 +58,7 @@ struct NameBook: Sendable {
     }
 
     /// `Иванова А. П.` and `иванова ап` are the same.
-    private static func plain(_ text: String) -> String {
-        String(text.lowercased().map { $0 == "ё" ? "е" : $0 }.filter { $0.isLetter || $0.isNumber })
-    }
+    private static func plain(_ text: String) -> String { text.foldedWords.joined() }
 
     enum Found<Value: Sendable & Equatable>: Sendable, Equatable {
         case one(Value)

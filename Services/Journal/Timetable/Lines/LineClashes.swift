@@ -22,12 +22,13 @@ struct LineClashes: Sendable {
     init(_ timetable: SchoolTimetable, from day: Day, in transaction: borrowing Transaction) throws {
         self.timetable = timetable
         lines = try TimetableLine.of(school: timetable.school, in: transaction).filter { $0.until.map { day <= $0 } ?? true }
-        let learners = try transaction.rows(
+        let learners = try transaction.records(
             """
             select group_id, person_id from study_group_member m join study_group g on g.id = m.group_id
             where g.school_id = \(timetable.school) and g.kind = \(GroupKind.subgroup.rawValue) and (until_on is null or until_on >= \(day))
-            """, as: UUID.self, UUID.self)
-        members = Dictionary(grouping: learners, by: \.0).mapValues { Set($0.map(\.1)) }
+            """
+        ) { try (group: $0["group_id", as: UUID.self], person: $0["person_id", as: UUID.self]) }
+        members = Dictionary(grouping: learners, by: \.group).mapValues { Set($0.map(\.person)) }
     }
 
     /// The days on which the school has lessons; of a school without any those of most schools.

@@ -35,15 +35,16 @@ struct TimetableLine: Sendable, Hashable {
     }
 
     private static func rows(_ condition: SQL, in transaction: borrowing Transaction) throws -> [TimetableLine] {
-        try transaction.rows(
+        try transaction.records(
             """
             select id, group_id, weekday, number, subject, rooms, teacher_ids, weeks, from_on, until_on from timetable_line l
             where \(condition) order by weekday, number, subject, id
-            """, as: UUID.self, UUID.self, Int.self, Int.self, String.self, [String].self, [UUID].self, String.self, Day?.self, Day?.self
-        ).map {
-            TimetableLine(
-                id: $0.0, group: $0.1, weekday: $0.2, number: $0.3, subject: $0.4, rooms: $0.5, teachers: $0.6,
-                weeks: WeekMask($0.7) ?? .everyWeek, from: $0.8, until: $0.9)
+            """
+        ) { row in
+            try TimetableLine(
+                id: row["id"], group: row["group_id"], weekday: row["weekday"], number: row["number"], subject: row["subject"],
+                rooms: row["rooms"], teachers: row["teacher_ids"], weeks: WeekMask(row["weeks", as: String.self]) ?? .everyWeek,
+                from: row["from_on"], until: row["until_on"])
         }
     }
 

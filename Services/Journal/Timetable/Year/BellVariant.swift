@@ -17,15 +17,19 @@ struct BellVariant: Sendable, Equatable {
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> [UUID: BellVariant] {
         var found = Dictionary(
             try transaction.rows("select id, name from bell_variant where school_id = \(school)", as: UUID.self, String.self)
-                .map { ($0.0, BellVariant(id: $0.0, name: $0.1, bells: [:])) }, uniquingKeysWith: { $1 })
-        for (variant, shift, number, starts, ends) in try transaction.rows(
+                .map { id, name in (id, BellVariant(id: id, name: name, bells: [:])) }, uniquingKeysWith: { $1 })
+        let bells = try transaction.records(
             """
             select variant_id, shift, number, starts_at, ends_at from variant_bell
             where variant_id in (select id from bell_variant where school_id = \(school))
-            """, as: UUID.self, Int.self, Int.self, TimeOfDay.self, TimeOfDay.self)
-        {
-            found[variant]?.bells[shift, default: [:]][number] = Bell(starts: starts, ends: ends)
+            """
+        ) { row in
+            try (
+                variant: row["variant_id", as: UUID.self], shift: row["shift", as: Int.self], number: row["number", as: Int.self],
+                bell: Bell(row: row)
+            )
         }
+        for (variant, shift, number, bell) in bells { found[variant]?.bells[shift, default: [:]][number] = bell }
         return found
     }
 

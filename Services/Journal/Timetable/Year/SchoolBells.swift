@@ -38,14 +38,13 @@ struct SchoolBells: Sendable, Equatable {
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolBells {
         var plans: [Plan: [Int: Bell]] = [:]
-        for (shift, weekday, number, starts, ends) in try transaction.rows(
+        let bells = try transaction.records(
             """
-            select 1, 0, number, starts_at, ends_at from bell where school_id = \(school)
+            select 1 as shift, 0 as weekday, number, starts_at, ends_at from bell where school_id = \(school)
             union all select shift, weekday, number, starts_at, ends_at from special_bell where school_id = \(school)
-            """, as: Int.self, Int.self, Int.self, TimeOfDay.self, TimeOfDay.self)
-        {
-            plans[Plan(shift: shift, weekday: weekday), default: [:]][number] = Bell(starts: starts, ends: ends)
-        }
+            """
+        ) { try (plan: Plan(shift: $0["shift"], weekday: $0["weekday"]), number: $0["number", as: Int.self], bell: Bell(row: $0)) }
+        for (plan, number, bell) in bells { plans[plan, default: [:]][number] = bell }
         let shifts = try transaction.rows("select class_id, shift from class_shift where school_id = \(school)", as: UUID.self, Int.self)
         let days = try transaction.rows("select day, variant_id from short_day where school_id = \(school)", as: Day.self, UUID.self)
         return SchoolBells(
@@ -72,4 +71,8 @@ struct SchoolBells: Sendable, Equatable {
                     """)
         }
     }
+}
+
+extension SchoolTimetable.Bell: Record {
+    init(row: DatabaseRow) throws { try self.init(starts: row["starts_at"], ends: row["ends_at"]) }
 }

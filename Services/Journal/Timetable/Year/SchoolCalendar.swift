@@ -121,17 +121,18 @@ struct SchoolCalendar: Sendable, Equatable {
     }
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
-        let terms = try transaction.rows(
-            "select name, starts_on, ends_on, grades, current_date from term where school_id = \(school) order by starts_on, grades",
-            as: String.self, Day.self, Day.self, [Int].self, Day.self)
+        let terms = try transaction.records(
+            "select name, starts_on, ends_on, grades, current_date as today from term where school_id = \(school) order by starts_on, grades"
+        ) { try Term(name: $0["name"], starts: $0["starts_on"], ends: $0["ends_on"], grades: $0["grades"]).cut(today: $0["today"]) }
         let unusual = try transaction.rows(
             "select day, works_as, name from unusual_day where school_id = \(school)",
             as: Day.self, Int?.self, String.self)
         let weekCounts = try transaction.rows("select monday, number from week_count where school_id = \(school)", as: Day.self, Int.self)
         return SchoolCalendar(
-            terms: terms.map { Term(name: $0.0, starts: $0.1, ends: $0.2, grades: $0.3).cut(today: $0.4) },
+            terms: terms,
             unusual: Dictionary(
-                unusual.map { ($0.0, UnusualDay(worksAs: $0.1, name: $0.2)) }, uniquingKeysWith: { first, _ in first }),
+                unusual.map { day, worksAs, name in (day, UnusualDay(worksAs: worksAs, name: name)) },
+                uniquingKeysWith: { first, _ in first }),
             weekCounts: Dictionary(weekCounts, uniquingKeysWith: { $1 }))
     }
 }

@@ -19,15 +19,14 @@ struct TellSchoolHours {
         let holidays = calendar.holidays(inYearWith: today).map {
             SchoolHolidays(first: $0.first, last: $0.last, name: $0.name)
         }
-        let known = try transaction.first(
-            "select version, bells, holidays from school_hours where school_id = \(school)", as: Int64.self, JSON<[BellTime]>.self,
-            JSON<[SchoolHolidays]>.self)
+        let known = try transaction.record(
+            "select school_id, version, bells, holidays from school_hours where school_id = \(school)", Self.event)
         if let known {
-            guard known.1.value != bells || known.2.value != holidays else { return }
+            guard known.bells != bells || known.holidays != holidays else { return }
         } else if bells.isEmpty, holidays.isEmpty {
             return
         }
-        let told = SchoolHoursChanged(schoolID: school, version: (known?.0 ?? 0) + 1, bells: bells, holidays: holidays)
+        let told = SchoolHoursChanged(schoolID: school, version: (known?.version ?? 0) + 1, bells: bells, holidays: holidays)
         try transaction.execute(
             """
             insert into school_hours (school_id, version, bells, holidays)
@@ -39,11 +38,16 @@ struct TellSchoolHours {
 
     /// What was told last, school by school.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolHoursChanged] {
-        try transaction.rows(
+        try transaction.records(
             """
             select school_id, version, bells, holidays from school_hours
             where \(after)::uuid is null or school_id > \(after)::uuid order by school_id limit \(limit)
-            """, as: UUID.self, Int64.self, JSON<[BellTime]>.self, JSON<[SchoolHolidays]>.self
-        ).map { SchoolHoursChanged(schoolID: $0.0, version: $0.1, bells: $0.2.value, holidays: $0.3.value) }
+            """, event)
+    }
+
+    private static func event(_ row: DatabaseRow) throws -> SchoolHoursChanged {
+        try SchoolHoursChanged(
+            schoolID: row["school_id"], version: row["version"], bells: row["bells", as: JSON<[BellTime]>.self].value,
+            holidays: row["holidays", as: JSON<[SchoolHolidays]>.self].value)
     }
 }

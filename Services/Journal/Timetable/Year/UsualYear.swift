@@ -4,10 +4,11 @@ import Kernel
 enum UsualYear {
     /// - Parameter begin: the first day of the year.
     static func terms(from begin: Day) -> [SchoolCalendar.Term] {
-        let quarters: [(first: (Int, Int), last: (Int, Int))] = [
+        typealias MonthDay = (month: Int, day: Int)
+        let quarters: [(first: MonthDay, last: MonthDay)] = [
             ((9, 1), (10, 25)), ((11, 3), (12, 30)), ((1, 12), (3, 22)), ((3, 31), (5, 26)),
         ]
-        func day(_ date: (Int, Int)) -> Day? { Day(year: begin.year + (date.0 < 7 ? 1 : 0), month: date.0, day: date.1) }
+        func day(_ date: MonthDay) -> Day? { Day(year: begin.year + (date.month < 7 ? 1 : 0), month: date.month, day: date.day) }
         return quarters.enumerated().compactMap { index, quarter in
             guard let starts = day(quarter.first), let ends = day(quarter.last) else { return nil }
             return SchoolCalendar.Term(name: "\(index + 1) четверть", starts: starts, ends: ends)
