@@ -21,7 +21,7 @@ struct JournalRoutes {
         let lesson = GradebookForm.inputs.and(LessonLock.correction)
         var book = RouteBook(service: "/journal")
         book.get("/journal/diary", .seeDiary, about: .oneself, inputs: OwnChild.query) {
-            try await OwnChild.answer($0, .seeDiary, page: "diary", database)
+            try await OwnChild.answer($0, .seeDiary, database) { Routes.address("/journal/children/{child}/diary", $0, query: $1) }
         }
         book.page("/journal/children/{child}/diary", .seeDiary, about: .child(parameter: "child"), inputs: DiaryPage.week) {
             try await DiaryPage(for: $0, database)

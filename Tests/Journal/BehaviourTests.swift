@@ -24,8 +24,8 @@ import Web
             func form(_ value: String) -> [String: String] {
                 ["subject": Behaviour.subject, "year": "2026", "part": "1", "was-\(field)": "", field: value]
             }
-            #expect(try await classTeacher.get(results).body.contains("\(LessonsPage.encoded(Behaviour.subject))&amp;year=2026&amp;part=1"))
-            #expect(try await classTeacher.get(results + "?subject=" + LessonsPage.encoded(Behaviour.subject)).status == .ok)
+            #expect(try await classTeacher.get(results).body.contains("\(Behaviour.subject.percentEncoded)&amp;year=2026&amp;part=1"))
+            #expect(try await classTeacher.get(results + "?subject=" + Behaviour.subject.percentEncoded).status == .ok)
             #expect(try await classTeacher.post(results, form("5")).body.contains("зач, незач"))
             #expect(try await school.reader(school.biologist, client).post(results, form("незач")).status == .notFound)
             #expect(try await classTeacher.post(results, form("зачёт")).status == .seeOther)

@@ -87,7 +87,7 @@ import Web
             let page = try await teacher.get(school.remarks + "?lesson=" + lesson)
             #expect(page.status == .ok && page.body.contains("/gradebook?subject=") && page.body.contains("day=2026-11-20"))
             let written = try await teacher.post(school.remarks, ["text": "Забыла форму", "for": "parents", "lesson": lesson])
-            #expect(written.location?.contains("lesson=2026%2D11%2D20%2F3") == true)
+            #expect(written.location?.contains("lesson=2026-11-20%2F3") == true)
             #expect(try await teacher.get(written.location ?? "").body.contains("Записано."))
             let id = try await school.database.rows("select id from remark where subject = 'Биология'", as: UUID.self)[0]
             let own = school.remarks + "/" + id.text

@@ -49,7 +49,7 @@ import Web
             let whole = try await director.get("/journal/classes/\(school.schoolClass.text)/control-works")
             #expect(whole.body.contains("Глаголы") && whole.body.contains("1 группа"))
             // In the lesson it is what the marks are for; the other group's has nothing of it.
-            let lesson = "/gradebook?subject=\(LessonsPage.encoded(DividedClass.english))&day=2026-11-24"
+            let lesson = "/gradebook?subject=\(DividedClass.english.percentEncoded)&day=2026-11-24"
             #expect(try await teacher.get("/journal/groups/\(first.text)\(lesson)").body.contains("value=\"Тест «Глаголы»\""))
             #expect(try await !director.get("/journal/groups/\(second.text)\(lesson)").body.contains("Глаголы"))
 

@@ -88,7 +88,7 @@ import Web
             #expect(try await petrova.post(lesson(second, "2026-11-10"), ["weight": "1", cell: "5"]).status == .seeOther)
             try await place([school.masha: first], from: day)
             #expect(try await ivanova.post(lesson(first, "2026-11-17"), ["weight": "1", cell: "4"]).status == .seeOther)
-            let subject = "?subject=\(LessonsPage.encoded(DividedClass.english))"
+            let subject = "?subject=\(DividedClass.english.percentEncoded)"
             let own = try await ivanova.get("/journal/groups/\(first.text)/results\(subject)")
             #expect(own.status == .ok && own.body.contains("Белова") && own.body.contains("4,50"))
             #expect(try await !petrova.get("/journal/groups/\(second.text)/results\(subject)").body.contains("Белова"))

@@ -121,7 +121,7 @@ import Web
             #expect(try await school.database.rows("select version from mark", as: Int64.self) == [Int64(1)], "once")
             #expect(try await mother.get(school.diary).body.contains("Контрольная работа: Листья"))
             let works = try await teacher.get(
-                "/journal/classes/\(school.schoolClass.text)/control-works?subject=\(LessonsPage.encoded("Биология"))")
+                "/journal/classes/\(school.schoolClass.text)/control-works?subject=\("Биология".percentEncoded)")
             #expect(works.body.contains("Контрольная работа: Листья"))
             Self.isWhole(try await teacher.get(results))
             // What stood in the lesson stays: another mark of it is corrected by the same form.

@@ -11,7 +11,7 @@ enum PortfolioRoutes {
         let child = RouteSubject.child(parameter: "child")
         let (most, inputs, done) = (AttachedFile.mostOfForm, AchievementForms.inputs, PortfolioDone.input)
         book.get("/journal/portfolio", .seePortfolio, about: .oneself, inputs: OwnChild.query) {
-            try await OwnChild.answer($0, .seePortfolio, page: "portfolio", database)
+            try await OwnChild.answer($0, .seePortfolio, database) { Routes.address("/journal/children/{child}/portfolio", $0, query: $1) }
         }
         book.page("/journal/children/{child}/portfolio", .seePortfolio, about: child, inputs: done.and(PortfolioPage.openSection)) {
             try await PortfolioPage(for: $0, database)

@@ -55,6 +55,6 @@ struct EarlierMarksForm {
                     noted_by = excluded.noted_by, noted_by_name = excluded.noted_by_name, noted_at = excluded.noted_at
                 """)
         }
-        return .seeOther("/journal/children/\(child.text)/earlier-marks?saved=1")
+        return .seeOther(Routes.address("/journal/children/{child}/earlier-marks", child, query: ["saved": 1]))
     }
 }

@@ -36,14 +36,14 @@ extension EarlierMarksPage {
         title = visit.tr("Marks from another school")
         name = child.name?.listed ?? child.pupilCode
         accent = child.accent.rawValue
-        back = "/journal/children/\(child.id.text)/remarks"
-        let address = "/journal/children/\(child.id.text)/earlier-marks"
-        self.address = address
+        back = Routes.address("/journal/children/{child}/remarks", child.id)
+        address = Routes.address("/journal/children/{child}/earlier-marks", child.id)
         rows = read.marks.map { one in
             Row(
                 subject: one.subject, marks: one.text, detail: visit.tr("%@, until %@", one.school, visit.format.date(one.day)),
                 correction: read.subjects.contains(one.subject)
-                    ? "\(address)?subject=\(LessonsPage.encoded(one.subject))&day=\(one.day)" : nil)
+                    ? Routes.address("/journal/children/{child}/earlier-marks", child.id, query: ["subject": one.subject, "day": one.day])
+                    : nil)
         }
         isEmpty = rows.isEmpty
         let inputs = EarlierMarksForm.inputs

@@ -37,7 +37,7 @@ struct LessonStanding: Sendable {
     private let lock: LessonLock
     private let group: UUID?
     private let isSubstitute: Bool
-    private let address: String
+    private let tasks: String
     private let taskCount: Int
     private let givesOnes: Bool
 
@@ -57,7 +57,7 @@ struct LessonStanding: Sendable {
             by: \.personID)
         planned = try ControlWork.planned(for: key, subject, in: tx)
         lock = try LessonLock(visit, learners.home, calendar, key.day, in: tx)
-        address = learners.address(key.day, key.number)
+        tasks = learners.homeworkAddress(key.day, key.number)
         taskCount = try ExtraHomework.of(key, in: tx).count
         givesOnes = try AssessmentRules.of(school: learners.school, in: tx).givesOnes
     }
@@ -71,12 +71,13 @@ struct LessonStanding: Sendable {
     var offered: [String: String] { planned.map { ["work": $0, "weight": "\(ControlWork.weight)"] } ?? [:] }
 
     func shown(_ typed: Form?, _ wrong: FieldErrors, _ visit: Visit) -> Shown {
-        let query = "?subject=\(LessonsPage.encoded(subject))"
-        let home = group.map { "groups/\($0.text)" } ?? "classes/\(key.classID.text)"
-        let (works, results) = ("/journal/\(home)/control-works\(query)", SubjectResultsPage.home(key.classID, group: group) + query)
+        let query: TeacherAddress.Query = ["subject": subject]
+        let works = TeacherAddress.controlWorks(key.classID, group: group, query: query)
+        let results = TeacherAddress.results(key.classID, group: group, query: query)
         return Shown(
             planned: planned, controlWorks: isSubstitute ? nil : works, results: isSubstitute ? nil : results,
-            register: "/journal/\(home)/register\(query)", tasks: "\(address)/homework", taskCount: taskCount == 0 ? nil : taskCount,
+            register: TeacherAddress.register(key.classID, group: group, query: query), tasks: tasks,
+            taskCount: taskCount == 0 ? nil : taskCount,
             lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, wrong, visit), givesOnes: givesOnes)
     }
 }

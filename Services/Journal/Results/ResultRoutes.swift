@@ -8,7 +8,7 @@ enum ResultRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let (child, period) = (RouteSubject.child(parameter: "child"), PeriodSwitch.input)
         book.get("/journal/results", .seeMarks, about: .oneself, inputs: OwnChild.query) {
-            try await OwnChild.answer($0, .seeMarks, page: "results", database)
+            try await OwnChild.answer($0, .seeMarks, database) { Routes.address("/journal/children/{child}/results", $0, query: $1) }
         }
         book.page("/journal/children/{child}/results", .seeMarks, about: child, inputs: period) {
             try await ReportCardPage(for: $0, database)

@@ -91,7 +91,7 @@ enum TimetableRoutes {
         book.get("/journal/substitutions", .manageTimetable, about: .anySchool) { visit in
             let schools = try await database.read { try Directory.schools(of: visit.viewer, .manageTimetable, in: $0) }
             guard let first = schools.first else { throw Problem.notFound }
-            return .seeOther("/journal/schools/\(first.id.text)/substitutions")
+            return .seeOther(Routes.address("/journal/schools/{school}/substitutions", first.id))
         }
         let dayAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await SubstitutionsPage(for: visit, database, wrong: wrong) }
         book.page("/journal/schools/{school}/substitutions", .manageTimetable, about: school, inputs: SubstitutionsPage.query) {

@@ -142,7 +142,7 @@ struct AbsenceForms {
     }
 
     private static func back(_ child: UUID, _ done: Done) -> Answer {
-        .seeOther("/journal/children/\(child.text)/absence?done=\(done.rawValue)")
+        .seeOther(Routes.address("/journal/children/{child}/absence", child, query: ["done": done.rawValue]))
     }
 }
 

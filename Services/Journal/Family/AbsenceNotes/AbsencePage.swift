@@ -79,33 +79,23 @@ extension AbsencePage {
                 maySend: try Directory.decide(viewer, .sendAbsenceNotes, about: .child(child), on: visit.today, in: tx) == .allowed,
                 siblings: try Directory.children(of: viewer, .seeAbsenceNotes, at: visit.now, in: tx))
         }
-        let address = "/journal/children/\(child.text)/absence"
         title = visit.tr("Absence note")
         name = read.child.name?.given ?? read.child.pupilCode
         className = read.child.className?.description ?? ""
         accent = read.child.accent.rawValue
-        siblings =
-            read.siblings.count < 2
-            ? nil
-            : LinkRow(
-                visit.tr("Children"),
-                read.siblings.map {
-                    .init(
-                        $0.name?.given ?? $0.pupilCode, "/journal/children/\($0.id.text)/absence", isCurrent: $0.id == child,
-                        note: $0.className?.description, accent: $0.accent)
-                })
+        siblings = ChildSwitch.row(read.siblings, current: child, visit) { Routes.address("/journal/children/{child}/absence", $0) }
         let outcome = visit.query(Self.query.done)
         done = outcome.flatMap { $0 == .begun ? nil : visit.tr($0.words) }
         alarm = outcome == .begun ? visit.tr(AbsenceForms.Done.begun.words) : nil
         if read.maySend, !read.child.hasLeft, let schoolClass = read.child.classID {
             let corrected = read.notes.first { $0.id == asked && read.stage($0, visit) != .over }
             form = AbsenceFields(
-                address: address, schoolClass, read.timetable, corrected: corrected,
+                of: child, schoolClass, read.timetable, corrected: corrected,
                 isRunning: corrected.map { read.stage($0, visit) == .running } ?? false, noteForm)
         } else {
             form = nil
         }
-        notes = read.notes.map { read.row($0, address, visit) }
+        notes = read.notes.map { read.row($0, visit) }
         hasNotes = !notes.isEmpty
     }
 
@@ -123,9 +113,8 @@ extension AbsencePage {
 
         func stage(_ note: AbsenceNote, _ visit: Visit) -> AbsenceForms.Stage { .of(note, timetable, visit) }
 
-        func row(_ note: AbsenceNote, _ address: String, _ visit: Visit) -> Row {
+        func row(_ note: AbsenceNote, _ visit: Visit) -> Row {
             let stage = stage(note, visit)
-            let own = "\(address)/\(note.id.text)"
             let when = visit.format.moment(note.confirmedAt ?? note.writtenAt, now: visit.now)
             let who = people[note.confirmedBy ?? note.writtenBy]?.name.initials
             let state: Tag =
@@ -137,14 +126,18 @@ extension AbsencePage {
             return Row(
                 when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
                 detail: [who, when].compactMap(\.self).joined(separator: ", "),
-                correction: maySend && stage != .over ? "\(address)?correct=\(note.id.text)" : nil,
+                correction: maySend && stage != .over
+                    ? Routes.address("/journal/children/{child}/absence", child.id, query: ["correct": note.id]) : nil,
                 withdrawal: maySend && stage == .ahead
                     ? Confirmation(
                         id: "withdraw-\(note.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take the note back?"),
-                        sentence: visit.tr("The school then expects the child as always."), action: "\(own)/withdrawal",
+                        sentence: visit.tr("The school then expects the child as always."),
+                        action: Routes.address("/journal/children/{child}/absence/{note}/withdrawal", child.id, note.id),
                         decision: visit.tr("Take back"))
                     : nil,
-                files: (files[note.id] ?? []).map { $0.link(below: own, for: visit) }, hasFiles: files[note.id] != nil,
+                files: (files[note.id] ?? []).map {
+                    $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", child.id, note.id), for: visit)
+                }, hasFiles: files[note.id] != nil,
                 attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil)
         }
 
@@ -185,11 +178,13 @@ struct AbsenceFields: Encodable, Sendable, Equatable {
 
 extension AbsenceFields {
     init(
-        address: String, _ schoolClass: UUID, _ timetable: SchoolTimetable, corrected note: AbsenceNote?, isRunning: Bool,
+        of child: UUID, _ schoolClass: UUID, _ timetable: SchoolTimetable, corrected note: AbsenceNote?, isRunning: Bool,
         _ form: FormRenderer
     ) {
         let (inputs, visit) = (AbsenceForms.inputs, form.visit)
-        self.address = note.map { "\(address)/\($0.id.text)" } ?? address
+        address =
+            note.map { Routes.address("/journal/children/{child}/absence/{note}", child, $0.id) }
+            ?? Routes.address("/journal/children/{child}/absence", child)
         self.note = note?.id.text
         self.isRunning = isRunning
         heading = isRunning ? visit.tr("Until when?") : note == nil ? visit.tr("Will not come") : visit.tr("Correct the note")

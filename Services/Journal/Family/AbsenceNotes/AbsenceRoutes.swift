@@ -10,7 +10,7 @@ enum AbsenceRoutes {
         let forms = AbsenceForms(database: database, outbox: outbox)
         let child = RouteSubject.child(parameter: "child")
         book.get("/journal/absence", .seeAbsenceNotes, about: .oneself, inputs: OwnChild.query) {
-            try await OwnChild.answer($0, .seeAbsenceNotes, page: "absence", database)
+            try await OwnChild.answer($0, .seeAbsenceNotes, database) { Routes.address("/journal/children/{child}/absence", $0, query: $1) }
         }
         book.page("/journal/children/{child}/absence", .seeAbsenceNotes, about: child, inputs: AbsencePage.query) {
             try await AbsencePage(for: $0, database)

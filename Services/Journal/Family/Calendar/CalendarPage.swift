@@ -40,11 +40,10 @@ extension CalendarPage {
             (try Directory.child(child, in: tx), try CalendarLink.of(child, for: person, in: tx))
         }
         guard let record else { throw Problem.notFound }
-        let address = "/journal/children/\(child.text)/calendar"
         title = visit.tr("Lessons in your calendar")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
-        self.address = address
+        address = Routes.address("/journal/children/{child}/calendar", child)
         self.made = made.map { Made(address: $0, opening: $0.replacing("https://", with: "webcal://")) }
         self.links = links.map { link in
             Link(
@@ -52,7 +51,8 @@ extension CalendarPage {
                 read: link.readAt.map { visit.tr("last read %@", visit.format.moment($0, now: visit.now)) } ?? visit.tr("not read yet"),
                 ending: Confirmation(
                     id: "end-\(link.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take the address back?"),
-                    sentence: visit.tr("Calendars that read it show no lessons any more."), action: "\(address)/\(link.id.text)/end",
+                    sentence: visit.tr("Calendars that read it show no lessons any more."),
+                    action: Routes.address("/journal/children/{child}/calendar/{link}/end", child, link.id),
                     decision: visit.tr("Take back")))
         }
         hasLinks = !links.isEmpty

@@ -17,14 +17,14 @@ enum CalendarRoutes {
             let secret = try await database.transaction { tx in
                 try CalendarLink.make(id, for: visit.viewer, at: visit.now, in: tx)
             }
-            let address = secret.map { "\(publicAddress)/journal/calendars/\($0)" }
+            let address = secret.map { publicAddress + Routes.address("/journal/calendars/{secret}", $0) }
             return .page(
                 try await CalendarPage(for: visit, database, made: address, isFull: secret == nil), secret == nil ? .conflict : .ok)
         }
         book.post("/journal/children/{child}/calendar/{link}/end", .readCalendar, about: child) { visit in
             let (id, link) = (try visit.uuid("child"), try visit.uuid("link"))
             try await database.transaction { try CalendarLink.end(link, of: id, for: visit.viewer.personID, in: $0) }
-            return .seeOther("/journal/children/\(id.text)/calendar")
+            return .seeOther(Routes.address("/journal/children/{child}/calendar", id))
         }
         book.open(.get, "/journal/calendars/{secret}") { try await calendar($0, database) }
     }

@@ -98,7 +98,7 @@ extension DiaryPage {
         let monday = (visit.query(Self.week) ?? today).monday
         let viewer = visit.viewer
         let link = { @Sendable (task: UUID, file: AttachedFile) in
-            file.link(below: "/journal/children/\(child.text)/extra-homework/\(task.text)", for: visit)
+            file.link(at: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", child, task, file.id), for: visit)
         }
         let read = try await database.read { tx -> Reading in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
@@ -165,27 +165,21 @@ extension DiaryPage {
         name = read.child.name?.given ?? read.child.pupilCode
         className = read.child.className?.description ?? ""
         accent = read.child.accent.rawValue
+        func address(_ child: UUID, _ week: Day) -> String {
+            Routes.address("/journal/children/{child}/diary", child, query: ["week": week])
+        }
         weeks = Pager(
-            visit.tr("Week"), visit.format.days(monday, monday + (days.count - 1)), before: "\(visit.path)?week=\(monday - 7)",
-            visit.tr("The week before"), after: "\(visit.path)?week=\(monday + 7)", visit.tr("The week after"))
-        siblings =
-            read.siblings.count < 2
-            ? nil
-            : LinkRow(
-                visit.tr("Children"),
-                read.siblings.map {
-                    .init(
-                        $0.name?.given ?? $0.pupilCode, "/journal/children/\($0.id.text)/diary?week=\(monday)", isCurrent: $0.id == child,
-                        note: $0.className?.description, accent: $0.accent)
-                })
+            visit.tr("Week"), visit.format.days(monday, monday + (days.count - 1)), before: address(child, monday - 7),
+            visit.tr("The week before"), after: address(child, monday + 7), visit.tr("The week after"))
+        siblings = ChildSwitch.row(read.siblings, current: child, visit) { address($0, monday) }
         left = Array(days.prefix(half))
         right = Array(days.dropFirst(half))
         isEmpty = days.allSatisfy { !$0.hasLessons }
         let isParent = read.siblings.contains { $0.id == child }
-        absence = read.powers.may(.sendAbsenceNotes, child) ? "/journal/children/\(child.text)/absence" : nil
-        statistics = read.child.classID == nil ? nil : "/journal/children/\(child.text)/statistics"
-        clubs = read.hasClubs ? "/journal/children/\(child.text)/clubs" : nil
-        calendar = isParent || viewer.personID == child ? "/journal/children/\(child.text)/calendar" : nil
+        absence = read.powers.may(.sendAbsenceNotes, child) ? Routes.address("/journal/children/{child}/absence", child) : nil
+        statistics = read.child.classID == nil ? nil : Routes.address("/journal/children/{child}/statistics", child)
+        clubs = read.hasClubs ? Routes.address("/journal/children/{child}/clubs", child) : nil
+        calendar = isParent || viewer.personID == child ? Routes.address("/journal/children/{child}/calendar", child) : nil
         next = read.next.map { day, tasks in
             Next(
                 title: day == today + 1

@@ -92,8 +92,9 @@ struct TickHomework {
                 """) > 0
         }
         guard isKnown else { throw Problem.notFound }
-        let week = reader[Self.inputs.week].map { "?week=\($0)" } ?? ""
+        let week: Day? = reader[Self.inputs.week]
         let place = reader[Self.inputs.place] ?? "day"
-        return .seeOther("/journal/children/\(child.text)/diary\(week)#\(place)-\(lesson.text)")
+        return .seeOther(
+            Routes.address("/journal/children/{child}/diary", child, query: ["week": week], fragment: "\(place)-\(lesson.text)"))
     }
 }

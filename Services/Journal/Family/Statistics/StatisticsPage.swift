@@ -113,7 +113,7 @@ extension StatisticsPage {
     private static func missed(_ read: Reading, _ visit: Visit) -> [Figure] {
         guard read.seesLessons else { return [] }
         let missed = read.missed
-        let address = missed.lessons > 0 ? "/journal/children/\(read.child.id.text)/results/missed" : nil
+        let address = missed.lessons > 0 ? Routes.address("/journal/children/{child}/results/missed", read.child.id) : nil
         return [
             Figure(
                 title: visit.tr("Missed lessons"), value: "\(missed.lessons)", change: nil,

@@ -26,7 +26,8 @@ struct StatisticsInShort: Encodable, Sendable {
     static func answer(_ visit: Visit, _ database: Database, _ pages: Pages, _ recent: RecentStandings) async throws -> Answer {
         let whole = try await StatisticsPage(for: visit, database, recent)
         let short = StatisticsInShort(
-            address: "/journal/children/\(try visit.uuid("child").text)/statistics", updated: whole.updated, figures: whole.figures)
+            address: Routes.address("/journal/children/{child}/statistics", try visit.uuid("child")), updated: whole.updated,
+            figures: whole.figures)
         let text = pages.render(short, template: "statistics/short", language: visit.language)
         return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
     }

@@ -91,6 +91,6 @@ struct ClassForms {
     }
 
     private static func back(_ schoolClass: UUID, _ done: Done) -> Answer {
-        .seeOther("/journal/classes/\(schoolClass.text)/today?done=\(done.rawValue)")
+        .seeOther(Routes.address("/journal/classes/{class}/today", schoolClass, query: ["done": done.rawValue]))
     }
 }

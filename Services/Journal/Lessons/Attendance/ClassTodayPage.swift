@@ -89,7 +89,6 @@ extension ClassTodayPage {
             )
         }
         let time = visit.zone.timeOfDay(of: visit.now)
-        let address = "/journal/classes/\(schoolClass.text)"
         title = record.name.description
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
         done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
@@ -99,14 +98,15 @@ extension ClassTodayPage {
                 name: names[note.personID] ?? "", when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit),
                 words: note.words, sent: visit.format.moment(note.writtenAt, now: visit.now),
                 files: (files[note.id] ?? []).map {
-                    $0.link(below: "/journal/children/\(note.personID.text)/absence/\(note.id.text)", for: visit)
+                    $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", note.personID, note.id), for: visit)
                 }, hasFiles: files[note.id] != nil,
-                confirmation: "\(address)/absence-notes/\(note.id.text)/confirmation")
+                confirmation: Routes.address("/journal/classes/{class}/absence-notes/{note}/confirmation", schoolClass, note.id))
         }
         hasNotes = !notes.isEmpty
-        confirmation = mayReason && notes.count > 1 ? "\(address)/absence-notes/confirmation" : nil
+        confirmation =
+            mayReason && notes.count > 1 ? Routes.address("/journal/classes/{class}/absence-notes/confirmation", schoolClass) : nil
         let unclear = today.pupils.compactMap { pupil in pupil.day.discrepancy(at: time).map { (child: pupil.child, found: $0) } }
-        troubles = unclear.map { Self.trouble($0.child, $0.found, address, visit) }
+        troubles = unclear.map { Self.trouble($0.child, $0.found, schoolClass, visit) }
         hasTroubles = !troubles.isEmpty
         maySettle = mayReason
         let placed = today.pupils.map { (child: $0.child, day: $0.day, place: $0.day.place(at: time)) }
@@ -115,7 +115,7 @@ extension ClassTodayPage {
             let pupils = placed.filter { fits($0.place) && !above.contains($0.child.id) }.map { pupil in
                 Pupil(
                     name: pupil.child.listedName, detail: Self.detail(pupil.day, pupil.place, at: time, visit),
-                    address: "/journal/children/\(pupil.child.id.text)/absence")
+                    address: Routes.address("/journal/children/{child}/absence", pupil.child.id))
             }
             return pupils.isEmpty ? nil : Part(id: id, title: title, count: pupils.count, pupils: pupils, isOpen: isOpen)
         }
@@ -127,12 +127,14 @@ extension ClassTodayPage {
             part("here", visit.tr("Here"), isOpen: false) { if case .here = $0 { true } else { false } },
             part("unknown", visit.tr("Not noted yet"), isOpen: false) { $0 == .unknown },
         ].compactMap(\.self)
-        meals = hasMeals ? "/canteen/classes/\(schoolClass.text)/today" : nil
+        meals = hasMeals ? Routes.address("/canteen/classes/{class}/today", schoolClass) : nil
         self.risks = Self.part(risks, today.pupils.map(\.child), visit)
         let present = placed.count { if case .here = $0.place { true } else { false } }
         here = placed.allSatisfy { $0.place == .unknown || $0.place == .excused } ? nil : "\(present)"
         all = visit.trn(placed.count, "of %d pupil", "of %d pupils")
-        reason = mayReason ? ReasonFields(address: "\(address)/reasons", today.pupils.map(\.child), form) : nil
+        reason =
+            mayReason
+            ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.pupils.map(\.child), form) : nil
         links = .ofClass(schoolClass, current: "today", visit)
         achievements = achieved == 0 ? nil : visit.trn(achieved, "%d achievement to confirm", "%d achievements to confirm")
     }
@@ -152,14 +154,15 @@ extension ClassTodayPage {
                 "\(risk.subject) \(risk.average?.text(visit.language) ?? "(\(visit.trn(risk.count, "%d mark", "%d marks")))")"
             }
             return Pupil(
-                name: child.listedName, detail: words.joined(separator: "; "), address: "/journal/children/\(child.id.text)/results")
+                name: child.listedName, detail: words.joined(separator: "; "),
+                address: Routes.address("/journal/children/{child}/results", child.id))
         }
         guard !pupils.isEmpty else { return nil }
         let title = visit.tr("At risk: %@", risks.period.title(visit))
         return Part(id: "marks", title: title, count: pupils.count, pupils: pupils, isOpen: false)
     }
 
-    private static func trouble(_ child: ChildRecord, _ found: Discrepancy, _ address: String, _ visit: Visit) -> Trouble {
+    private static func trouble(_ child: ChildRecord, _ found: Discrepancy, _ schoolClass: UUID, _ visit: Visit) -> Trouble {
         let numbers = found.lessons.map(String.init).joined(separator: ", ")
         let lessons = found.lessons.count == 1 ? visit.tr("lesson %@", numbers) : visit.tr("lessons %@", numbers)
         let time = found.passedAt?.text ?? ""
@@ -171,8 +174,10 @@ extension ClassTodayPage {
             case .absentWithoutReason: (visit.tr("absent without a note: %@", lessons), visit.tr("Is ill"))
             }
         return Trouble(
-            name: child.listedName, words: words, address: "\(address)/pupils/\(child.id.text)/settlement", button: button,
-            other: found.kind == .absentWithoutReason ? "\(address)/today?pupil=\(child.id.text)#reason" : nil)
+            name: child.listedName, words: words,
+            address: Routes.address("/journal/classes/{class}/pupils/{pupil}/settlement", schoolClass, child.id), button: button,
+            other: found.kind == .absentWithoutReason
+                ? Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": child.id], fragment: "reason") : nil)
     }
 
     /// What is known of him beside where he is.

@@ -68,14 +68,16 @@ extension MissedPage {
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed
             )
         }
-        let address = "/journal/classes/\(schoolClass.text)"
+        func address(_ span: Span) -> String {
+            Routes.address("/journal/classes/{class}/missed", schoolClass, query: ["span": span.rawValue])
+        }
         title = visit.tr("Missed lessons")
         className = record.name.description
         days = visit.format.days(from, today)
         links = .ofClass(schoolClass, current: "missed", visit)
         spans = LinkRow(
             visit.tr("Since when"),
-            Span.allCases.map { .init(visit.tr($0.title), "\(address)/missed?span=\($0.rawValue)", isCurrent: $0 == span) })
+            Span.allCases.map { .init(visit.tr($0.title), address($0), isCurrent: $0 == span) })
         func row(_ name: String, _ missed: AbsenceCount, _ reason: String?) -> Row {
             func words(_ count: Int) -> String { count == 0 ? "" : "\(count)" }
             return Row(
@@ -84,8 +86,9 @@ extension MissedPage {
                 late: words(missed.late), reason: reason)
         }
         rows = pupils.compactMap { pupil in
-            missed[pupil.id].map {
-                row(pupil.listedName, $0, mayReason && $0.open > 0 ? "\(address)/today?pupil=\(pupil.id.text)#reason" : nil)
+            let reason = Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": pupil.id], fragment: "reason")
+            return missed[pupil.id].map {
+                row(pupil.listedName, $0, mayReason && $0.open > 0 ? reason : nil)
             }
         }
         total = row(visit.tr("The class"), missed.values.reduce(AbsenceCount()) { $0 + $1 }, nil)

@@ -47,7 +47,7 @@ extension MyClassPage {
             func byClass(_ rows: [(UUID, Int)]) -> [UUID: Int] { Dictionary(rows, uniquingKeysWith: { $1 }) }
             return (classes, byClass(missing), byClass(waiting))
         }
-        func address(_ schoolClass: ClassRecord) -> String { "/journal/classes/\(schoolClass.id.text)/today" }
+        func address(_ schoolClass: ClassRecord) -> String { Routes.address("/journal/classes/{class}/today", schoolClass.id) }
         if classes.count == 1 { return .seeOther(address(classes[0])) }
         return .page(
             MyClassPage(

@@ -45,6 +45,6 @@ struct ClubJournalForm {
                 ], teacher: visit.viewer.personID, teacherName: name
             ).run(at: visit.now, in: tx, outbox: outbox)
         }
-        return .seeOther("/journal/groups/\(id.text)/journal?day=\(day)&saved=1")
+        return .seeOther(Routes.address("/journal/groups/{group}/journal", id, query: ["day": day, "saved": 1]))
     }
 }

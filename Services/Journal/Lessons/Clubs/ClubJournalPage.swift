@@ -45,17 +45,16 @@ extension ClubJournalPage {
                 try LessonCells.of(earlier.map(\.id) + [key.lessonID], in: tx)
             )
         }
-        let journal = "/journal/groups/\(id.text)/journal"
-        group = "/journal/groups/\(id.text)"
-        address = journal
-        saving = "\(journal)/\(day)"
+        group = Routes.address("/journal/groups/{group}", id)
+        address = Routes.address("/journal/groups/{group}/journal", id)
+        saving = Routes.address("/journal/groups/{group}/journal/{day}", id, day)
         title = record.title
         self.day = visit.format.longDate(day)
         func month(_ day: Day) -> String { String(visit.format.date(day).split(separator: "\u{A0}").last?.prefix(3) ?? "") }
         columns = earlier.map { lesson in
             GradebookPage.Column(
                 day: "\(lesson.day.day)", month: month(lesson.day), work: lesson.topic, sign: nil, isHeavy: false,
-                address: "\(journal)?day=\(lesson.day)")
+                address: Routes.address("/journal/groups/{group}/journal", id, query: ["day": lesson.day]))
         }
         (openDayNumber, openMonth) = ("\(day.day)", month(day))
         rows = members.enumerated().map { index, pupil in
@@ -66,7 +65,8 @@ extension ClubJournalPage {
                 number: index + 1, name: pupil.listedName, field: cell.name,
                 cells: earlier.map { GradebookPage.cell(cells[$0.id]?[pupil.id]) },
                 was: now, wasField: inputs.cells.was(cell.name).name, value: value, error: wrong[cell], isWrong: wrong[cell] != nil,
-                remarks: "/journal/children/\(pupil.id.text)/remarks", average: "", isLong: value.count > 3, away: nil, placeholder: nil,
+                remarks: Routes.address("/journal/children/{child}/remarks", pupil.id), average: "", isLong: value.count > 3, away: nil,
+                placeholder: nil,
                 further: nil)
         }
         isEmpty = rows.isEmpty

@@ -82,8 +82,8 @@ struct GradebookForm {
             }
             return .saved(
                 learners.only == nil
-                    ? LessonsPage.address(key.classID, slot.subject, day, number, group: key.groupID) + "&saved=1"
-                    : learners.address(day, number) + "?saved=1")
+                    ? TeacherAddress.gradebook(key.classID, slot.subject, day, number, group: key.groupID, isSaved: true)
+                    : learners.address(day, number, isSaved: true))
         }
         switch outcome {
         case .saved(let address): return .seeOther(address)

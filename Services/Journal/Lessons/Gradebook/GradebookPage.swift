@@ -155,7 +155,7 @@ extension GradebookPage {
         openDay = visit.format.longDate(read.key.day)
         openNumber = read.slot.number
         func address(_ day: Day, _ number: Int) -> String {
-            LessonsPage.address(read.key.classID, read.slot.subject, day, number, group: read.key.groupID)
+            TeacherAddress.gradebook(read.key.classID, read.slot.subject, day, number, group: read.key.groupID)
         }
         columns = read.term.before.flatMap { Self.columns($0, at: address($0.day, $0.number), visit) }
         laterColumns = read.term.after.flatMap { Self.columns($0, at: address($0.day, $0.number), visit) }
@@ -195,8 +195,9 @@ extension GradebookPage {
                 cells: read.shown(of: pupil.id, in: read.term.before), laterCells: read.shown(of: pupil.id, in: read.term.after),
                 was: was, wasField: inputs.cells.was(field).name, value: value,
                 error: wrong.contains { $0 != nil } ? wrong.compactMap(\.self).joined(separator: " ") : nil, isWrong: errors[field] != nil,
-                remarks: "/journal/children/\(pupil.id.text)/remarks?lesson=\(read.key.day)/\(read.key.number)",
-                history: "/journal/children/\(pupil.id.text)/written-marks?subject=\(LessonsPage.encoded(read.slot.subject))",
+                remarks: Routes.address(
+                    "/journal/children/{child}/remarks", pupil.id, query: ["lesson": "\(read.key.day)/\(read.key.number)"]),
+                history: Routes.address("/journal/children/{child}/written-marks", pupil.id, query: ["subject": read.slot.subject]),
                 average: read.standing.average(of: pupil.id, visit), explained: read.standing.explanation(of: pupil.id, visit),
                 isLong: value.count > 3,
                 away: note.map { AbsenceWords.reason($0.reason, visit) }

@@ -57,10 +57,20 @@ struct Learners: Sendable {
         return (day, number)
     }
 
-    /// Where a lesson of theirs is written.
-    func address(_ day: Day, _ number: Int) -> String {
-        if let only { return "/journal/lessons/\(only.heldID.text)" }
-        return "/journal/\(part == nil ? "classes" : "groups")/\(id.text)/lessons/\(day)/\(number)"
+    /// The address to which the form of one of their lessons is sent.
+    func address(_ day: Day, _ number: Int, isSaved: Bool = false) -> String {
+        let query: TeacherAddress.Query = ["saved": isSaved ? 1 : nil]
+        if let only { return Routes.address("/journal/lessons/{lesson}", only.heldID, query: query) }
+        if part == nil { return Routes.address("/journal/classes/{class}/lessons/{day}/{number}", id, day, number, query: query) }
+        return Routes.address("/journal/groups/{group}/lessons/{day}/{number}", id, day, number, query: query)
+    }
+
+    /// The page with the extra homework of one of their lessons.
+    func homeworkAddress(_ day: Day, _ number: Int, isSaved: Bool = false) -> String {
+        let query: TeacherAddress.Query = ["saved": isSaved ? 1 : nil]
+        if let only { return Routes.address("/journal/lessons/{lesson}/homework", only.heldID, query: query) }
+        if part == nil { return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/homework", id, day, number, query: query) }
+        return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/homework", id, day, number, query: query)
     }
 
     /// Whoever has taken over the lesson that the path names: it is his own, whoever's the class is, as long as he works there.

@@ -87,12 +87,4 @@ extension LessonsPage {
             missing: names.isEmpty || !hasBegun ? nil : visit.tr("still to write: %@", names.joined(separator: ", ")))
     }
 
-    /// A subject's name as it stands in an address.
-    static func encoded(_ subject: String) -> String { subject.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "" }
-
-    static func address(_ schoolClass: UUID, _ subject: String, _ day: Day?, _ number: Int?, group: UUID? = nil) -> String {
-        let place = group.map { "groups/\($0.text)" } ?? "classes/\(schoolClass.text)"
-        return "/journal/\(place)/gradebook?subject=\(encoded(subject))" + (day.map { "&day=\($0)" } ?? "")
-            + (number.map { "&number=\($0)" } ?? "")
-    }
 }

@@ -19,8 +19,8 @@ struct OwnLessons: Sendable {
 
         var address: String {
             isOwn
-                ? LessonsPage.address(key.classID, slot.subject, key.day, slot.number, group: key.groupID)
-                : "/journal/lessons/\(key.lessonID.text)"
+                ? TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.groupID)
+                : Routes.address("/journal/lessons/{lesson}", key.lessonID)
         }
     }
 
@@ -74,7 +74,7 @@ extension OwnLessons {
                     let may = MayWrite(powers, part?.id ?? schoolClass.id)
                     for subject in timetable.subjects(of: schoolClass.id, part: part?.id, inYearWith: today)
                     where may.allows(subject: subject) {
-                        let address = LessonsPage.address(schoolClass.id, subject, nil, nil, group: part?.id)
+                        let address = TeacherAddress.gradebook(schoolClass.id, subject, nil, nil, group: part?.id)
                         books.append(Book(title: "\(name(part)) \(subject)", address: address))
                     }
                 }
@@ -92,7 +92,7 @@ extension OwnLessons {
             }
             for group in try Directory.groups(ofSchool: school, in: tx)
             where ClubLessons.kinds.contains(group.kind) && powers.may(.enterLessons, group.id) {
-                books.append(Book(title: group.title, address: "/journal/groups/\(group.id.text)/journal"))
+                books.append(Book(title: group.title, address: Routes.address("/journal/groups/{group}/journal", group.id)))
             }
         }
         func order(_ lesson: Lesson) -> (Day, Int, Int) { (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number) }

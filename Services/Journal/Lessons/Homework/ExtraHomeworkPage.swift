@@ -56,8 +56,7 @@ extension ExtraHomeworkPage {
         subject = lesson.slot.subject
         day = visit.format.longDate(lesson.key.day)
         gradebook = lesson.gradebook
-        let address = lesson.tasks
-        self.address = address
+        address = lesson.tasks()
         let inputs = HomeworkForms.inputs
         text = form.field(inputs.text)
         due = form.field(inputs.due)
@@ -72,7 +71,7 @@ extension ExtraHomeworkPage {
         rows = tasks.map { task in
             let own = (people[task.id] ?? []).compactMap { names[$0] }.sorted()
             let until = task.due.map { visit.tr("for %@", visit.format.date($0)) } ?? visit.tr("for the next lesson")
-            let links = (attached[task.id] ?? []).map { $0.link(below: "\(address)/\(task.id.text)", for: visit) }
+            let links = (attached[task.id] ?? []).map { $0.link(at: lesson.address(ofFile: $0.id, task: task.id), for: visit) }
             let people = task.isForAll ? visit.tr("for everybody") : own.joined(separator: ", ")
             return Row(
                 text: task.text, detail: "\(people) · \(until)",
@@ -80,7 +79,7 @@ extension ExtraHomeworkPage {
                 withdrawal: Confirmation(
                     id: "withdraw-\(task.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take this homework back?"),
                     sentence: visit.tr("It leaves the diaries, and its files are deleted."),
-                    action: "\(address)/\(task.id.text)/withdrawal", decision: visit.tr("Take back")))
+                    action: lesson.withdrawal(of: task.id), decision: visit.tr("Take back")))
         }
         isEmpty = rows.isEmpty
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil

@@ -76,15 +76,15 @@ struct HomeworkForms {
                     \(visit.now), \(due ?? lesson.next))
                 on conflict (id) do nothing
                 """)
-            guard given == 1 else { return lesson.tasks }
+            guard given == 1 else { return lesson.tasks(isSaved: true) }
             if !isForAll {
                 try tx.execute("insert into homework_task_pupil (task_id, person_id) select \(id), unnest(\(pupils))")
             }
             try AttachedFile.keep(files, from: inputs.files.name, on: id, for: visit, in: tx)
             try outbox.publish(try ExtraHomework.told("id = \(id)", in: tx), in: tx)
-            return lesson.tasks
+            return lesson.tasks(isSaved: true)
         }
-        return .seeOther(address + "?saved=1")
+        return .seeOther(address)
     }
 
     private func withdraw(_ visit: Visit) async throws -> Answer {
@@ -96,7 +96,7 @@ struct HomeworkForms {
                 try outbox.publish(try ExtraHomework.told("id = \(task)", ended: true, in: tx), in: tx)
                 try tx.execute("delete from homework_task where id = \(task)")
             }
-            return lesson.tasks
+            return lesson.tasks()
         }
         return .seeOther(address)
     }

@@ -1,3 +1,4 @@
+import Foundation
 import Kernel
 import Postgres
 import Web
@@ -28,9 +29,34 @@ struct TaughtLesson: Sendable {
     var gradebook: String {
         learners.only != nil
             ? learners.address(key.day, key.number)
-            : LessonsPage.address(key.classID, slot.subject, key.day, key.number, group: key.groupID)
+            : TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.groupID)
     }
 
-    /// Where its special homework is given.
-    var tasks: String { "\(learners.address(key.day, key.number))/homework" }
+    /// The page with its extra homework.
+    func tasks(isSaved: Bool = false) -> String { learners.homeworkAddress(key.day, key.number, isSaved: isSaved) }
+
+    /// The address at which a task of its extra homework is withdrawn.
+    func withdrawal(of task: UUID) -> String {
+        if let only = learners.only { return Routes.address("/journal/lessons/{lesson}/homework/{task}/withdrawal", only.heldID, task) }
+        if learners.part == nil {
+            return Routes.address(
+                "/journal/classes/{class}/lessons/{day}/{number}/homework/{task}/withdrawal", learners.id, key.day, key.number, task)
+        }
+        return Routes.address(
+            "/journal/groups/{group}/lessons/{day}/{number}/homework/{task}/withdrawal", learners.id, key.day, key.number, task)
+    }
+
+    /// The address of a file that is attached to such a task.
+    func address(ofFile file: UUID, task: UUID) -> String {
+        if let only = learners.only {
+            return Routes.address("/journal/lessons/{lesson}/homework/{task}/files/{file}", only.heldID, task, file)
+        }
+        if learners.part == nil {
+            return Routes.address(
+                "/journal/classes/{class}/lessons/{day}/{number}/homework/{task}/files/{file}", learners.id, key.day, key.number, task, file
+            )
+        }
+        return Routes.address(
+            "/journal/groups/{group}/lessons/{day}/{number}/homework/{task}/files/{file}", learners.id, key.day, key.number, task, file)
+    }
 }

@@ -62,14 +62,16 @@ extension RegisterPage {
         let read = try await database.read { try Reading(visit, in: $0) }
         let (learners, period) = (read.learners, read.period)
         func address(_ lesson: WrittenLesson) -> String {
-            LessonsPage.address(learners.classID, read.subject, lesson.day, lesson.number, group: learners.part)
+            TeacherAddress.gradebook(learners.classID, read.subject, lesson.day, lesson.number, group: learners.part)
         }
         title = visit.tr("Register")
         className = learners.title
         subject = read.subject
         self.period = period.title(visit)
-        periods = PeriodSwitch.pager(read.periods, period, visit, also: "&subject=\(LessonsPage.encoded(read.subject))")
-        gradebook = LessonsPage.address(learners.classID, read.subject, nil, nil, group: learners.part)
+        periods = PeriodSwitch.pager(read.periods, period, visit) {
+            TeacherAddress.register(learners.classID, group: learners.part, query: ["period": $0, "subject": read.subject])
+        }
+        gradebook = TeacherAddress.gradebook(learners.classID, read.subject, nil, nil, group: learners.part)
         columns = read.lessons.flatMap { lesson in
             lesson.works.sorted { $0.key < $1.key }.map { _, work in
                 Column(

@@ -50,7 +50,7 @@ struct ReleaseForms {
                     where person_id = \(pupil) and subject = \(subject) and from_on <= \(from) and until_on >= \(until))
                 """)
         }
-        return .seeOther("/journal/classes/\(schoolClass.text)/releases?done=1")
+        return .seeOther(Routes.address("/journal/classes/{class}/releases", schoolClass, query: ["done": 1]))
     }
 
     /// From today on he takes part again; what has been stays. Pressed twice it changes nothing more.
@@ -65,6 +65,6 @@ struct ReleaseForms {
                 where id = \(id) and person_id = any(\(pupils)) and until_on >= \(visit.today)
                 """)
         }
-        return .seeOther("/journal/classes/\(schoolClass.text)/releases")
+        return .seeOther(Routes.address("/journal/classes/{class}/releases", schoolClass))
     }
 }

@@ -49,7 +49,7 @@ struct ReleasesPage: Page {
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed
             )
         }
-        let address = "/journal/classes/\(schoolClass.text)/releases"
+        let address = Routes.address("/journal/classes/{class}/releases", schoolClass)
         title = visit.tr("Releases")
         className = record.name.description
         links = .ofClass(schoolClass, current: "releases", visit)
@@ -58,7 +58,7 @@ struct ReleasesPage: Page {
         rows = releases.map {
             Row(
                 name: names[$0.personID] ?? "", subject: $0.subject, days: visit.format.days($0.from, $0.until),
-                ending: mayGive ? "\(address)/\($0.id.text)/end" : nil)
+                ending: mayGive ? Routes.address("/journal/classes/{class}/releases/{release}/end", schoolClass, $0.id) : nil)
         }
         isEmpty = rows.isEmpty
         let (inputs, blank) = (ReleaseForms.inputs, visit.tr("Choose"))
@@ -84,12 +84,14 @@ struct ReleasesPage: Page {
 extension LinkRow {
     /// The class teacher's pages of a class.
     static func ofClass(_ schoolClass: UUID, current: String, _ visit: Visit) -> LinkRow {
-        let pages = [
-            ("today", visit.tr("Today")), ("missed", visit.tr("Missed lessons")), ("releases", visit.tr("Releases")),
-            ("achievements", visit.tr("Portfolio")),
-        ]
+        func link(_ page: String, _ title: String, _ address: String) -> Link { Link(title, address, isCurrent: page == current) }
         return LinkRow(
             visit.tr("The class"),
-            pages.map { .init($1, "/journal/classes/\(schoolClass.text)/\($0)", isCurrent: $0 == current) })
+            [
+                link("today", visit.tr("Today"), Routes.address("/journal/classes/{class}/today", schoolClass)),
+                link("missed", visit.tr("Missed lessons"), Routes.address("/journal/classes/{class}/missed", schoolClass)),
+                link("releases", visit.tr("Releases"), Routes.address("/journal/classes/{class}/releases", schoolClass)),
+                link("achievements", visit.tr("Portfolio"), Routes.address("/journal/classes/{class}/achievements", schoolClass)),
+            ])
     }
 }

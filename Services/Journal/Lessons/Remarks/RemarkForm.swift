@@ -108,7 +108,7 @@ struct RemarkForm {
     }
 
     private static func back(_ child: UUID, _ lesson: String?, _ done: Done) -> Answer {
-        let lesson = lesson?.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
-        return .seeOther("/journal/children/\(child.text)/remarks?done=\(done.rawValue)" + (lesson.isEmpty ? "" : "&lesson=\(lesson)"))
+        let lesson = lesson?.isEmpty == false ? lesson : nil
+        return .seeOther(Routes.address("/journal/children/{child}/remarks", child, query: ["done": done.rawValue, "lesson": lesson]))
     }
 }

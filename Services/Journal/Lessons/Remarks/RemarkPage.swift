@@ -87,23 +87,27 @@ extension RemarkPage {
             return (record, all.filter { seesAll || !$0.isForParentsOnly || $0.writtenBy == viewer.personID }, slot)
         }
         let own = asked.flatMap { id in remarks.first { $0.id == id && $0.writtenBy == viewer.personID } }
-        let path = "/journal/children/\(child.text)/remarks"
-        let behind = slot == nil ? "" : "lesson=\(lessonKey)"
+        let cameFrom = slot == nil ? nil : lessonKey
         title = visit.tr("Remarks and comments")
         name = record.name?.listed ?? record.pupilCode
         accent = record.accent.rawValue
-        address = own.map { "\(path)/\($0.id.text)" } ?? path
+        address =
+            own.map { Routes.address("/journal/children/{child}/remarks/{remark}", child, $0.id) }
+            ?? Routes.address("/journal/children/{child}/remarks", child)
         formID = UUID.v7(at: visit.now).text
         rows = remarks.sorted { ($0.day, $0.at) > ($1.day, $1.at) }.map { remark in
             let isOwn = remark.writtenBy == viewer.personID
             return Row(
                 day: visit.format.date(remark.day), text: remark.text, by: remark.by, isForParentsOnly: remark.isForParentsOnly,
-                correction: isOwn ? "\(path)?correct=\(remark.id.text)\(behind.isEmpty ? "" : "&" + behind)" : nil,
+                correction: isOwn
+                    ? Routes.address("/journal/children/{child}/remarks", child, query: ["correct": remark.id, "lesson": cameFrom]) : nil,
                 withdrawal: isOwn
                     ? Confirmation(
                         id: "w-\(remark.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take this back?"),
                         sentence: remark.text,
-                        action: "\(path)/\(remark.id.text)/withdrawal\(behind.isEmpty ? "" : "?" + behind)", decision: visit.tr("Take back")
+                        action: Routes.address(
+                            "/journal/children/{child}/remarks/{remark}/withdrawal", child, remark.id, query: ["lesson": cameFrom]),
+                        decision: visit.tr("Take back")
                     ) : nil)
         }
         isEmpty = rows.isEmpty
@@ -113,13 +117,13 @@ extension RemarkPage {
         lesson = slot.map { key, slot in
             Lesson(
                 title: "\(record.className?.description ?? "") \(slot.subject), \(visit.format.date(key.day))",
-                address: LessonsPage.address(key.classID, slot.subject, key.day, key.number, group: key.groupID))
+                address: TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.groupID))
         }
         self.lessonKey = slot == nil ? "" : lessonKey
         done = visit.query(Self.query.done).map { visit.tr($0.words) }
         self.before = before.map { Before(id: $0.id.text, text: $0.text, isCorrectable: $0.isForParentsOnly == isForParentsOnly) }
         isCorrection = own != nil
         isCorrectionForBoth = own?.isForParentsOnly == false
-        earlierMarks = "/journal/children/\(child.text)/earlier-marks"
+        earlierMarks = Routes.address("/journal/children/{child}/earlier-marks", child)
     }
 }

@@ -72,9 +72,9 @@ extension PortfolioPage {
                 siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seePortfolio, at: visit.now, in: tx))
         }
         title = visit.tr("Portfolio")
-        let head = ResultHead(read.child)
+        let head = ChildHeading(read.child)
         (name, className, accent) = (head.name, head.className, head.accent)
-        siblings = ChildSwitch.row(read.siblings, current: child, page: "portfolio", visit)
+        siblings = ChildSwitch.row(read.siblings, current: child, visit) { Routes.address("/journal/children/{child}/portfolio", $0) }
         done = PortfolioDone.said(visit)
         rating = visit.points(read.rating.points(of: child))
         classAverage = read.rating.average(of: read.pupils).map { Average.weight($0, visit.language) }

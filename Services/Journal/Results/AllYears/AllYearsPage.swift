@@ -41,24 +41,16 @@ struct AllYearsPage: Page {
 
 extension AllYearsPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, viewer) = (try visit.uuid("child"), visit.viewer)
-        let (record, calendar, results, corrected, owed, siblings, tabs) = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            return (
-                record, try SchoolCalendar.of(school: record.schoolID, in: tx), try SubjectResult.of([child], in: tx),
-                try CorrectedResult.of(child, in: tx), try Debt.of([child], since: Debt.firstYear(visit.today), in: tx).filter(\.isOpen),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
-                try ResultTabs(of: child, for: visit, in: tx)
-            )
+        let (head, results, corrected, owed) = try await database.read { tx in
+            let head = try ResultHead(.allYears, for: visit, in: tx)
+            let child = head.shown.child.id
+            let owed = try Debt.of([child], since: Debt.firstYear(visit.today), in: tx).filter(\.isOpen)
+            return (head, try SubjectResult.of([child], in: tx), try CorrectedResult.of(child, in: tx), owed)
         }
-        let head = ResultHead(record)
+        let (record, calendar) = (head.shown.child, head.shown.calendar)
         title = visit.tr("All years")
-        name = head.name
-        className = head.className
-        accent = head.accent
-        self.siblings = ChildSwitch.row(siblings, current: child, page: "results/all-years", visit)
-        let present = StudyPeriods(calendar, grade: record.className?.grade, today: visit.today).period(on: visit.today)
-        parts = tabs.row(.allYears, present, visit)
+        (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
+        (siblings, parts) = (head.siblings, head.parts)
         years = Dictionary(grouping: results, by: \.year).sorted { $0.key > $1.key }.map { year, results in
             Self.year(year, results, calendar, visit)
         }

@@ -31,7 +31,9 @@ struct PeriodForms {
         }
 
         var answer: Answer {
-            .seeOther("/journal/periods?school=\(school.text)&year=\(year)&part=\(shown)&saved=1#grade-\(grade)")
+            .seeOther(
+                Routes.address(
+                    "/journal/periods", query: ["school": school, "year": year, "part": shown, "saved": 1], fragment: "grade-\(grade)"))
         }
     }
 
@@ -105,6 +107,6 @@ struct PeriodForms {
             if reader.has(inputs.resultsAfter) { rules.resultsAfter = after }
             try rules.save(school: school, in: tx)
         }
-        return .seeOther("/journal/periods?school=\(school.text)&saved=1")
+        return .seeOther(Routes.address("/journal/periods", query: ["school": school, "saved": 1]))
     }
 }

@@ -58,11 +58,12 @@ extension PeriodsPage {
         }
         title = visit.tr("Periods")
         part = read.parts.title(read.part, visit)
-        func query(_ year: Int, _ part: ResultPart) -> String { "year=\(year)&part=\(part.key)" }
-        let path = "/journal/periods?school=\(read.school.id.text)&"
+        let school = read.school.id
         let at = read.sequence.firstIndex { $0.year == read.parts.year.year && $0.part == read.part } ?? 0
         func step(_ index: Int) -> String? {
-            read.sequence.indices.contains(index) ? path + query(read.sequence[index].year, read.sequence[index].part) : nil
+            guard read.sequence.indices.contains(index) else { return nil }
+            let (year, part) = read.sequence[index]
+            return Routes.address("/journal/periods", query: ["school": school, "year": year, "part": part.key])
         }
         parts = Pager(
             visit.tr("Period"), part, before: step(at - 1), visit.tr("The period before"), after: step(at + 1), visit.tr("The period after")
@@ -72,15 +73,16 @@ extension PeriodsPage {
             ? nil
             : LinkRow(
                 visit.tr("Schools"),
-                read.schools.map { .init($0.name, "/journal/periods?school=\($0.id.text)", isCurrent: $0.id == read.school.id) })
+                read.schools.map {
+                    .init($0.name, Routes.address("/journal/periods", query: ["school": $0.id]), isCurrent: $0.id == read.school.id)
+                })
         let year = read.parts.year.year
-        let home = "/journal/schools/\(read.school.id.text)"
         parallels = read.parallels.map { parallel in
             let isTyped = form.typed != nil && visit.query(Self.query.grade) == parallel.grade
             let count = parallel.missing.reduce(0) { $0 + $1.count }
             let missing = count == 0 ? nil : visit.trn(count, "%d mark is missing", "%d marks are missing")
             let name = visit.tr("Grade %@", parallel.grade)
-            let own = "?\(query(year, parallel.part))&grade=\(parallel.grade)&shown=\(read.part.key)"
+            let query: TeacherAddress.Query = ["year": year, "part": parallel.part.key, "grade": parallel.grade, "shown": read.part.key]
             return Parallel(
                 id: "grade-\(parallel.grade)", title: parallel.part == read.part ? name : "\(name), \(parallel.title)",
                 state: Self.state(parallel, visit), isClosed: parallel.closed != nil || read.rules.lessonDays != nil,
@@ -95,15 +97,16 @@ extension PeriodsPage {
                         sentence: [
                             missing.map { $0 + "." },
                             visit.tr("Teachers will change nothing there any more; you can correct, and open it again with a reason."),
-                        ].compactMap(\.self).joined(separator: " "), action: "\(home)/closings\(own)",
+                        ].compactMap(\.self).joined(separator: " "),
+                        action: Routes.address("/journal/schools/{school}/closings", school, query: query),
                         decision: visit.tr("Close the period")) : nil,
-                openingAddress: "\(home)/openings\(own)",
+                openingAddress: Routes.address("/journal/schools/{school}/openings", school, query: query),
                 opening: Self.opening(parallel, form.ifSent(isTyped)), isOpened: isTyped)
         }
         isEmpty = parallels.isEmpty
-        debts = "\(home)/debts"
-        points = "\(home)/portfolio-points"
-        rulesAddress = "\(home)/assessment-rules"
+        debts = Routes.address("/journal/schools/{school}/debts", school)
+        points = Routes.address("/journal/schools/{school}/portfolio-points", school)
+        rulesAddress = Routes.address("/journal/schools/{school}/assessment-rules", school)
         areRulesOpen = form.typed != nil && visit.path.hasSuffix("/assessment-rules")
         rules = Self.rules(read.rules, form.ifSent(areRulesOpen))
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil

@@ -44,19 +44,25 @@ extension ClassControlWorksPage {
         let read = try await database.read { tx in
             try ControlWorkPlan(subject: subject, period: visit.query(PeriodSwitch.input), on: day, visit, in: tx)
         }
-        let path = try ControlWorkForms.home(visit)
+        let (schoolClass, group) = (read.learners.classID, try? visit.uuid("group"))
+        func link(_ period: String, _ subject: String) -> String {
+            TeacherAddress.controlWorks(schoolClass, group: group, query: ["period": period, "subject": subject])
+        }
+        func withdrawal(_ work: UUID) -> String {
+            guard let group else { return Routes.address("/journal/classes/{class}/control-works/{work}/withdrawal", schoolClass, work) }
+            return Routes.address("/journal/groups/{group}/control-works/{work}/withdrawal", group, work)
+        }
         title = visit.tr("Control works")
         className = read.learners.part == nil ? read.record.name.description : read.learners.title
         period = read.period.title(visit)
-        let query = "&subject=\(LessonsPage.encoded(read.subject))"
-        periods = PeriodSwitch.pager(read.periods, read.period, visit, also: query)
+        periods = PeriodSwitch.pager(read.periods, read.period, visit) { link($0, read.subject) }
         subjects =
             read.own.count < 2
             ? nil
             : LinkRow(
                 visit.tr("Subject"),
                 read.own.map {
-                    .init($0, "\(path)?period=\(read.period.key)&subject=\(LessonsPage.encoded($0))", isCurrent: $0 == read.subject)
+                    .init($0, link(read.period.key, $0), isCurrent: $0 == read.subject)
                 })
         self.subject = read.subject
         works = read.norms.works.filter { (read.period.starts...read.period.ends).contains($0.day) }.map { work in
@@ -70,11 +76,11 @@ extension ClassControlWorksPage {
                     ? Confirmation(
                         id: "w-\(work.id.text)", button: visit.tr("Cancel"), heading: "\(work.subject), \(visit.format.date(work.day))",
                         sentence: visit.tr("Families will no longer see this work in the plan."),
-                        action: "\(path)/\(work.id.text)/withdrawal",
+                        action: withdrawal(work.id),
                         decision: visit.tr("Cancel the work")) : nil)
         }
         isEmpty = works.isEmpty
-        address = path
+        address = TeacherAddress.controlWorks(schoolClass, group: group)
         fields = Self.fields(read, form)
         alarm = form.notice(besides: fields)
         mayPlan = !fields.isEmpty

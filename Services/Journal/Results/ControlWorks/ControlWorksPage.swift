@@ -41,11 +41,10 @@ struct ControlWorksPage: Page {
 
 extension ControlWorksPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, viewer, today) = (try visit.uuid("child"), visit.viewer, visit.today)
-        let read = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
-            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: today)
+        let today = visit.today
+        let (head, works, marksByLesson) = try await database.read { tx in
+            let head = try ResultHead(.controlWorks, for: visit, in: tx)
+            let (record, child, period) = (head.shown.child, head.shown.child.id, head.shown.period)
             var works: [ControlWork] = []
             if let schoolClass = record.classID {
                 let places = try PastPlaces.of(child, present: .init(schoolID: record.schoolID, classID: schoolClass), in: tx)
@@ -59,24 +58,14 @@ extension ControlWorksPage {
                     }
                 }
             }
-            return Reading(
-                child: record, periods: periods, period: period, works: works,
-                marks: Dictionary(grouping: try WorkMark.of([child], from: period.starts, to: period.ends, in: tx), by: \.lessonID),
-                siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
-                tabs: try ResultTabs(of: child, for: visit, in: tx))
+            let marks = try WorkMark.of([child], from: period.starts, to: period.ends, in: tx)
+            return (head, works, Dictionary(grouping: marks, by: \.lessonID))
         }
-        let head = ResultHead(read.child)
         title = visit.tr("Control works")
-        name = head.name
-        className = head.className
-        accent = head.accent
-        period = read.period.title(visit)
-        periods = PeriodSwitch.pager(read.periods, read.period, visit)
-        siblings = ChildSwitch.row(
-            read.siblings, current: child, page: "results/control-works", query: "?period=\(read.period.key)", visit)
-        parts = read.tabs.row(.controlWorks, read.period, visit)
+        (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
+        (period, periods, siblings, parts) = (head.period, head.periods, head.siblings, head.parts)
         func shown(_ work: ControlWork) -> Work {
-            let marks = read.marks[work.key.lessonID] ?? []
+            let marks = marksByLesson[work.key.lessonID] ?? []
             let own = marks.filter { $0.work == work.title }
             let cells = WorkMark.cells(own.isEmpty ? marks : own)
             return Work(
@@ -84,8 +73,8 @@ extension ControlWorksPage {
                 title: work.title,
                 mark: cells.count == 1 ? cells[0] : cells.isEmpty ? nil : MarkCell(cells.map(\.value).joined(separator: "/")))
         }
-        weeks = Self.weeks(read.works.filter { $0.day >= today }, shown, visit)
-        past = read.works.filter { $0.day < today }.reversed().map(shown)
+        weeks = Self.weeks(works.filter { $0.day >= today }, shown, visit)
+        past = works.filter { $0.day < today }.reversed().map(shown)
         hasWeeks = !weeks.isEmpty
         hasPast = !past.isEmpty
         isEmpty = !hasWeeks && !hasPast
@@ -103,14 +92,4 @@ extension ControlWorksPage {
         }
     }
 
-    private struct Reading: Sendable {
-        let child: ChildRecord
-        let periods: StudyPeriods
-        let period: StudyPeriods.Period
-        let works: [ControlWork]
-        /// By lesson.
-        let marks: [UUID: [WorkMark]]
-        let siblings: [ChildRecord]
-        let tabs: ResultTabs
-    }
 }

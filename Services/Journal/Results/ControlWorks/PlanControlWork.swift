@@ -117,7 +117,7 @@ struct ControlWorkForms {
                 """)
             return (plan.subject, plan.period.key)
         }
-        return try Self.back(visit, subject, "&period=\(period)")
+        return try Self.back(visit, subject, period: period)
     }
 
     func withdraw(_ visit: Visit) async throws -> Answer {
@@ -138,13 +138,9 @@ struct ControlWorkForms {
         return try Self.back(visit, subject)
     }
 
-    /// Where the control works of a class or of its part are planned.
-    static func home(_ visit: Visit) throws -> String {
-        if let group = try? visit.uuid("group") { return "/journal/groups/\(group.text)/control-works" }
-        return "/journal/classes/\(try visit.uuid("class").text)/control-works"
-    }
-
-    private static func back(_ visit: Visit, _ subject: String, _ period: String = "") throws -> Answer {
-        .seeOther("\(try home(visit))?subject=\(LessonsPage.encoded(subject))&saved=1\(period)")
+    private static func back(_ visit: Visit, _ subject: String, period: String? = nil) throws -> Answer {
+        let group = try? visit.uuid("group")
+        let query: TeacherAddress.Query = ["subject": subject, "saved": 1, "period": period]
+        return .seeOther(TeacherAddress.controlWorks(try group ?? visit.uuid("class"), group: group, query: query))
     }
 }

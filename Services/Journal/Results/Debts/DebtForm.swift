@@ -46,7 +46,7 @@ struct DebtForm {
                 ], isCorrection: true, by: visit.viewer.personID, byName: name
             ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
         }
-        return .seeOther("/journal/schools/\(school.text)/debts?saved=1")
+        return .seeOther(Routes.address("/journal/schools/{school}/debts", school, query: ["saved": 1]))
     }
 
     private static func read(_ reader: FormReader, by rules: AssessmentRules, _ visit: Visit) throws -> [Int: Debt.Attempt] {

@@ -48,7 +48,7 @@ extension DebtsPage {
                 id: "debt-\(debt.id.text)", name: "\(pupil.listedName), \(pupil.className?.description ?? "")",
                 detail: "\(debt.subject), " + visit.tr("Grade %@", debt.grade), mark: MarkCell(debt.value), isOpen: debt.isOpen,
                 isTyped: isTyped, fields: Self.fields(debt, form.ifSent(isTyped)),
-                address: "/journal/schools/\(school.text)/debts/\(debt.id.text)")
+                address: Routes.address("/journal/schools/{school}/debts/{result}", school, debt.id))
         }
         // Those who have still to try come first; the list is in the order of their names.
         rows = found.filter(\.isOpen).sorted { $0.name < $1.name } + found.filter { !$0.isOpen }.sorted { $0.name < $1.name }

@@ -28,26 +28,14 @@ struct HomeworkPage: Page {
 
 extension HomeworkPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, viewer, today) = (try visit.uuid("child"), visit.viewer, visit.today)
-        let (record, periods, period, marks, siblings, tabs) = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
-            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: today)
-            return (
-                record, periods, period, try WorkMark.of([child], from: period.starts, to: period.ends, today: today, in: tx),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
-                try ResultTabs(of: child, for: visit, in: tx)
-            )
+        let (head, marks) = try await database.read { tx in
+            let head = try ResultHead(.homework, for: visit, in: tx)
+            let (child, period) = (head.shown.child, head.shown.period)
+            return (head, try WorkMark.of([child.id], from: period.starts, to: period.ends, today: visit.today, in: tx))
         }
-        let head = ResultHead(record)
         title = visit.tr("Homework")
-        name = head.name
-        className = head.className
-        accent = head.accent
-        self.period = period.title(visit)
-        self.periods = PeriodSwitch.pager(periods, period, visit)
-        self.siblings = ChildSwitch.row(siblings, current: child, page: "results/homework", query: "?period=\(period.key)", visit)
-        parts = tabs.row(.homework, period, visit)
+        (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
+        (period, periods, siblings, parts) = (head.period, head.periods, head.siblings, head.parts)
         subjects = Dictionary(grouping: marks.filter(\.isHomework), by: \.subject).sorted { $0.key < $1.key }.map { subject, marks in
             Subject(name: subject, works: marks.reversed().map { ReportCardPage.work($0, visit) })
         }

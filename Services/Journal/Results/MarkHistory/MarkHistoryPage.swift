@@ -56,12 +56,16 @@ extension MarkHistoryPage {
         let read = try await database.read { try Reading(child, visit, isTeacher: isTeacher, in: $0) }
         title = visit.tr("History of marks")
         section = isTeacher ? "gradebook" : "results"
-        name = isTeacher ? read.child.listedName : ResultHead(read.child).name
+        name = isTeacher ? read.child.listedName : ChildHeading(read.child).name
         accent = read.child.accent.rawValue
         subject = read.subject
         period = read.period.title(visit)
-        let query = read.subject.map { "&subject=\(LessonsPage.encoded($0))" } ?? ""
-        periods = PeriodSwitch.pager(read.periods, read.period, visit, also: query)
+        func address(_ period: String) -> String {
+            let query: TeacherAddress.Query = ["period": period, "subject": read.subject]
+            if isTeacher { return Routes.address("/journal/children/{child}/written-marks", child, query: query) }
+            return Routes.address("/journal/children/{child}/marks", child, query: query)
+        }
+        periods = PeriodSwitch.pager(read.periods, read.period, visit, address: address)
         marks = read.marks.map { story in
             let work = story.work ?? visit.tr("Work in the lesson")
             let attempt = story.attempt > 1 ? visit.tr("another attempt") : nil
@@ -78,7 +82,7 @@ extension MarkHistoryPage {
         }
         hasResults = !results.isEmpty
         isEmpty = marks.isEmpty && results.isEmpty
-        whole = read.lesson == nil ? nil : "\(visit.path)?period=\(read.period.key)\(query)"
+        whole = read.lesson == nil ? nil : address(read.period.key)
     }
 
     private static func steps(_ steps: [MarkStep], _ visit: Visit) -> [Step] {

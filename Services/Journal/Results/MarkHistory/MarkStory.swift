@@ -31,7 +31,9 @@ struct MarkStory: Sendable, Equatable {
     var isGone: Bool { steps.last?.ended == true }
 
     /// Where a family reads what has happened to the marks of a lesson.
-    static func address(of person: UUID, lesson: UUID) -> String { "/journal/children/\(person.text)/marks?lesson=\(lesson.text)" }
+    static func address(of person: UUID, lesson: UUID) -> String {
+        Routes.address("/journal/children/{child}/marks", person, query: ["lesson": lesson])
+    }
 
     /// A pupil's marks within days, newest lesson first.
     ///

@@ -42,27 +42,14 @@ struct MissedLessonsPage: Page {
 
 extension MissedLessonsPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, viewer) = (try visit.uuid("child"), visit.viewer)
-        let (record, periods, period, missed, siblings, tabs) = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            let periods = StudyPeriods(
-                try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: visit.today)
-            let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: visit.today)
-            return (
-                record, periods, period, try MissedTopics.of(record, from: period.starts, to: period.ends, in: tx),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeAttendance, at: visit.now, in: tx),
-                try ResultTabs(of: child, for: visit, in: tx)
-            )
+        let (head, missed) = try await database.read { tx in
+            let head = try ResultHead(.missed, for: visit, in: tx)
+            let (child, period) = (head.shown.child, head.shown.period)
+            return (head, try MissedTopics.of(child, from: period.starts, to: period.ends, in: tx))
         }
-        let head = ResultHead(record)
         title = visit.tr("Missed lessons")
-        name = head.name
-        className = head.className
-        accent = head.accent
-        self.period = period.title(visit)
-        self.periods = PeriodSwitch.pager(periods, period, visit)
-        self.siblings = ChildSwitch.row(siblings, current: child, page: "results/missed", query: "?period=\(period.key)", visit)
-        parts = tabs.row(.missed, period, visit)
+        (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
+        (period, periods, siblings, parts) = (head.period, head.periods, head.siblings, head.parts)
         let count = missed.count
         total = visit.trn(count.lessons, "%d lesson", "%d lessons")
         details = [
@@ -75,7 +62,7 @@ extension MissedLessonsPage {
         days = Dictionary(grouping: missed.lessons, by: \.entry.day).sorted { $0.key > $1.key }.map { day, lessons in
             DayPart(
                 title: visit.format.longDate(day), isWhole: missed.wholeDays.contains(day),
-                lessons: lessons.map { Self.lesson($0, seesDiary: tabs.may(.seeDiary), visit) })
+                lessons: lessons.map { Self.lesson($0, seesDiary: head.may(.seeDiary), visit) })
         }
         isEmpty = days.isEmpty
     }

@@ -49,9 +49,9 @@ struct SubjectResultForm {
                 title: read.parts.toldTitle(read.part), subject: read.subject, cells: cells, isCorrection: read.lock.isCorrected,
                 by: visit.viewer.personID, byName: name
             ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
-            return SubjectResultsPage.address(read.record.id, group: read.group, read.subject, read.year, read.part)
+            return SubjectResultsPage.address(read.record.id, group: read.group, read.subject, read.year, read.part, isSaved: true)
         }
-        return .seeOther(address + "&saved=1")
+        return .seeOther(address)
     }
 
     /// What is to stand in the cells that were changed.

@@ -59,7 +59,7 @@ extension SubjectResultsPage {
         className = read.title
         subject = read.subject
         part = read.parts.title(read.part, visit)
-        address = Self.home(read.record.id, group: read.group)
+        address = TeacherAddress.results(read.record.id, group: read.group)
         let at = read.sequence.firstIndex { $0.year == read.year && $0.part == read.part } ?? 0
         func step(_ index: Int) -> String? {
             guard read.sequence.indices.contains(index) else { return nil }
@@ -93,19 +93,18 @@ extension SubjectResultsPage {
         lock = Self.words(read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = wrong.map { $0["form"] ?? visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.") }
-        gradebook = read.behaviour == nil ? LessonsPage.address(read.record.id, read.subject, nil, nil, group: read.group) : nil
+        gradebook = read.behaviour == nil ? TeacherAddress.gradebook(read.record.id, read.subject, nil, nil, group: read.group) : nil
         behaviour =
             read.setsBehaviour && read.behaviour == nil ? Self.address(read.record.id, Behaviour.subject, read.year, read.part) : nil
         isTyped = form.typed != nil
     }
 
-    /// Where the results of a class are set, or of a part of it.
-    static func home(_ schoolClass: UUID, group: UUID?) -> String {
-        group.map { "/journal/groups/\($0.text)/results" } ?? "/journal/classes/\(schoolClass.text)/results"
-    }
-
-    static func address(_ schoolClass: UUID, group: UUID? = nil, _ subject: String, _ year: Int, _ part: ResultPart) -> String {
-        "\(home(schoolClass, group: group))?subject=\(LessonsPage.encoded(subject))&year=\(year)&part=\(part.key)"
+    /// The page on which the results of a class or of its group are set for one subject and part of the year.
+    static func address(_ schoolClass: UUID, group: UUID? = nil, _ subject: String, _ year: Int, _ part: ResultPart, isSaved: Bool = false)
+        -> String
+    {
+        TeacherAddress.results(
+            schoolClass, group: group, query: ["subject": subject, "year": year, "part": part.key, "saved": isSaved ? 1 : nil])
     }
 
     /// What has to be known before somebody writes there.

@@ -17,19 +17,22 @@ struct ReportCard: Sendable {
     }
 
     let child: ChildRecord
-    let periods: StudyPeriods
     let period: StudyPeriods.Period
     /// In their alphabet; those that he learns and has no mark in as well.
     let subjects: [Subject]
     /// Whether his school gives a 1.
     let givesOnes: Bool
 
+    /// - Parameter key: names the period; nil means today's.
     init(of child: UUID, period key: String?, today: Day, in tx: borrowing Transaction) throws {
-        guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
+        try self.init(ChildPeriod(of: child, key: key, today: today, in: tx), today: today, in: tx)
+    }
+
+    init(_ shown: ChildPeriod, today: Day, in tx: borrowing Transaction) throws {
+        let (record, child) = (shown.child, shown.child.id)
         self.child = record
         givesOnes = try AssessmentRules.of(school: record.schoolID, in: tx).givesOnes
-        periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: record.className?.grade, today: today)
-        period = periods.period(key) ?? periods.period(on: today)
+        period = shown.period
         let marks = Dictionary(
             grouping: try WorkMark.of([child], from: period.starts, to: period.ends, today: today, in: tx).filter { !$0.isHomework },
             by: \.subject)

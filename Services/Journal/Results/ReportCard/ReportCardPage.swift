@@ -57,37 +57,28 @@ struct ReportCardPage: Page {
 
 extension ReportCardPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (child, viewer) = (try visit.uuid("child"), visit.viewer)
-        let (card, siblings, tabs) = try await database.read { tx in
-            (
-                try ReportCard(of: child, period: visit.query(PeriodSwitch.input), today: visit.today, in: tx),
-                viewer.isPupil ? [] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx),
-                try ResultTabs(of: child, for: visit, in: tx)
-            )
+        let (head, card) = try await database.read { tx in
+            let head = try ResultHead(.card, for: visit, in: tx)
+            return (head, try ReportCard(head.shown, today: visit.today, in: tx))
         }
         title = visit.tr("Progress")
-        let head = ResultHead(card.child)
-        name = head.name
-        className = head.className
-        accent = head.accent
-        period = card.period.title(visit)
-        periods = PeriodSwitch.pager(card.periods, card.period, visit)
-        self.siblings = ChildSwitch.row(siblings, current: child, page: "results", query: "?period=\(card.period.key)", visit)
-        parts = tabs.row(.card, card.period, visit)
+        (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
+        (period, periods, siblings, parts) = (head.period, head.periods, head.siblings, head.parts)
         subjects = card.subjects.enumerated().map { Self.subject($1, "subject-\($0)", of: card, visit) }
         givesOnes = card.givesOnes
         let count = card.subjects.reduce(0) { $0 + $1.marks.count { $0.owed == nil } }
         isEmpty = count == 0
         let marked = card.subjects.count { !$0.marks.isEmpty }
         summary = visit.trn(count, "%d mark", "%d marks") + " " + visit.trn(marked, "in %d subject", "in %d subjects")
-        sheet = "/journal/children/\(child.text)/results.xlsx?period=\(card.period.key)"
+        sheet = Routes.address("/journal/children/{child}/results.xlsx", card.child.id, query: ["period": card.period.key])
     }
 
     private static func subject(_ subject: ReportCard.Subject, _ id: String, of card: ReportCard, _ visit: Visit) -> Subject {
         Subject(
             id: id, name: subject.name, marks: WorkMark.cells(subject.marks),
             hasMarks: !subject.marks.isEmpty || !subject.gone.isEmpty,
-            history: "/journal/children/\(card.child.id.text)/marks?period=\(card.period.key)&subject=\(LessonsPage.encoded(subject.name))",
+            history: Routes.address(
+                "/journal/children/{child}/marks", card.child.id, query: ["period": card.period.key, "subject": subject.name]),
             average: subject.average.text(visit.language),
             result: subject.result.map { MarkCell($0.value, previous: $0.previous) },
             works: subject.marks.map { work($0, visit) } + subject.gone.map { gone($0, of: card.child.id, visit) },

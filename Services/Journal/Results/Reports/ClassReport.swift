@@ -98,7 +98,7 @@ struct OwnReports: Encodable, Sendable, Equatable {
         let powers = try Directory.groupPowers(of: visit.viewer, on: visit.today, in: tx)
         classes = try powers.schools(for: .seeMarks).flatMap { try Directory.classes(ofSchool: $0, in: tx) }
             .filter { powers.may(.seeMarks, $0.id) }.sorted { $0.name < $1.name }
-            .map { Link(title: $0.name.description, address: "/journal/classes/\($0.id.text)/report") }
+            .map { Link(title: $0.name.description, address: Routes.address("/journal/classes/{class}/report", $0.id)) }
         hasClasses = !classes.isEmpty
         mayClose = !powers.schools(for: .closePeriods).isEmpty
     }

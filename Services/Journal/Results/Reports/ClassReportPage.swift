@@ -47,14 +47,14 @@ extension ClassReportPage {
         let schoolClass = try visit.uuid("class")
         let (year, askedPart) = (visit.query(Self.query.year), visit.query(Self.query.part))
         let report = try await database.read { try ClassReport(schoolClass, year: year, part: askedPart, today: visit.today, in: $0) }
-        let path = "/journal/classes/\(schoolClass.text)/report"
         title = visit.tr("Report of the class")
         className = report.record.name.description
         part = report.parts.title(report.part, visit)
         let at = report.sequence.firstIndex { $0.year == report.parts.year.year && $0.part == report.part } ?? 0
         func step(_ index: Int) -> String? {
             guard report.sequence.indices.contains(index) else { return nil }
-            return "\(path)?year=\(report.sequence[index].year)&part=\(report.sequence[index].part.key)"
+            let (year, part) = report.sequence[index]
+            return Routes.address("/journal/classes/{class}/report", schoolClass, query: ["year": year, "part": part.key])
         }
         parts = Pager(
             visit.tr("Period"), part, before: step(at - 1), visit.tr("The period before"), after: step(at + 1), visit.tr("The period after")
@@ -70,7 +70,8 @@ extension ClassReportPage {
                 missed: row.missed == 0 ? "" : "\(row.missed)")
         }
         isEmpty = report.subjects.isEmpty
-        sheet = "\(path).xlsx?year=\(report.parts.year.year)&part=\(report.part.key)"
+        sheet = Routes.address(
+            "/journal/classes/{class}/report.xlsx", schoolClass, query: ["year": report.parts.year.year, "part": report.part.key])
     }
 
     static func figures(_ report: ClassReport, _ visit: Visit) -> [Figure] {

@@ -107,20 +107,20 @@ extension TeacherReportPage {
         let report = try await database.read { try TeacherReport(visit, in: $0) }
         title = visit.tr("Report of the teacher")
         period = report.period.title(visit)
-        periods = PeriodSwitch.pager(report.periods, report.period, visit)
+        periods = PeriodSwitch.pager(report.periods, report.period, visit) { Routes.address("/journal/report", query: ["period": $0]) }
         let values = SubjectFigures(hasOnes: report.hasOnes).values
         self.values = values
         rows = report.rows.map { row in
             func text(_ value: Int?) -> String { Figures.text(value, visit.language) }
             return Row(
                 title: "\(row.className.description) \(row.subject)",
-                address: "/journal/classes/\(row.classID.text)/results?subject=\(LessonsPage.encoded(row.subject))",
+                address: Routes.address("/journal/classes/{class}/results", row.classID, query: ["subject": row.subject]),
                 counts: values.map { row.figures[$0] }, average: text(row.figures.mean),
                 passed: text(row.figures.passed),
                 quality: text(row.figures.quality), degree: text(row.figures.degree), lessons: visit.tr("%@ of %@", row.held, row.planned))
         }
         isEmpty = rows.isEmpty
-        sheet = "/journal/report.xlsx?period=\(report.period.key)"
+        sheet = Routes.address("/journal/report.xlsx", query: ["period": report.period.key])
     }
 
     static func sheet(_ visit: Visit, _ database: Database) async throws -> Answer {

@@ -46,7 +46,7 @@ extension ChildCertificatePage {
         title = visit.tr("Certificate of supplementary education")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
-        self.siblings = ChildSwitch.row(siblings, current: child, page: "certificate", visit)
+        self.siblings = ChildSwitch.row(siblings, current: child, visit) { Routes.address("/journal/children/{child}/certificate", $0) }
         done = ContractWords.done(visit)
         address = Routes.address("/journal/children/{child}/certificate", child)
         isActive = known != nil

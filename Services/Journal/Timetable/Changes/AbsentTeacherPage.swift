@@ -57,9 +57,10 @@ extension AbsentTeacherPage {
         let form = try await FormRenderer(for: visit, errors: wrong)
         let (planner, absence, days) = try await database.read { tx in try AbsentTeacherReading.read(id, school, in: tx) }
         title = planner.name(absence.person)
-        address = "/journal/schools/\(school.text)/absent-teachers/\(id.text)"
+        address = Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id)
         returning = form.field(SubstitutionForms.firstDayBack, absence.until + 1)
-        back = "/journal/schools/\(school.text)/substitutions?day=\(max(absence.from, min(visit.today, absence.until)))"
+        back = Routes.address(
+            "/journal/schools/{school}/substitutions", school, query: ["day": max(absence.from, min(visit.today, absence.until))])
         self.days = absence.from == absence.until ? visit.format.longDate(absence.from) : visit.format.days(absence.from, absence.until)
         parts = days.compactMap { day in
             let lessons = day.lessons(of: absence.person)
@@ -78,7 +79,8 @@ extension AbsentTeacherPage {
                         wasField: SubstitutionForms.decisions.was.row(lesson.text).name, was: present.text,
                         first: Self.first(present, chosen, visit), shelves: Self.shelves(meeting, day, planner, present, chosen, visit),
                         wrong: form.errors[input],
-                        address: "/journal/schools/\(school.text)/substitutions/\(day.day)/\(lesson.text)", isOpen: present == .none)
+                        address: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day.day, lesson),
+                        isOpen: present == .none)
                 })
         }
         let rows = parts.flatMap(\.rows)

@@ -46,14 +46,17 @@ extension LessonChangePage {
         when = "\(visit.format.longDate(day)), \(visit.tr("lesson %@", slot.number))"
         usual = slot.change?.was.map(planner.words)
         note = ChangeNote(slot, on: day, visit)
-        address = "/journal/schools/\(school.text)/substitutions/\(day)/\(lesson.text)"
-        back = "/journal/schools/\(school.text)/substitutions?day=\(day)"
+        address = Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson)
+        back = Routes.address("/journal/schools/{school}/substitutions", school, query: ["day": day])
         fields = LessonFieldsOfDay(planner, present, meeting, form).all
         subjects = planner.subjects(inYearWith: day)
         let isCancelled = slot.change?.isCancelled ?? false
         let hours = isCancelled ? (free: [], swaps: []) : present.otherHours(for: meeting)
-        func link(_ number: Int, _ title: String, _ query: String = "") -> LinkRow.Link {
-            .init(title, "/journal/schools/\(school.text)/substitutions/\(day)/\(lesson.text)?number=\(number)\(query)#lesson")
+        func link(_ number: Int, _ title: String, swap: String? = nil) -> LinkRow.Link {
+            let address = Routes.address(
+                "/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson, query: ["number": number, "swap": swap],
+                fragment: "lesson")
+            return .init(title, address)
         }
         free = hours.free.isEmpty ? nil : LinkRow(visit.tr("Free hours of the day"), hours.free.map { link($0, visit.tr("lesson %@", $0)) })
         swaps =
@@ -62,7 +65,7 @@ extension LessonChangePage {
             : LinkRow(
                 visit.tr("Swap with"),
                 hours.swaps.map { number, others in
-                    link(number, "\(number). \(Set(others.map(\.slot.subject)).sorted().joined(separator: ", "))", "&swap=yes")
+                    link(number, "\(number). \(Set(others.map(\.slot.subject)).sorted().joined(separator: ", "))", swap: "yes")
                 })
         // Whatever there are marks in stays where it is.
         clash = form.notice(besides: fields)
@@ -77,7 +80,7 @@ extension LessonChangePage {
             : Confirmation(
                 id: "cancel", button: visit.tr("Cancel the lesson"), heading: title,
                 sentence: visit.tr("It is not held. Homework that was due in it is due in the next one."),
-                action: "\(address)/cancellation",
+                action: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}/cancellation", school, day, lesson),
                 decision: visit.tr("Cancel the lesson"))
         restoring =
             slot.change == nil
@@ -86,7 +89,8 @@ extension LessonChangePage {
                 id: "restore", button: visit.tr("As in the timetable"), heading: title,
                 sentence: slot.change?.home == nil
                     ? visit.tr("The additional lesson is taken away.") : visit.tr("Everything that was changed about it is taken back."),
-                action: "\(address)/return", decision: visit.tr("Take the change back"))
+                action: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}/return", school, day, lesson),
+                decision: visit.tr("Take the change back"))
     }
 }
 

@@ -36,7 +36,7 @@ struct SubstitutionForms {
             try AbsentTeacher.note(
                 teacher, from: days.lowerBound, until: days.upperBound, school: school, by: visit.viewer.personID, at: visit.now, in: tx)
         }
-        return .seeOther("/journal/schools/\(school.text)/absent-teachers/\(id.text)")
+        return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id))
     }
 
     private struct Hour: Hashable {
@@ -82,7 +82,7 @@ struct SubstitutionForms {
                 throw FieldErrors([fields[lesson] ?? "": visit.tr("There are marks in this lesson: it has been held.")])
             }
         }
-        return .seeOther("/journal/schools/\(school.text)/absent-teachers/\(id.text)?saved=1")
+        return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1]))
     }
 
     private static func changes(
@@ -216,6 +216,6 @@ struct SubstitutionForms {
     }
 
     private static func back(_ visit: Visit, _ day: Day) throws -> Answer {
-        .seeOther("/journal/schools/\(try visit.uuid("school").text)/substitutions?day=\(day)&saved=1")
+        .seeOther(Routes.address("/journal/schools/{school}/substitutions", try visit.uuid("school"), query: ["day": day, "saved": 1]))
     }
 }

@@ -51,19 +51,22 @@ struct SubstitutionHoursPage: Page {
         let month = try await database.read { try SubstitutionMonth(visit, in: $0) }
         let (first, next) = (month.first, month.next)
         let before = first - 1
-        let root = "/journal/schools/\(school.text)"
+        func address(_ month: Day) -> String {
+            Routes.address("/journal/schools/{school}/substitution-hours", school, query: ["month": month])
+        }
         title = visit.tr("Hours of substitution")
         months = Pager(
             visit.tr("Month"), visit.format.month(first, thisYear: visit.today.year),
-            before: "\(root)/substitution-hours?month=\(before)", visit.tr("The month before"),
-            after: "\(root)/substitution-hours?month=\(next)", visit.tr("The month after"))
+            before: address(before), visit.tr("The month before"),
+            after: address(next), visit.tr("The month after"))
         given = month.given.map { Given($0.name, $0.hours) }
         missed = month.missed.map { Missed($0.name, $0.hours) }
         givenAll = given.count > 1 ? Given(visit.tr("All together"), month.hours.allGiven) : nil
         missedAll = missed.count > 1 ? Missed(visit.tr("All together"), month.hours.allMissed) : nil
         hasGiven = !given.isEmpty
         hasMissed = !missed.isEmpty
-        back = "\(root)/substitutions?day=\(visit.query(SubstitutionMonth.month) ?? visit.today)"
-        sheet = "\(root)/substitution-hours.xlsx?month=\(first)"
+        back = Routes.address(
+            "/journal/schools/{school}/substitutions", school, query: ["day": visit.query(SubstitutionMonth.month) ?? visit.today])
+        sheet = Routes.address("/journal/schools/{school}/substitution-hours.xlsx", school, query: ["month": first])
     }
 }

@@ -87,15 +87,19 @@ extension SubstitutionsPage {
             return (planner, try planner.day(day, in: tx), absences)
         }
         let format = visit.format
-        let root = "/journal/schools/\(school.text)"
+        func link(_ day: Day, _ schoolClass: UUID? = nil, number: Int? = nil, fragment: String? = nil) -> String {
+            Routes.address(
+                "/journal/schools/{school}/substitutions", school, query: ["day": day, "class": schoolClass, "number": number],
+                fragment: fragment)
+        }
         func lesson(_ meeting: SchoolTimetable.Meeting) -> String {
-            "\(root)/substitutions/\(day)/\(meeting.id.text)"
+            Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, meeting.id)
         }
         title = visit.tr("Substitutions")
         self.day = format.longDate(day)
         days = Pager(
-            visit.tr("Day"), format.date(day), before: "\(root)/substitutions?day=\(day - 1)", visit.tr("The day before"),
-            after: "\(root)/substitutions?day=\(day + 1)", visit.tr("The day after"))
+            visit.tr("Day"), format.date(day), before: link(day - 1), visit.tr("The day before"),
+            after: link(day + 1), visit.tr("The day after"))
         rows = present.meetings.compactMap { meeting in
             guard let change = meeting.slot.change, let note = ChangeNote(meeting.slot, on: day, visit) else { return nil }
             // What has moved within the day stands where it is held.
@@ -112,7 +116,7 @@ extension SubstitutionsPage {
                 name: planner.name(absence.person),
                 days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),
                 open: open == 0 ? nil : visit.trn(open, "%d to decide", "%d to decide"),
-                address: "\(root)/absent-teachers/\(absence.id.text)")
+                address: Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, absence.id))
         }
         hasMissing = !missing.isEmpty
         let (inputs, absent) = (SubstitutionForms.absence, form.ifSent(!isAdding))
@@ -120,13 +124,13 @@ extension SubstitutionsPage {
             absent.field(inputs.teacher, among: planner.staff.map { ($0.id, $0.name.full) }, blank: visit.tr("choose"), id: "absent"),
             absent.field(inputs.days.first, day), absent.field(inputs.days.last),
         ]
-        absenceAddress = "\(root)/absent-teachers"
-        hours = "\(root)/substitution-hours?month=\(day)"
+        absenceAddress = Routes.address("/journal/schools/{school}/absent-teachers", school)
+        hours = Routes.address("/journal/schools/{school}/substitution-hours", school, query: ["month": day])
         let chosen = isAdding ? nil : visit.query(Self.query.schoolClass)
         classes = LinkRow(
             visit.tr("Classes"),
             planner.classes.map {
-                .init($0.name.text, "\(root)/substitutions?day=\(day)&class=\($0.id.text)#lessons", isCurrent: $0.id == chosen)
+                .init($0.name.text, link(day, $0.id, fragment: "lessons"), isCurrent: $0.id == chosen)
             })
         lessons = present.meetings.filter { meeting in
             guard let chosen, meeting.classes.contains(chosen) else { return false }
@@ -147,7 +151,7 @@ extension SubstitutionsPage {
             : LinkRow(
                 visit.tr("Free hours of the day"),
                 open.map {
-                    .init("+ \(visit.tr("lesson %@", $0))", "\(root)/substitutions?day=\(day)&class=\(chosen?.text ?? "")&number=\($0)#add")
+                    .init("+ \(visit.tr("lesson %@", $0))", link(day, chosen, number: $0, fragment: "add"))
                 })
         isOpen = isAdding || form.typed == nil && visit.query(Self.query.number) != nil
         subjects = planner.subjects(inYearWith: day)
@@ -157,7 +161,7 @@ extension SubstitutionsPage {
         }
         let added = form.ifSent(isAdding)
         adding = [added.field(SubstitutionForms.added.group, chosen, among: groups)] + LessonFieldsOfDay(planner, present, nil, added).all
-        addAddress = "\(root)/substitutions"
+        addAddress = Routes.address("/journal/schools/{school}/substitutions", school)
         formID = added.text(SubstitutionForms.added.token, UUID.v7(at: visit.now))
         clash = added.notice(besides: adding)
         mayPass = added.errors["clash"] != nil

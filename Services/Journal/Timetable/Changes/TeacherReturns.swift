@@ -12,10 +12,11 @@ extension SubstitutionForms {
     func comeBack(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
         let reader = try await visit.formReader()
-        let root = "/journal/schools/\(school.text)"
         let next = try await database.transaction { tx -> String in
             // Taken back already by the same form sent before.
-            guard try AbsentTeacher.find(id, school: school, in: tx) != nil else { return "\(root)/substitutions" }
+            guard try AbsentTeacher.find(id, school: school, in: tx) != nil else {
+                return Routes.address("/journal/schools/{school}/substitutions", school)
+            }
             let (_, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
             let first = try reader.read(Self.firstDayBack)
             guard abs(first.days(until: absence.from)) <= AbsentTeacherReading.longest else {
@@ -32,7 +33,8 @@ extension SubstitutionForms {
             }
             try keep(changes, school, visit, in: tx)
             return try AbsentTeacher.end(absence, before: first, in: tx)
-                ? "\(root)/absent-teachers/\(id.text)?saved=1" : "\(root)/substitutions?day=\(absence.from)&saved=1"
+                ? Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1])
+                : Routes.address("/journal/schools/{school}/substitutions", school, query: ["day": absence.from, "saved": 1])
         }
         return .seeOther(next)
     }

@@ -31,7 +31,7 @@ struct BringTimetablePage: Page {
         title = visit.tr("Bring in a timetable")
         file = form.field(TimetableFileForms.file)
         from = form.field(TimetableFileForms.from, first)
-        address = "/journal/schools/\(school.text)/timetable-files"
+        address = Routes.address("/journal/schools/{school}/timetable-files", school)
         taken = visit.isAsked(Self.query.taken) ? visit.tr("The timetable is taken. Families and teachers see it already.") : nil
         left = visit.query(Self.query.left).map {
             visit.trn($0, "%d lesson has no class here and was left out.", "%d lessons have no class here and were left out.")

@@ -82,8 +82,8 @@ extension FilePage {
         isSame = parts.isEmpty && !matched.wishes.isEmpty
         from = form.field(TimetableFileForms.from, file.from)
         alarm = wrong?["names"]
-        address = "/journal/schools/\(school.text)/timetable-files/\(id.text)"
-        bring = "/journal/schools/\(school.text)/timetable-files"
+        address = Routes.address("/journal/schools/{school}/timetable-files/{file}", school, id)
+        bring = Routes.address("/journal/schools/{school}/timetable-files", school)
     }
 }
 

@@ -28,7 +28,7 @@ struct TimetableFileForms {
         guard !timetable.lessons.isEmpty else { throw FieldErrors(Self.file, visit.tr("There is no lesson in this file.")) }
         let brought = BroughtFile(id: .v7(at: visit.now), name: file.name, timetable: timetable, from: from)
         try await database.transaction { try brought.save(school: school, by: visit.viewer.personID, at: visit.now, in: $0) }
-        return .seeOther("/journal/schools/\(school.text)/timetable-files/\(brought.id.text)")
+        return .seeOther(Routes.address("/journal/schools/{school}/timetable-files/{file}", school, brought.id))
     }
 
     private static func words(_ refused: FileTimetable.Refused, _ visit: Visit) -> String {
@@ -78,7 +78,8 @@ struct TimetableFileForms {
             try file.forget(in: tx)
             return matched.homeless
         }
-        let root = "/journal/schools/\(school.text)/timetable-files"
-        return .seeOther(left.map { "\(root)?taken=1" + ($0 > 0 ? "&left=\($0)" : "") } ?? "\(root)/\(id.text)")
+        guard let left else { return .seeOther(Routes.address("/journal/schools/{school}/timetable-files/{file}", school, id)) }
+        return .seeOther(
+            Routes.address("/journal/schools/{school}/timetable-files", school, query: ["taken": 1, "left": left > 0 ? left : nil]))
     }
 }

@@ -29,7 +29,7 @@ struct LineForms {
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
             return shown
         }
-        return .seeOther("/journal/schools/\(school.text)/timetable-lines?\(shown.map { "class=\($0.text)&" } ?? "")saved=1")
+        return .seeOther(Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": shown, "saved": 1]))
     }
 
     /// Whatever stands in the way is said before anything is saved; the deputy head may know better.

@@ -38,17 +38,22 @@ extension LinePage {
         when = "\(visit.format.weekday(Day(daysSince1970: 3 + line.weekday))), \(visit.tr("lesson %@", line.number))"
         fields = LineFields(planner, clashes, line, of: classes, from: max(today, begin, line.from ?? today), form).all
         clash = wrong?["clash"]
-        let here = "/journal/schools/\(school.text)/timetable-lines/\(id.text)"
-        address = here
+        address = Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, id)
         subjects = planner.subjects(inYearWith: today)
         free = clashes.weekdays.compactMap { weekday in
             let numbers = clashes.free(line, learning: planner.timetable.part(line.group), on: weekday)
             let day = visit.format.weekday(Day(daysSince1970: 3 + weekday))
-            let links = numbers.map { LinkRow.Link(visit.tr("lesson %@", $0), "\(here)?weekday=\(weekday)&number=\($0)#line") }
+            let links = numbers.map { number in
+                LinkRow.Link(
+                    visit.tr("lesson %@", number),
+                    Routes.address(
+                        "/journal/schools/{school}/timetable-lines/{line}", school, id, query: ["weekday": weekday, "number": number],
+                        fragment: "line"))
+            }
             return links.isEmpty ? nil : FreeHours(title: day, hours: LinkRow(day, links))
         }
         hasFree = !free.isEmpty
         last = form.field(LineForms.last, line.until)
-        back = "/journal/schools/\(school.text)/timetable-lines" + (classes.first.map { "?class=\($0.text)" } ?? "")
+        back = Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": classes.first])
     }
 }

@@ -58,12 +58,16 @@ extension WeekLessonsPage {
                 planner, chosen, try LineClashes(planner.timetable, from: today, in: tx), lines, try planner.groups(of: chosen.id, in: tx)
             )
         }
-        let root = "/journal/schools/\(school.text)/timetable-lines"
+        func link(_ schoolClass: UUID, weekday: Int? = nil, number: Int? = nil, fragment: String? = nil) -> String {
+            Routes.address(
+                "/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass, "weekday": weekday, "number": number],
+                fragment: fragment)
+        }
         title = visit.tr("Change the timetable")
         name = chosen.name.text
         classes = LinkRow(
             visit.tr("Classes"),
-            planner.classes.map { .init($0.name.text, "\(root)?class=\($0.id.text)", isCurrent: $0.id == chosen.id) })
+            planner.classes.map { .init($0.name.text, link($0.id), isCurrent: $0.id == chosen.id) })
         let begin = planner.timetable.calendar.firstDay(ofYearWith: today)
         let week = Dictionary(grouping: lines, by: \.weekday)
         days = clashes.weekdays.map { weekday in
@@ -71,7 +75,7 @@ extension WeekLessonsPage {
             let day = visit.format.weekdayTitle(Day(daysSince1970: 3 + weekday))
             let free = clashes.hours(of: chosen.id, on: weekday).filter { number in !lines.contains { $0.number == number } }.map {
                 LinkRow.Link(
-                    "+ \(visit.tr("lesson %@", $0))", "\(root)?class=\(chosen.id.text)&weekday=\(weekday)&number=\($0)#add")
+                    "+ \(visit.tr("lesson %@", $0))", link(chosen.id, weekday: weekday, number: $0, fragment: "add"))
             }
             return DayPart(
                 title: day,
@@ -79,7 +83,8 @@ extension WeekLessonsPage {
                     let found = clashes.of(line, learning: planner.timetable.part(line.group)).map { planner.words($0, visit) }
                     return Row(
                         title: "\(line.number). \(line.subject)", detail: Self.detail(line, planner, begin, visit),
-                        clash: found.isEmpty ? nil : found.joined(separator: " "), address: "\(root)/\(line.id.text)")
+                        clash: found.isEmpty ? nil : found.joined(separator: " "),
+                        address: Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, line.id))
                 }, hasRows: !lines.isEmpty, free: free.isEmpty ? nil : LinkRow(visit.tr("Free hours: %@", day), free))
         }
         isEmpty = lines.isEmpty
@@ -92,7 +97,7 @@ extension WeekLessonsPage {
             [form.field(LineForms.added.group, chosen.id, among: learners)]
             + LineFields(planner, clashes, nil, of: [chosen.id], from: max(today, begin), form).all
         subjects = planner.subjects(inYearWith: today)
-        address = "\(root)?class=\(chosen.id.text)"
+        address = link(chosen.id)
         formID = form.text(LineForms.added.token, UUID.v7(at: visit.now))
         clash = wrong?["clash"]
         isAdding = wrong != nil || visit.query(LineWish.inputs.number) != nil

@@ -85,8 +85,7 @@ extension TimetablePage {
         }
         let format = visit.format
         func address(_ choice: TimetableChoice, _ week: Day, _ school: UUID?) -> String {
-            let of = choice.text.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
-            return "/journal/timetable?of=\(of)&week=\(week)" + (school.map { "&school=\($0.text)" } ?? "")
+            Routes.address("/journal/timetable", query: ["of": choice.text, "week": week, "school": school])
         }
         let choice = read.choice
         title = visit.tr("Timetable")
@@ -153,21 +152,21 @@ extension TimetablePage {
                 length: visit.trn(length, "%d day", "%d days"))
         }
         hasHolidays = !holidays.isEmpty
-        let root = "/journal/schools/\(read.school?.text ?? "")"
-        tools =
-            read.mayManage
-            ? LinkRow(
-                visit.tr("For whoever makes the timetable"),
-                [
-                    .init(visit.tr("Change the timetable"), "\(root)/timetable-lines" + Self.query(choice)),
-                    .init(visit.tr("Bring in a timetable"), "\(root)/timetable-files"),
-                    .init(visit.tr("Terms and bells"), "\(root)/school-year"),
-                ]) : nil
+        tools = read.mayManage ? read.school.map { Self.tools($0, choice, visit) } : nil
     }
 
-    /// Of the class that is looked at, where it is one.
-    private static func query(_ choice: TimetableChoice) -> String {
-        if case .schoolClass(let id) = choice { "?class=\(id.text)" } else { "" }
+    /// The links for whoever edits the timetable; the first opens the class that is shown, if a class is.
+    private static func tools(_ school: UUID, _ choice: TimetableChoice, _ visit: Visit) -> LinkRow {
+        let schoolClass: UUID? = if case .schoolClass(let id) = choice { id } else { nil }
+        return LinkRow(
+            visit.tr("For whoever makes the timetable"),
+            [
+                .init(
+                    visit.tr("Change the timetable"),
+                    Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass])),
+                .init(visit.tr("Bring in a timetable"), Routes.address("/journal/schools/{school}/timetable-files", school)),
+                .init(visit.tr("Terms and bells"), Routes.address("/journal/schools/{school}/school-year", school)),
+            ])
     }
 
     /// What everybody calls the holidays of a season.

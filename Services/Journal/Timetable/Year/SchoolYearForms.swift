@@ -18,15 +18,20 @@ struct SchoolYearForms {
     let database: Database
     let outbox: Outbox
 
-    func save(_ visit: Visit, _ place: String = "", _ body: @escaping @Sendable (UUID, borrowing Transaction) throws -> Void)
-        async throws -> Answer
-    {
+    /// Makes a change, announces the days that it alters, and leads back to the page with the bells of `shift`, `weekday` or `variant`.
+    func save(
+        _ visit: Visit, shift: Int? = nil, weekday: Int? = nil, variant: UUID? = nil,
+        _ body: @escaping @Sendable (UUID, borrowing Transaction) throws -> Void
+    ) async throws -> Answer {
         let school = try visit.uuid("school")
         try await database.transaction { [outbox] tx in
             try body(school, tx)
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
         }
-        return .seeOther("/journal/schools/\(school.text)/school-year?saved=1\(place)")
+        return .seeOther(
+            Routes.address(
+                "/journal/schools/{school}/school-year", school,
+                query: ["saved": 1, "shift": shift, "weekday": weekday, "variant": variant]))
     }
 
     /// The terms of this year as the list says, and no others; earlier years stay.
@@ -115,12 +120,12 @@ struct SchoolYearForms {
         }
         try wrong.throwIfAny()
         if let variant {
-            return try await save(visit, "&shift=\(shift)&variant=\(variant.text)") { [bells] school, tx in
+            return try await save(visit, shift: shift, variant: variant) { [bells] school, tx in
                 guard try BellVariant.of(school: school, in: tx)[variant] != nil else { throw Problem.notFound }
                 try BellVariant.replace(variant, shift: shift, with: bells, in: tx)
             }
         }
-        return try await save(visit, "&shift=\(shift)&weekday=\(weekday)") { [bells] school, tx in
+        return try await save(visit, shift: shift, weekday: weekday) { [bells] school, tx in
             try SchoolBells.replace(plan, with: bells, school: school, in: tx)
         }
     }
@@ -128,7 +133,7 @@ struct SchoolYearForms {
     /// Which classes learn in the second shift.
     func shifts(_ visit: Visit) async throws -> Answer {
         guard let late = try await visit.formReader()[Self.late].map({ Set($0) }) else { throw Problem.badRequest }
-        return try await save(visit, "&shift=2") { school, tx in
+        return try await save(visit, shift: 2) { school, tx in
             let known = try Directory.classes(ofSchool: school, in: tx).map(\.id).filter(late.contains)
             try tx.execute("delete from class_shift where school_id = \(school)")
             try tx.execute(

@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Lists
 import Postgres
 import Web
 
@@ -73,13 +72,17 @@ extension SchoolYearPage {
         }
         let format = visit.format
         let begin = calendar.firstDay(ofYearWith: visit.today)
-        let root = "/journal/schools/\(school.text)/school-year"
+        func link(shift: Int, weekday: Int? = nil, variant: UUID? = nil) -> String {
+            Routes.address(
+                "/journal/schools/{school}/school-year", school, query: ["shift": shift, "weekday": weekday, "variant": variant],
+                fragment: "bells")
+        }
         title = visit.tr("School year")
         year = "\(begin.year)/\(begin.year + 1)"
-        address = root
-        termList = ListDoor.terms.address(of: school)
-        dayList = ListDoor.unusualDays.address(of: school)
-        bellList = ListDoor.bells.address(of: school)
+        address = Routes.address("/journal/schools/{school}/school-year", school)
+        termList = Routes.address("/journal/schools/{school}/term-lists", school)
+        dayList = Routes.address("/journal/schools/{school}/day-lists", school)
+        bellList = Routes.address("/journal/schools/{school}/bell-lists", school)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
 
         let isNew = calendar.terms.isEmpty
@@ -97,7 +100,7 @@ extension SchoolYearPage {
                     unusual.worksAs.map { visit.tr("lessons of %@", format.weekday(Day(daysSince1970: 3 + $0))) } ?? visit.tr("no lessons"),
                 ]
                 .filter { !$0.isEmpty }.joined(separator: ", "),
-                address: "\(root)/days/\(day)/end")
+                address: Routes.address("/journal/schools/{school}/school-year/days/{day}/end", school, day))
         }
         let unusual = SchoolYearForms.unusualDay
         let weekdayLessons = (1...6).map { ($0, visit.tr("lessons of %@", format.weekday(Day(daysSince1970: 3 + $0)))) }
@@ -105,9 +108,11 @@ extension SchoolYearPage {
             form.field(unusual.day), form.field(unusual.works, among: [(0, visit.tr("no lessons"))] + weekdayLessons),
             form.field(unusual.reason),
         ]
-        week = WeekCount(calendar, address: root, form)
+        week = WeekCount(calendar, school: school, form)
         short = ringing.shortDays.filter { $0.key >= begin }.sorted { $0.key < $1.key }.map { day, variant in
-            SpecialDay(title: format.longDate(day), detail: ringing.variants[variant]?.name ?? "", address: "\(root)/short-days/\(day)/end")
+            SpecialDay(
+                title: format.longDate(day), detail: ringing.variants[variant]?.name ?? "",
+                address: Routes.address("/journal/schools/{school}/school-year/short-days/{day}/end", school, day))
         }
         hasShort = !short.isEmpty
         addingShort = ShortDayFields.all(ringing, form)
@@ -115,19 +120,18 @@ extension SchoolYearPage {
         let rare = (form.reader ?? visit.queryReader)[bell.plan.variant].flatMap { ringing.variants[$0] }
         let plan = SchoolBells.Plan(shift: form.sentOrLinked(bell.plan.shift) ?? 1, weekday: form.sentOrLinked(bell.plan.weekday) ?? 0)
         (shift, weekday, variant) = (plan.shift, plan.weekday, rare?.id.text ?? "")
-        let also = rare.map { "&variant=\($0.id.text)" } ?? ""
         shifts = LinkRow(
             visit.tr("Shift"),
-            (1...2).map { .init(visit.tr("Shift %@", $0), "\(root)?shift=\($0)\(also)#bells", isCurrent: $0 == plan.shift) })
+            (1...2).map { .init(visit.tr("Shift %@", $0), link(shift: $0, variant: rare?.id), isCurrent: $0 == plan.shift) })
         let weekly = (0...6).map { day in
             LinkRow.Link(
                 day == 0 ? visit.tr("every day") : format.weekday(Day(daysSince1970: 3 + day)),
-                "\(root)?shift=\(plan.shift)&weekday=\(day)#bells", isCurrent: rare == nil && day == plan.weekday,
+                link(shift: plan.shift, weekday: day), isCurrent: rare == nil && day == plan.weekday,
                 note: day > 0 && ringing.plans[.init(shift: plan.shift, weekday: day)] != nil ? "•" : nil)
         }
         let variants = ringing.variants.values.sorted { $0.name < $1.name }.map { variant in
             LinkRow.Link(
-                variant.name, "\(root)?shift=\(plan.shift)&variant=\(variant.id.text)#bells", isCurrent: variant.id == rare?.id)
+                variant.name, link(shift: plan.shift, variant: variant.id), isCurrent: variant.id == rare?.id)
         }
         weekdays = LinkRow(visit.tr("Days"), weekly + variants)
         let usual = ringing.plans.isEmpty && plan == .init() ? UsualYear.bells : [:]

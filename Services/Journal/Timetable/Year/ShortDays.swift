@@ -9,7 +9,7 @@ enum ShortDayFields {
         let inputs = SchoolYearForms.shortDay
         let known = bells.variants.values.sorted { $0.name < $1.name }.map { (ShortDayInputs.Ring.variant($0.id), $0.name) }
         let new = BellVariant.lengths.map { (ShortDayInputs.Ring.minutes($0), name($0, form.visit)) }
-            .filter { one in !known.contains { $0.1 == one.1 } }
+            .filter { _, title in !bells.variants.values.contains { $0.name == title } }
         return [form.field(inputs.day), form.field(inputs.ring, among: known + new)]
     }
 
@@ -65,12 +65,12 @@ struct WeekCount: Encodable, Sendable, Equatable {
     let fields: [Field]
     let address: String
 
-    init(_ calendar: SchoolCalendar, address: String, _ form: FormRenderer) {
+    init(_ calendar: SchoolCalendar, school: UUID, _ form: FormRenderer) {
         let (inputs, visit) = (SchoolYearForms.weekCount, form.visit)
         let number = calendar.cycleWeek(of: visit.today)
         let isOdd = !number.isMultiple(of: 2)
         words = visit.tr(isOdd ? "It is week %@, an odd one." : "It is week %@, an even one.", number)
         fields = [form.field(inputs.week, visit.today.monday), form.field(inputs.number, isOdd ? 1 : 2)]
-        self.address = "\(address)/weeks"
+        address = Routes.address("/journal/schools/{school}/school-year/weeks", school)
     }
 }

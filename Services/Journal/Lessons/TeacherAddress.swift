@@ -1,0 +1,35 @@
+import Foundation
+import Kernel
+import Web
+
+/// The addresses of a teacher's pages that exist both for a class and for a group of it. A nil group means the whole class.
+enum TeacherAddress {
+    typealias Query = KeyValuePairs<String, (any AddressValue)?>
+
+    /// The gradebook of a subject, opened on a lesson; without a day, on the lesson nearest to today.
+    static func gradebook(_ schoolClass: UUID, _ subject: String, _ day: Day?, _ number: Int?, group: UUID? = nil, isSaved: Bool = false)
+        -> String
+    {
+        let query: Query = ["subject": subject, "day": day, "number": number, "saved": isSaved ? 1 : nil]
+        guard let group else { return Routes.address("/journal/classes/{class}/gradebook", schoolClass, query: query) }
+        return Routes.address("/journal/groups/{group}/gradebook", group, query: query)
+    }
+
+    /// All lessons of a period in one table.
+    static func register(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
+        guard let group else { return Routes.address("/journal/classes/{class}/register", schoolClass, query: query) }
+        return Routes.address("/journal/groups/{group}/register", group, query: query)
+    }
+
+    /// Where control works are planned.
+    static func controlWorks(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
+        guard let group else { return Routes.address("/journal/classes/{class}/control-works", schoolClass, query: query) }
+        return Routes.address("/journal/groups/{group}/control-works", group, query: query)
+    }
+
+    /// Where the marks of a period are set.
+    static func results(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
+        guard let group else { return Routes.address("/journal/classes/{class}/results", schoolClass, query: query) }
+        return Routes.address("/journal/groups/{group}/results", group, query: query)
+    }
+}

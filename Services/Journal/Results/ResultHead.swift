@@ -1,0 +1,51 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The head of a family's page of results: whose it is, the period, and the links to other periods, children and tabs.
+///
+/// The partial `results/head` draws it. A page copies the values into properties of its own, because they are top-level fields of its JSON.
+struct ResultHead: Sendable {
+    let shown: ChildPeriod
+    let heading: ChildHeading
+    /// The title of the period.
+    let period: String
+    let periods: Pager
+    let siblings: LinkRow?
+    /// The tabs that the reader may open.
+    let parts: LinkRow
+    private let powers: Powers
+
+    /// Reads the head for the child that the request's path names.
+    init(_ tab: ResultTab, for visit: Visit, in tx: borrowing Transaction) throws {
+        let (child, viewer) = (try visit.uuid("child"), visit.viewer)
+        // The page of all years has no period of its own; its tabs lead to the present one.
+        let hasPeriod = tab != .allYears
+        let shown = try ChildPeriod(of: child, key: hasPeriod ? visit.query(PeriodSwitch.input) : nil, today: visit.today, in: tx)
+        let children = viewer.isPupil ? [] : try Directory.children(of: viewer, tab.permission, at: visit.now, in: tx)
+        let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
+        let key = shown.period.key
+        self.shown = shown
+        self.powers = powers
+        heading = ChildHeading(shown.child)
+        period = shown.period.title(visit)
+        periods = PeriodSwitch.pager(shown.periods, shown.period, visit) { tab.address(of: child, period: $0) }
+        siblings = ChildSwitch.row(children, current: child, visit) { tab.address(of: $0, period: hasPeriod ? key : nil) }
+        let open = ResultTab.allCases.filter { powers.may($0.permission, child) && !($0 == .remarks && powers.may(.seeDiary, child)) }
+        parts = LinkRow(
+            visit.tr("Progress"),
+            open.map { one in
+                let title = Self.title(one, seesRemarks: powers.may(.seeRemarks, child), visit)
+                return LinkRow.Link(title, one.address(of: child, period: key), isCurrent: one == tab)
+            })
+    }
+
+    /// Whether the reader has a permission about this child.
+    func may(_ permission: Permission) -> Bool { powers.may(permission, shown.child.id) }
+
+    static func title(_ tab: ResultTab, seesRemarks: Bool, _ visit: Visit) -> String {
+        tab == .words && seesRemarks ? visit.tr("Remarks and comments") : visit.tr(tab.name)
+    }
+}
