@@ -85,6 +85,7 @@ struct JournalRoutes {
             try await RegisterPage(for: $0, database)
         }
         TimetableRoutes.add(to: &book, database, outbox)
+        SubstitutionRoutes.add(to: &book, database, outbox)
         for door in ListDoor.ofYear { door.add(to: &book, database, outbox, pages) }
         ResultRoutes.add(to: &book, database, outbox)
         AbsenceRoutes.add(to: &book, database, outbox)

@@ -50,14 +50,11 @@ struct Average: Sendable, Equatable {
 }
 
 extension Average {
-    /// A weight as people write it: `3`, `1,5`.
-    static func weight(_ tenths: Int, _ language: Language) -> String {
-        "\(tenths / 10)" + (tenths % 10 == 0 ? "" : "\(language == .russian ? "," : ".")\(tenths % 10)")
-    }
 
     /// A part of one: `1,5`, `0,33`.
     private static func weight(_ tenths: Int, by parts: Int, _ language: Language) -> String {
-        tenths % parts == 0 ? weight(tenths / parts, language) : text(hundredths: (tenths * 20 + parts) / (2 * parts), language)
+        tenths % parts == 0
+            ? language.text(tenths: tenths / parts) : text(hundredths: (tenths * 20 + parts) / (2 * parts), language)
     }
 
     /// How it is reckoned, to follow with a finger: `(5 + 4 × 3) : (1 + 3) = 17 : 4 = 4,25`; nil where nothing counts.

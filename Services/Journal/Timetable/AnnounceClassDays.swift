@@ -2,10 +2,8 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
-import Service
 
 /// Tells what lessons the classes of a school have this week and in the seven days that come; only what is new.
 struct AnnounceClassDays {
@@ -73,37 +71,5 @@ extension LessonSlot {
         return LessonSlot(
             lessonID: lessonID, number: number, startsAt: startsAt, endsAt: endsAt, subject: subject, room: room, teacher: teacher,
             isCancelled: isCancelled, isClub: isClub, groupID: groupID, work: work)
-    }
-}
-
-/// Every hour: groups are as the timetable has them, a new day has come into sight, a teacher has a new name, a pupil has arrived for whom lines wait, a mark
-/// must come soon.
-struct HourlyRound: RepeatedWork {
-    static let name = "class days and waiting lines"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
-    var pause = Duration.seconds(3600)
-
-    func round() async throws -> Int { try await round(at: Date()) }
-
-    /// - Returns: how many class days were announced anew.
-    @discardableResult
-    func round(at now: Date) async throws -> Int {
-        var count = 0
-        let schools = try await database.read { try Directory.schools(in: $0).map(\.id) }
-        for school in schools {
-            try await database.transaction { try FollowTimetable(school: school).run(at: now, in: $0) }
-            count += try await database.transaction { [outbox] in
-                try AnnounceClassDays(school: school).run(at: now, in: $0, outbox: outbox)
-            }
-            try await database.transaction { [outbox] in
-                _ = try WaitingLines.apply(school: school, at: now, in: $0, outbox: outbox)
-            }
-            try await database.transaction { [outbox] in _ = try RemindOfOwed(school: school).run(at: now, in: $0, outbox: outbox) }
-        }
-        // All of them once after they came into being, and what a command has changed without saying.
-        try await database.transaction { [outbox] in _ = try GroupStates.tell(in: $0, outbox: outbox) }
-        return count
     }
 }

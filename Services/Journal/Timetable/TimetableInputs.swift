@@ -54,10 +54,16 @@ extension Input<LessonChange.Place> {
 }
 
 extension Input<Bool> {
+    /// Saves a lesson although it clashes with another.
+    static var anyway: Input { yesWhenSent("anyway") }
+
     /// A button or box that means yes by being sent, whatever its value: it is read with `FormReader.has`.
     static func yesWhenSent(_ name: String, value: String = "yes") -> Input { choice(name, among: [(value, true, nil)]).or(false) }
 }
 
-extension LessonKey {
-    var dayAndNumber: LessonChange.Place { LessonChange.Place(day: day, number: number) }
+/// Who gets a new lesson, on one day or every week.
+struct AddedLessonInputs: Inputs {
+    /// For `Form.newID`.
+    let token = Input.identifier("id").optional
+    let group = Input.identifier("group", .tr("Who learns"))
 }

@@ -11,7 +11,6 @@ enum TimetableRoutes {
         book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs) {
             try await TimetablePage(for: $0, database)
         }
-        addSubstitutions(to: &book, database, outbox)
         addFiles(to: &book, database, outbox)
         addLines(to: &book, database, outbox)
         addYear(to: &book, database, outbox)
@@ -83,54 +82,5 @@ enum TimetableRoutes {
             inputs: NameFields.meaning.and(TimetableFileForms.from).and(TimetableFileForms.take),
             again: { visit, wrong in try await FilePage(for: visit, database, wrong: wrong) }
         ) { try await forms.decide($0) }
-    }
-
-    private static func addSubstitutions(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let forms = SubstitutionForms(database: database, outbox: outbox)
-        let school = RouteSubject.school(parameter: "school")
-        book.get("/journal/substitutions", .manageTimetable, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, .manageTimetable, in: $0) }
-            guard let first = schools.first else { throw Problem.notFound }
-            return .seeOther(Routes.address("/journal/schools/{school}/substitutions", first.id))
-        }
-        let dayAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await SubstitutionsPage(for: visit, database, wrong: wrong) }
-        book.page("/journal/schools/{school}/substitutions", .manageTimetable, about: school, inputs: SubstitutionsPage.query) {
-            try await SubstitutionsPage(for: $0, database)
-        }
-        book.form(
-            "/journal/schools/{school}/substitutions", .manageTimetable, about: school,
-            inputs: SubstitutionForms.added.and(LessonWish.inputs), again: dayAgain
-        ) { try await forms.add($0) }
-        book.form(
-            "/journal/schools/{school}/absent-teachers", .manageTimetable, about: school, inputs: SubstitutionForms.absence, again: dayAgain
-        ) { try await forms.absent($0) }
-        let absence = "/journal/schools/{school}/absent-teachers/{absence}"
-        let absenceAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in
-            try await AbsentTeacherPage(for: visit, database, wrong: wrong)
-        }
-        book.page(absence, .manageTimetable, about: school, inputs: Input.saved) { try await AbsentTeacherPage(for: $0, database) }
-        book.form(absence, .manageTimetable, about: school, inputs: SubstitutionForms.decisions, again: absenceAgain) {
-            try await forms.decide($0)
-        }
-        book.form(absence + "/return", .manageTimetable, about: school, inputs: SubstitutionForms.firstDayBack, again: absenceAgain) {
-            try await forms.comeBack($0)
-        }
-        book.page("/journal/schools/{school}/substitution-hours", .manageTimetable, about: school, inputs: SubstitutionMonth.month) {
-            try await SubstitutionHoursPage(for: $0, database)
-        }
-        book.get("/journal/schools/{school}/substitution-hours.xlsx", .manageTimetable, about: school, inputs: SubstitutionMonth.month) {
-            try await SubstitutionMonth.sheet($0, database)
-        }
-
-        let lesson = "/journal/schools/{school}/substitutions/{day}/{lesson}"
-        let lessonAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await LessonChangePage(for: visit, database, wrong: wrong) }
-        book.page(lesson, .manageTimetable, about: school, inputs: LessonWish.inputs.number.and(SubstitutionForms.changed.swap)) {
-            try await LessonChangePage(for: $0, database)
-        }
-        book.form(lesson, .manageTimetable, about: school, inputs: SubstitutionForms.changed, again: lessonAgain) {
-            try await forms.edit($0)
-        }
-        book.form(lesson + "/cancellation", .manageTimetable, about: school, again: lessonAgain) { try await forms.cancel($0) }
-        book.form(lesson + "/return", .manageTimetable, about: school, again: lessonAgain) { try await forms.restore($0) }
     }
 }

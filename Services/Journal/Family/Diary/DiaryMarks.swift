@@ -2,18 +2,6 @@ import Foundation
 import Kernel
 import Web
 
-extension OwedMark {
-    /// What it means, for a family.
-    func words(_ visit: Visit) -> String {
-        switch homework {
-        case .done: visit.tr("homework done")
-        case .partly: visit.tr("homework done in part")
-        case .missing: visit.tr("homework not done")
-        case nil: due.map { visit.tr("a mark is awaited until %@", visit.format.date($0)) } ?? visit.tr("a mark is awaited")
-        }
-    }
-}
-
 extension DiaryPage.Mark {
     /// What a pupil has in a lesson, a mark for each of its works; the note beside them says what they are for.
     ///

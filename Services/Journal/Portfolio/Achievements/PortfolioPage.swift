@@ -77,7 +77,7 @@ extension PortfolioPage {
         siblings = ChildSwitch.row(read.siblings, current: child, visit) { Routes.address("/journal/children/{child}/portfolio", $0) }
         done = PortfolioDone.said(visit)
         rating = visit.points(read.rating.points(of: child))
-        classAverage = read.rating.average(of: read.pupils).map { Average.weight($0, visit.language) }
+        classAverage = read.rating.average(of: read.pupils).map { visit.language.text(tenths: $0) }
         studies = read.studies
         hasStudies = !studies.isEmpty
         marks = Routes.address("/journal/children/{child}/results", child)
@@ -173,7 +173,7 @@ extension PortfolioSection {
             return
         }
         let percent = (works * 200 + all) / (2 * all)
-        let average = visit.tr("on average %@", Average.weight(Rating.tenths(total, by: works), visit.language))
+        let average = visit.tr("on average %@", visit.language.text(tenths: Rating.tenths(total, by: works)))
         summary = "\(visit.points(total)), \(count), \(average), \(percent)\u{a0}%"
         area = PortfolioPage.Area(
             title: section.title, link: "?open=\(section.id.text)#\(id)", width: "\(percent)%", words: "\(percent)\u{a0}%, \(count)")

@@ -102,7 +102,7 @@ extension ReportCardPage {
             switch mark.tenths {
             case 0: visit.tr("outside the average")
             case 10: nil
-            default: visit.tr("weight %@", Average.weight(mark.tenths, visit.language))
+            default: visit.tr("weight %@", visit.language.text(tenths: mark.tenths))
             }
         let elsewhere = mark.isFromElsewhere ? visit.tr("another school") : nil
         let note = [mark.owed?.homework == nil ? weight : nil, standing(mark, visit), elsewhere, mark.comment].compactMap(\.self)
@@ -128,9 +128,4 @@ extension ReportCardPage {
             correction: story.steps.words(last, visit) + ", \(visit.format.date(visit.zone.day(of: end.at))), \(end.by)"
                 + (end.reason.map { ": \($0)" } ?? ""))
     }
-}
-
-extension Day {
-    /// `12.11`, for a narrow column.
-    var short: String { "\(day < 10 ? "0" : "")\(day).\(month < 10 ? "0" : "")\(month)" }
 }

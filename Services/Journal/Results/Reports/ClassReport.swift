@@ -80,26 +80,3 @@ struct ClassReport: Sendable {
         hasOnes = rules.givesOnes || rows.contains { $0.values.values.contains("1") }
     }
 }
-
-/// What a reader reports, where he begins.
-struct OwnReports: Encodable, Sendable, Equatable {
-    struct Link: Encodable, Sendable, Equatable {
-        let title: String
-        let address: String
-    }
-
-    /// The classes whose results he sees as a whole.
-    let classes: [Link]
-    let hasClasses: Bool
-    /// Whether he closes periods, and finds there what is missing.
-    let mayClose: Bool
-
-    init(_ visit: Visit, in tx: borrowing Transaction) throws {
-        let powers = try Directory.groupPowers(of: visit.viewer, on: visit.today, in: tx)
-        classes = try powers.schools(for: .seeMarks).flatMap { try Directory.classes(ofSchool: $0, in: tx) }
-            .filter { powers.may(.seeMarks, $0.id) }.sorted { $0.name < $1.name }
-            .map { Link(title: $0.name.description, address: Routes.address("/journal/classes/{class}/report", $0.id)) }
-        hasClasses = !classes.isEmpty
-        mayClose = !powers.schools(for: .closePeriods).isEmpty
-    }
-}

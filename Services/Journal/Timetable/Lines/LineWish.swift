@@ -24,8 +24,7 @@ struct LineWish: Sendable, Equatable {
         let rooms = Input.line("room", .tr("Room"), maximumLength: 80).or("")
         let weeks = Input.line("weeks", .tr("Weeks"), maximumLength: 12)
             .converted(.tr("Choose one."), read: { WeekMask($0) }, written: \.text).or(.everyWeek)
-        /// It is saved although something stands in the way.
-        let anyway = LessonWish.inputs.anyway
+        let anyway = Input.anyway
     }
 
     static let inputs = Fields()

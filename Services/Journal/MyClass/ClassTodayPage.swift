@@ -199,11 +199,6 @@ extension ClassTodayPage {
     }
 }
 
-extension ChildRecord {
-    /// As he stands in the class list.
-    var listedName: String { name?.listed ?? pupilCode }
-}
-
 /// The form by which a class teacher says why somebody was away, for several days at once (AB-1).
 struct ReasonFields: Encodable, Sendable, Equatable {
     let address: String

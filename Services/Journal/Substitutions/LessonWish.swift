@@ -18,8 +18,7 @@ struct LessonWish: Sendable, Equatable {
         let number = Input.numberOfLesson
         /// It hangs in the hall, in one line.
         let remark = Input.line("remark", .tr("Note for everybody"), maximumLength: 100).optional
-        /// It is saved although something stands in the way.
-        let anyway = Input.yesWhenSent("anyway")
+        let anyway = Input.anyway
     }
 
     static let inputs = Fields()

@@ -1,4 +1,5 @@
 import Kernel
+import Web
 
 /// The marks of one pupil for one work: `4`, `4/3` for its two parts (MK-2), `2→4` where he has tried again (MK-6), and `4/2→4`.
 struct CellMarks: Sendable, Equatable {
@@ -106,5 +107,17 @@ struct OwedMark: Sendable, Equatable {
         else { return nil }
         words.removeFirst()
         return OwedMark(due: due)
+    }
+}
+
+extension OwedMark {
+    /// What it means, for a family.
+    func words(_ visit: Visit) -> String {
+        switch homework {
+        case .done: visit.tr("homework done")
+        case .partly: visit.tr("homework done in part")
+        case .missing: visit.tr("homework not done")
+        case nil: due.map { visit.tr("a mark is awaited until %@", visit.format.date($0)) } ?? visit.tr("a mark is awaited")
+        }
     }
 }

@@ -30,10 +30,3 @@ struct ChangedLessonInputs: Inputs {
     /// It changes places with what stands at its new hour.
     let swap = Input.yesWhenSent("swap")
 }
-
-/// A lesson that no timetable has.
-struct AddedLessonInputs: Inputs {
-    /// For `Form.newID`.
-    let token = Input.identifier("id").optional
-    let group = Input.identifier("group", .tr("Who learns"))
-}

@@ -19,11 +19,11 @@ struct LessonWork: Sendable, Equatable {
     /// The weight in a whole number, as messages know it; only what never counts is 0.
     var weight: Int { tenths == 0 ? 0 : max(1, (tenths + 5) / 10) }
 
-    /// How a lesson keeps the weight: a whole one as it always did, and tenths beside it for any other.
+    /// The two stored columns: a whole weight of at least 1, and tenths where the weight is 0 or a fraction.
     var kept: (weight: Int, tenths: Int?) { (max(1, weight), tenths > 0 && tenths % 10 == 0 ? nil : tenths) }
 
     /// The weight as it is typed: `3`, `1,5`.
-    var weightText: String { Average.weight(tenths, .russian) }
+    var weightText: String { Language.russian.text(tenths: tenths) }
 
     /// A typed weight from 0 to 10 in steps of 0.1.
     static func tenths(_ text: String) -> Int? {

@@ -1,0 +1,6 @@
+import Kernel
+
+extension Day {
+    /// `12.11`, for a narrow column.
+    var short: String { "\(day < 10 ? "0" : "")\(day).\(month < 10 ? "0" : "")\(month)" }
+}

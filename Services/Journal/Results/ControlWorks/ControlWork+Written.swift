@@ -1,0 +1,47 @@
+import Foundation
+import Kernel
+import Postgres
+
+extension ControlWork {
+    /// From which weight on the work of a lesson is one.
+    static let weight = 3
+
+    /// Those of a class within days, in their order: the planned, and those that were written without a plan. Its groups have their own
+    /// beside those of all.
+    static func of(_ schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [ControlWork] {
+        let own: SQL = """
+            (class_id = \(schoolClass)
+                or group_id in (select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))
+            """
+        var works = try transaction.records(
+            """
+            select class_id, group_id, day, number, subject, title, reason, planned_by_name from control_work
+            where \(own) and not ended and day between \(from) and \(to)
+            """
+        ) { try ControlWork(row: $0, reason: $0["reason"], by: $0["planned_by_name"]) }
+        let held = try transaction.records(
+            """
+            select distinct on (class_id, group_id, day, number) class_id, group_id, day, number, subject, title from (
+                select id, work as title, coalesce(tenths, weight * 10) as tenths from lesson
+                union all select lesson_id, title, tenths from further_work) marked
+            join lesson on lesson.id = marked.id
+            where \(own) and title is not null and marked.tenths >= \(Self.weight * 10) and day between \(from) and \(to)
+            order by class_id, group_id, day, number, marked.tenths desc
+            """
+        ) { try ControlWork(row: $0) }
+        for written in held {
+            // What was planned for all is written by each group in its own lesson.
+            let plan = works.firstIndex { work in
+                work.key == written.key
+                    || work.key.groupID == nil
+                        && (work.day, work.key.number, work.subject) == (written.day, written.key.number, written.subject)
+            }
+            if let plan {
+                works[plan].title = written.title
+            } else {
+                works.append(written)
+            }
+        }
+        return works.sorted { ($0.day, $0.key.number, $0.subject) < ($1.day, $1.key.number, $1.subject) }
+    }
+}

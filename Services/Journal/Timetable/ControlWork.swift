@@ -1,0 +1,65 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// A work that a whole class writes at once and for long: planned for a lesson, or written in one (JR-12).
+struct ControlWork: Sendable, Equatable {
+    let key: LessonKey
+    let subject: String
+    var title: String
+    /// Why it stands there against a norm.
+    let reason: String?
+    /// Who planned it; nil for one that was written without a plan.
+    let by: String?
+
+    var id: UUID { Self.id(key) }
+    var day: Day { key.day }
+
+    static func id(_ key: LessonKey) -> UUID { .derived(from: key.lessonID, "control work") }
+
+    /// What is planned at a school within days.
+    static func planned(at school: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [ControlWork] {
+        try transaction.records(
+            """
+            select class_id, group_id, day, number, subject, title from control_work
+            where school_id = \(school) and not ended and day between \(from) and \(to) order by id
+            """
+        ) { try ControlWork(row: $0) }
+    }
+
+    /// Whether it is planned for a lesson as it is announced to a class: for all of it, or for the group that learns there.
+    func isPlanned(for lesson: LessonSlot, of schoolClass: UUID, on day: Day) -> Bool {
+        guard (key.day, key.number, subject) == (day, lesson.number, lesson.subject) else { return false }
+        return key.groupID.map { $0 == lesson.groupID } ?? (key.classID == schoolClass)
+    }
+
+    /// What is planned for a lesson: by whoever teaches the group, or for all groups of the class.
+    static func planned(for key: LessonKey, _ subject: String, in transaction: borrowing Transaction) throws -> String? {
+        try transaction.first(
+            """
+            select title from control_work
+            where class_id = \(key.classID) and day = \(key.day) and number = \(key.number) and subject = \(subject) and not ended
+                and (group_id is null or group_id = \(key.groupID))
+            order by group_id nulls last limit 1
+            """, as: String.self)
+    }
+
+    /// Whether it is written in a lesson: by the whole class, or by the group that learns there.
+    func isWritten(in slot: SchoolTimetable.Slot, on day: Day) -> Bool {
+        (key.day, key.number, subject) == (day, slot.number, slot.subject) && (key.groupID == nil || key.groupID == slot.part?.id)
+    }
+
+    /// Whether those who write it may have to write another one, planned for a lesson: two groups of a subject have nobody in common.
+    func concerns(_ other: LessonKey, _ subject: String) -> Bool {
+        key != other && (self.subject != subject || key.groupID == nil || other.groupID == nil || key.groupID == other.groupID)
+    }
+}
+
+extension ControlWork {
+    /// Reads the lesson, the subject and the title; only the table of planned works has the other two.
+    init(row: DatabaseRow, reason: String? = nil, by: String? = nil) throws {
+        let key = try LessonKey(classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"])
+        try self.init(key: key, subject: row["subject"], title: row["title"], reason: reason, by: by)
+    }
+}
