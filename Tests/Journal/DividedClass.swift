@@ -44,20 +44,20 @@ struct DividedClass: Sendable {
         let groups = try await groups()
         let (first, second) = (try #require(groups["1 группа"]), try #require(groups["2 группа"]))
         let schoolClass = school.schoolClass
-        func wish(
+        func newLine(
             _ group: UUID, _ weekday: Int, _ number: Int, _ subject: String, _ room: String, _ teacher: UUID, weeks: String = "1"
-        ) throws -> ReplaceLines.Wish {
+        ) throws -> ReplaceLines.NewLine {
             .init(
                 group: group, weekday: weekday, number: number, subject: subject, rooms: [room], teachers: [teacher],
                 weeks: try #require(WeekMask(weeks)))
         }
         let plan = ReplaceLines(
             school: school.school, homes: [first: [schoolClass], second: [schoolClass]],
-            wishes: [
-                try wish(first, 2, 3, Self.english, room, ivanova), try wish(second, 2, 3, Self.english, "310", petrova),
-                try wish(schoolClass, 2, 4, "Информатика", "12", school.stranger, weeks: "10"),
-                try wish(schoolClass, 3, 2, "Биология", "12", ivanova), try wish(schoolClass, 5, 3, "Биология", "12", ivanova),
-                try wish(schoolClass, 5, 4, "История", "14", petrova),
+            newLines: [
+                try newLine(first, 2, 3, Self.english, room, ivanova), try newLine(second, 2, 3, Self.english, "310", petrova),
+                try newLine(schoolClass, 2, 4, "Информатика", "12", school.stranger, weeks: "10"),
+                try newLine(schoolClass, 3, 2, "Биология", "12", ivanova), try newLine(schoolClass, 5, 3, "Биология", "12", ivanova),
+                try newLine(schoolClass, 5, 4, "История", "14", petrova),
             ], from: from)
         try await school.database.transaction { [school] tx in
             try plan.run(at: SchoolZone.moscow.day(of: School.noon), in: tx)

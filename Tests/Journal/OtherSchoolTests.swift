@@ -109,10 +109,10 @@ import Testing
                 ]
                 for (path, form) in forms { #expect(try await director.post(path, form).status.code == status, "\(path)") }
             }
-            let (teacher, schoolClass) = (NameBook.Name(kind: .teacher, text: "Иванова"), NameBook.Name(kind: .schoolClass, text: "7-й"))
-            let names = try await school.database.transaction { [school, other] tx -> NameBook in
-                try NameBook.say([teacher: other.head.text, schoolClass: other.schoolClass.text], school: school.school, in: tx)
-                return try NameBook(school.school, in: tx)
+            let (teacher, schoolClass) = (NameIndex.Name(kind: .teacher, text: "Иванова"), NameIndex.Name(kind: .schoolClass, text: "7-й"))
+            let names = try await school.database.transaction { [school, other] tx -> NameIndex in
+                try NameIndex.say([teacher: other.head.text, schoolClass: other.schoolClass.text], school: school.school, in: tx)
+                return try NameIndex(school.school, in: tx)
             }
             #expect(names.teacher(teacher.text) == .unknown && names.schoolClass(schoolClass.text) == .unknown)
             #expect(names.can(teacher, mean: school.stranger.text) && names.can(schoolClass, mean: school.schoolClass.text))

@@ -132,7 +132,7 @@ import Web
     }
 
     @Test("JR-12: a tenth of the lessons, two weeks and a half between two, one a day, not at the day's edge") func controlWorks() {
-        #expect(ControlWorkNorms.most(lessonsAWeek: 5) == 17 && ControlWorkNorms.most(lessonsAWeek: 1) == 3)
+        #expect(ControlWorkNorms.maximum(lessonsAWeek: 5) == 17 && ControlWorkNorms.maximum(lessonsAWeek: 1) == 3)
         let schoolClass = UUID()
         func key(_ iso: String, _ number: Int) -> LessonKey { LessonKey(classID: schoolClass, day: Self.day(iso), number: number) }
         func work(_ subject: String, _ iso: String, _ number: Int) -> ControlWork {

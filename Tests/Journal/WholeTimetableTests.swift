@@ -60,7 +60,7 @@ extension School {
     /// - Parameter from: the first day.
     func take(_ file: FileTimetable, from: Day) async throws -> MatchedTimetable {
         try await database.transaction { [school] tx in
-            let matched = try MatchedTimetable(file, try NameBook(school, in: tx), school: school, in: tx)
+            let matched = try MatchedTimetable(file, try NameIndex(school, in: tx), school: school, in: tx)
             try TakeTimetable(school: school, matched: matched, from: from).run(at: Self.noon, in: tx)
             return matched
         }
@@ -217,7 +217,7 @@ struct OutsideTimetableTests {
         try await school.grow(Set(file.lessons.flatMap(\.classes)), staff: Array(expected.keys))
         let matched = try await school.take(file, from: Self.monday)
         #expect(matched.unknown.keys.filter { $0.kind != .subject } == [])
-        #expect(matched.wishes.count == 582)
+        #expect(matched.newLines.count == 582)
         let found = try await school.hours(from: Self.monday, to: Self.monday + 13)
         for (number, hours) in expected {
             #expect(found[.derived(from: school.school, "staff \(number)")] == hours, "\(number)")
@@ -259,10 +259,10 @@ struct OutsideTimetableTests {
         try await school.grow((1...14).map { "\(($0 - 1) % 7 + 1)\($0 > 7 ? "Щ" : "Ш")" }, staff: Array(expected.keys))
         let classes = try await school.classes().filter { $0.key != "7Б" }.sorted { $0.key < $1.key }.map(\.value)
         let unknown = try await school.database.read { [school] tx in
-            try MatchedTimetable(file, try NameBook(school.school, in: tx), school: school.school, in: tx)
+            try MatchedTimetable(file, try NameIndex(school.school, in: tx), school: school.school, in: tx)
         }
         #expect(Set(unknown.unknown.keys.filter { $0.kind == .schoolClass }.map(\.text)) == Set(names))
-        #expect(unknown.homeless == file.lessons.count && unknown.wishes.isEmpty)
+        #expect(unknown.homeless == file.lessons.count && unknown.newLines.isEmpty)
         let whole = try data("medcollege-ru.csv")
         try await school.serve { [school] client in
             let deputy = try await school.reader(school.director, client)
@@ -272,10 +272,10 @@ struct OutsideTimetableTests {
             #expect(page.contains("Класс «ЛД101»") && page.contains("Пока неизвестно, какие это классы") && !page.contains("name=\"take\""))
         }
         let said = Dictionary(
-            zip(names, classes).map { (NameBook.Name(kind: .schoolClass, text: $0), $1.text) }, uniquingKeysWith: { $1 })
-        try await school.database.transaction { [school] tx in try NameBook.say(said, school: school.school, in: tx) }
+            zip(names, classes).map { (NameIndex.Name(kind: .schoolClass, text: $0), $1.text) }, uniquingKeysWith: { $1 })
+        try await school.database.transaction { [school] tx in try NameIndex.say(said, school: school.school, in: tx) }
         let matched = try await school.take(file, from: Self.monday)
-        #expect(matched.homeless == 0 && matched.wishes.count == file.lessons.count)
+        #expect(matched.homeless == 0 && matched.newLines.count == file.lessons.count)
         let found = try await school.hours(from: Self.monday, to: Self.monday + 13)
         for (number, hours) in expected {
             #expect(found[.derived(from: school.school, "staff \(number)")] == hours, "\(number)")

@@ -26,7 +26,7 @@ struct ClubJournalForm {
         var errors = entries.errors
         let topic = reader.read(Self.inputs.topic, noting: &errors)
         guard errors.messages.isEmpty else {
-            return .page(try await ClubJournalPage(for: visit, database, wrong: errors), .unprocessableContent)
+            return .page(try await ClubJournalPage(for: visit, database, errors: errors), .unprocessableContent)
         }
         let key = ClubLessons.key(id, day)
         try await database.transaction { [outbox] tx in

@@ -32,8 +32,8 @@ extension ClubJournalPage {
     /// The lessons shown beside the open one.
     private static let shown = 12
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let (inputs, form) = (ClubJournalForm.inputs, try await FormRenderer(for: visit, errors: wrong))
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (inputs, form) = (ClubJournalForm.inputs, try await FormRenderer(for: visit, errors: errors))
         let id = try visit.uuid("group")
         let day = (try? visit.parameter("day")).flatMap { Day($0) } ?? visit.query(Self.openDay) ?? visit.today
         let key = ClubLessons.key(id, day)
@@ -64,7 +64,7 @@ extension ClubJournalPage {
             return GradebookPage.Row(
                 number: index + 1, name: pupil.listedName, field: cell.name,
                 cells: earlier.map { GradebookPage.cell(cells[$0.id]?[pupil.id]) },
-                was: now, wasField: inputs.cells.was(cell.name).name, value: value, error: wrong[cell], isWrong: wrong[cell] != nil,
+                was: now, wasField: inputs.cells.was(cell.name).name, value: value, error: errors[cell], isWrong: errors[cell] != nil,
                 remarks: Routes.address("/journal/children/{child}/remarks", pupil.id), average: "", isLong: value.count > 3, away: nil,
                 placeholder: nil,
                 further: nil)
@@ -75,6 +75,6 @@ extension ClubJournalPage {
         choosing = form.ifSent(false).field(Self.openDay, day)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm =
-            wrong.messages.isEmpty ? nil : visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
+            errors.messages.isEmpty ? nil : visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
     }
 }

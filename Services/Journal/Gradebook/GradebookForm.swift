@@ -46,29 +46,29 @@ struct GradebookForm {
             guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : Self.notHeld }
             let key = slot.key(in: learners.classID, on: day)
             let lock = try LessonLock(visit, learners.home, timetable.calendar, day, in: tx)
-            if let wrong = lock.refusal(form, visit) { return .refused(wrong) }
+            if let errors = lock.refusal(form, visit) { return .refused(errors) }
             try key.lock(in: tx)
             // Somebody may have cancelled it while we waited.
             if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Self.notHeld }
             let written = try WrittenLesson.find(key.lessonID, in: tx)
             let known = try LessonCells.of(key.lessonID, in: tx)
-            var wishes = LessonWishes(reader)
-            let topic = wishes.value(of: inputs.topic, now: written?.topic)
-            let homework = wishes.value(of: inputs.homework, now: written?.homework)
-            let due = wishes.value(of: inputs.due, now: written?.due)
-            let works = wishes.works(of: written)
+            var merge = LessonMerge(reader)
+            let topic = merge.value(of: inputs.topic, now: written?.topic)
+            let homework = merge.value(of: inputs.homework, now: written?.homework)
+            let due = merge.value(of: inputs.due, now: written?.due)
+            let works = merge.works(of: written)
             var cells: [Int: [UUID: CellEntry]] = [:]
             for (place, entries) in typed.cells {
                 // Cells of people who are not in the class are nobody's.
                 for pupil in learners.pupils.map(\.id) {
                     guard let entry = entries[pupil] else { continue }
                     let now = known[pupil]?.entry(of: place).text ?? ""
-                    if wishes.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }
+                    if merge.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }
                 }
             }
-            guard wishes.undecided.isEmpty else { return .undecided(wishes.undecided) }
+            guard merge.undecided.isEmpty else { return .undecided(merge.undecided) }
             cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, learners.pupils, in: tx).explain($0) }
-            if let wrong = Self.nameless(works, cells, known, visit) { return .refused(wrong) }
+            if let errors = Self.nameless(works, cells, known, visit) { return .refused(errors) }
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             try RecordLesson(
                 slot: key, school: learners.school, subject: slot.subject, topic: topic, homework: homework, due: due,
@@ -87,8 +87,8 @@ struct GradebookForm {
         }
         switch outcome {
         case .saved(let address): return .seeOther(address)
-        case .refused(let wrong):
-            return .page(try await GradebookPage(for: visit, database, at: place, typed: form, errors: wrong), .unprocessableContent)
+        case .refused(let errors):
+            return .page(try await GradebookPage(for: visit, database, at: place, typed: form, errors: errors), .unprocessableContent)
         case .undecided(let fields):
             return .page(try await GradebookPage(for: visit, database, at: place, typed: form, undecided: fields), .conflict)
         }
@@ -98,14 +98,14 @@ struct GradebookForm {
     private static func nameless(
         _ works: [Int: LessonWork], _ cells: [Int: [UUID: CellEntry]], _ known: [UUID: LessonCells], _ visit: Visit
     ) -> FieldErrors? {
-        var wrong = FieldErrors()
+        var errors = FieldErrors()
         for work in inputs.works where work.place != LessonWork.first && works[work.place]?.title == nil {
             let typed = cells[work.place] ?? [:]
             let left = known.filter { typed[$0.key] == nil }.map { $0.value.entry(of: work.place) } + typed.values
             if left.contains(where: { $0 != .empty }) {
-                wrong[work.title] = visit.tr("There are marks for this work: say what they are for, or take them away first.")
+                errors[work.title] = visit.tr("There are marks for this work: say what they are for, or take them away first.")
             }
         }
-        return wrong.messages.isEmpty ? nil : wrong
+        return errors.messages.isEmpty ? nil : errors
     }
 }

@@ -29,7 +29,7 @@ struct LessonInputs: Inputs {
             }
         }
 
-        /// Whether a field was sent otherwise than the page showed it. What stayed is nobody's wish: meanwhile another may have written there.
+        /// Whether a field was sent otherwise than the page showed it. An untouched field is not saved: somebody else may have written there.
         func isChanged<Value>(_ input: Input<Value>, in reader: FormReader) -> Bool {
             reader.sentText(of: input).map { $0 != reader.sentText(of: was(input.name)) } ?? false
         }

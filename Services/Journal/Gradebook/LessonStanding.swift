@@ -6,7 +6,7 @@ import Web
 
 /// What a gradebook shows of results beside an open lesson: averages over its period, a planned control work, whether the period is closed.
 struct LessonStanding: Sendable {
-    /// On the page.
+    /// The values that the template shows.
     struct Shown: Encodable, Sendable, Equatable {
         /// The control work that is planned for the lesson (JR-12).
         let planned: String?
@@ -70,7 +70,7 @@ struct LessonStanding: Sendable {
     /// A planned control work is what the marks are for, until something else is written there.
     var offered: [String: String] { planned.map { ["work": $0, "weight": "\(ControlWork.weight)"] } ?? [:] }
 
-    func shown(_ typed: Form?, _ wrong: FieldErrors, _ visit: Visit) -> Shown {
+    func shown(_ typed: Form?, _ errors: FieldErrors, _ visit: Visit) -> Shown {
         let query: TeacherAddress.Query = ["subject": subject]
         let works = TeacherAddress.controlWorks(key.classID, group: group, query: query)
         let results = TeacherAddress.results(key.classID, group: group, query: query)
@@ -78,6 +78,6 @@ struct LessonStanding: Sendable {
             planned: planned, controlWorks: isSubstitute ? nil : works, results: isSubstitute ? nil : results,
             register: TeacherAddress.register(key.classID, group: group, query: query), tasks: tasks,
             taskCount: taskCount == 0 ? nil : taskCount,
-            lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, wrong, visit), givesOnes: givesOnes)
+            lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, errors, visit), givesOnes: givesOnes)
     }
 }

@@ -66,7 +66,7 @@ extension LessonsPage {
             return missing.isEmpty ? nil : Self.shown(lesson, detail, missing, visit)
         }
         hasWaiting = !waiting.isEmpty
-        classes = own.books.map { Link(title: $0.title, address: $0.address) }
+        classes = own.gradebooks.map { Link(title: $0.title, address: $0.address) }
         hasClasses = !classes.isEmpty
     }
 

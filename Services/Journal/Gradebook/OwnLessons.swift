@@ -24,14 +24,14 @@ struct OwnLessons: Sendable {
         }
     }
 
-    struct Book: Sendable {
+    struct Gradebook: Sendable {
         let title: String
         let address: String
     }
 
     /// In the order in which they begin.
     let lessons: [Lesson]
-    let books: [Book]
+    let gradebooks: [Gradebook]
     /// What is written about them.
     private let written: [UUID: Written]
 
@@ -57,7 +57,7 @@ struct OwnLessons: Sendable {
 
 extension OwnLessons {
     init(of viewer: Viewer, from: Day, to: Day, today: Day, in tx: borrowing Transaction) throws {
-        var (lessons, books): ([Lesson], [Book]) = ([], [])
+        var (lessons, gradebooks): ([Lesson], [Gradebook]) = ([], [])
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
         // Whoever has no group yet may have taken over a lesson.
         let roles = try Directory.roles(of: viewer.personID, in: tx).filter { Permission.enterLessons.roles[$0.role] != nil }
@@ -75,7 +75,7 @@ extension OwnLessons {
                     for subject in timetable.subjects(of: schoolClass.id, part: part?.id, inYearWith: today)
                     where may.allows(subject: subject) {
                         let address = TeacherAddress.gradebook(schoolClass.id, subject, nil, nil, group: part?.id)
-                        books.append(Book(title: "\(name(part)) \(subject)", address: address))
+                        gradebooks.append(Gradebook(title: "\(name(part)) \(subject)", address: address))
                     }
                 }
                 for day in from...to {
@@ -92,12 +92,12 @@ extension OwnLessons {
             }
             for group in try Directory.groups(ofSchool: school, in: tx)
             where ClubLessons.kinds.contains(group.kind) && powers.may(.enterLessons, group.id) {
-                books.append(Book(title: group.title, address: Routes.address("/journal/groups/{group}/journal", group.id)))
+                gradebooks.append(Gradebook(title: group.title, address: Routes.address("/journal/groups/{group}/journal", group.id)))
             }
         }
         func order(_ lesson: Lesson) -> (Day, Int, Int) { (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number) }
         self.lessons = lessons.sorted { order($0) < order($1) }
-        self.books = books
+        self.gradebooks = gradebooks
         written = try Self.written(lessons.map(\.key.lessonID), in: tx)
     }
 

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What a reader reports, where he begins.
+/// The links to reports on a teacher's start page.
 struct OwnReports: Encodable, Sendable, Equatable {
     struct Link: Encodable, Sendable, Equatable {
         let title: String

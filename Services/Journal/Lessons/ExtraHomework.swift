@@ -64,7 +64,7 @@ struct ExtraHomework: Sendable, Equatable {
         .reduce(into: [:]) { $0[$1.task, default: []].insert($1.pupil) }
     }
 
-    /// What others are told of tasks: those for which a day is known.
+    /// The events of the tasks that match a condition and have a known due day.
     ///
     /// - Parameter ended: whether they are taken back, after which nothing more is said of them.
     static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {

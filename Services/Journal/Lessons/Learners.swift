@@ -73,7 +73,7 @@ struct Learners: Sendable {
         return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/homework", id, day, number, query: query)
     }
 
-    /// Whoever has taken over the lesson that the path names: it is his own, whoever's the class is, as long as he works there.
+    /// Allows a route to the substitute of the lesson that the path names, as long as he works at its school.
     static let substitute = RouteSubject.resolved { visit, transaction in
         guard let change = try LessonChange.find(held: try visit.uuid("lesson"), in: transaction), !change.isCancelled,
             change.now.teachers.contains(visit.viewer.personID), let group = try Directory.group(change.group, in: transaction)

@@ -19,8 +19,8 @@ struct GivenMark: Sendable {
     let at: Date
     let ended: Bool
 
-    /// The marks that a statement has written; it ends before its `returning`. What was corrected is remembered, and what stood there
-    /// before with whoever had written it (BY-14).
+    /// Runs `change`, a statement without its `returning` clause, and returns the marks that it wrote. Corrections and the values that they
+    /// replace go into the history with their authors (BY-14).
     ///
     /// - Parameter reason: why they were corrected.
     static func rows(_ change: SQL, reason: String? = nil, in transaction: borrowing Transaction) throws -> [GivenMark] {
@@ -63,7 +63,7 @@ struct NotedAttendance: Sendable {
     let reason: AbsenceReason?
     let at: Date
 
-    /// What a statement has written; it ends before its `returning`.
+    /// Runs `change`, a statement without its `returning` clause, and returns the rows that it wrote.
     static func rows(_ change: SQL, in transaction: borrowing Transaction) throws -> [NotedAttendance] {
         try transaction.records(
             "\(change) returning id, version, person_id, state, late_minutes, reason, noted_at"
@@ -76,7 +76,7 @@ struct NotedAttendance: Sendable {
     }
 }
 
-/// What a lesson gives to everything written in it: here, and nowhere else, a mark or an absence becomes what the others are told.
+/// The facts of a lesson that its events carry. The events of marks and absences are made only here.
 struct LessonFacts: Sendable {
     let key: LessonKey
     let id: UUID

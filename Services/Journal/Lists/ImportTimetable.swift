@@ -133,14 +133,14 @@ struct ImportTimetable {
             Self.divided(lines).map { line in
                 let group = line.group.map { groups.find($0, of: schoolClass, learning: line.subject) } ?? schoolClass
                 if homes[group]?.contains(schoolClass) != true { homes[group, default: []].append(schoolClass) }
-                return ReplaceLines.Wish(
+                return ReplaceLines.NewLine(
                     group: group, weekday: line.weekday, number: line.number, subject: line.subject,
                     rooms: line.rooms, teachers: line.teachers.compactMap { teachers[$0] ?? nil }, weeks: line.weeks)
             }
         }
         try groups.make(school: school, from: from ?? today, in: transaction)
         if !groups.new.isEmpty { report.notes.append("\(groups.new.count) groups are new: place their pupils on the pages of the classes") }
-        try ReplaceLines(school: school, homes: homes, wishes: wishes, incomplete: spoilt, from: from).run(at: today, in: transaction)
+        try ReplaceLines(school: school, homes: homes, newLines: wishes, incomplete: spoilt, from: from).run(at: today, in: transaction)
         report.taken = wishes.count
         try FollowTimetable(school: school).run(at: now, in: transaction)
         let bells = try transaction.rows("select number from bell where school_id = \(school)", as: Int.self)

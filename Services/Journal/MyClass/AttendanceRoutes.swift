@@ -25,7 +25,7 @@ enum AttendanceRoutes {
         book.post("/journal/classes/{class}/pupils/{pupil}/settlement", .giveReasons, about: schoolClass) { try await forms.settle($0) }
         book.form(
             "/journal/classes/{class}/reasons", .giveReasons, about: schoolClass, inputs: ClassForms.inputs,
-            again: { visit, wrong in try await ClassTodayPage(for: visit, database, wrong: wrong) }
+            again: { visit, errors in try await ClassTodayPage(for: visit, database, errors: errors) }
         ) { try await forms.giveReason($0) }
     }
 }

@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What a class teacher decides about absences. Everything may be pressed twice.
+/// What a class teacher decides about absences. Every form is idempotent.
 struct ClassForms {
     /// Why somebody was away.
     struct Fields: Inputs {
@@ -77,7 +77,7 @@ struct ClassForms {
         return Self.back(schoolClass, isChanged ? .reason : .nothing)
     }
 
-    /// BY-08: one press sets right what does not fit together.
+    /// BY-08: resolves a discrepancy between gate, register and notes with one press.
     func settle(_ visit: Visit) async throws -> Answer {
         let (schoolClass, pupil) = (try visit.uuid("class"), try visit.uuid("pupil"))
         try await database.transaction { [outbox] tx in

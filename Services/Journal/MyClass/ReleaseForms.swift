@@ -28,7 +28,7 @@ struct ReleaseForms {
         }
         book.form(
             "/journal/classes/{class}/releases", .giveReasons, about: schoolClass, inputs: inputs,
-            again: { try await ReleasesPage(for: $0, database, wrong: $1) }
+            again: { try await ReleasesPage(for: $0, database, errors: $1) }
         ) { try await forms.give($0) }
         book.post("/journal/classes/{class}/releases/{release}/end", .giveReasons, about: schoolClass) { try await forms.end($0) }
     }

@@ -36,9 +36,9 @@ struct ReleasesPage: Page {
     /// How far ahead releases are shown, in days.
     private static let ahead = 400
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let schoolClass = try visit.uuid("class")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (viewer, today) = (visit.viewer, visit.today)
         let (record, pupils, releases, subjects, mayGive) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }

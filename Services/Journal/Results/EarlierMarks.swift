@@ -14,7 +14,7 @@ struct EarlierMarks: Sendable, Equatable {
     let at: Date
 
     /// The most marks of a subject.
-    static let most = 60
+    static let maximumCount = 60
 
     static func of(
         _ people: [UUID], subject: String? = nil, from: Day, to: Day, in transaction: borrowing Transaction
@@ -41,7 +41,7 @@ struct EarlierMarks: Sendable, Equatable {
             word == "1" && rules.givesOnes ? word : MarkValue(given: word)?.text
         }
         let marks = words.compactMap(\.self)
-        return marks.count == words.count && marks.count <= most ? marks : nil
+        return marks.count == words.count && marks.count <= maximumCount ? marks : nil
     }
 
     /// Each of them among the marks of his lessons.

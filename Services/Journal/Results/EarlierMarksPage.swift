@@ -29,8 +29,8 @@ struct EarlierMarksPage: Page {
 }
 
 extension EarlierMarksPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { try Reading(visit, in: $0) }
         let child = read.child
         title = visit.tr("Marks from another school")

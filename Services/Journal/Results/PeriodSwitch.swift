@@ -1,6 +1,6 @@
 import Web
 
-/// From one period to the next, at the top of every page of results.
+/// The pager between periods at the top of a page of results.
 enum PeriodSwitch {
     /// The key of a period: `2026-2`, or `2026` for the year.
     static let input = Input.line("period", maximumLength: 10)

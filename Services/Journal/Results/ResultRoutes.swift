@@ -3,7 +3,7 @@ import Messaging
 import Postgres
 import Web
 
-/// The room of results: how a pupil has done, from his marks to the report card.
+/// The routes of report cards, period marks, control works, debts and reports.
 enum ResultRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let (child, period) = (RouteSubject.child(parameter: "child"), PeriodSwitch.input)
@@ -47,7 +47,7 @@ enum ResultRoutes {
         }
         book.form(
             "/journal/children/{child}/earlier-marks", .enterLessons, about: child, inputs: EarlierMarksForm.inputs,
-            again: { try await EarlierMarksPage(for: $0, database, wrong: $1) }
+            again: { try await EarlierMarksPage(for: $0, database, errors: $1) }
         ) { try await earlier.save($0) }
         addControlWorks(to: &book, database)
         addPeriodMarks(to: &book, database, outbox)
@@ -64,7 +64,7 @@ enum ResultRoutes {
         book.form(
             "/journal/classes/{class}/control-works", .enterLessons, about: .schoolClass(parameter: "class"),
             inputs: ControlWorkForms.inputs,
-            again: { try await ClassControlWorksPage(for: $0, database, wrong: $1) }
+            again: { try await ClassControlWorksPage(for: $0, database, errors: $1) }
         ) { try await plans.plan($0) }
         book.post("/journal/classes/{class}/control-works/{work}/withdrawal", .enterLessons, about: .schoolClass(parameter: "class")) {
             try await plans.withdraw($0)
@@ -76,7 +76,7 @@ enum ResultRoutes {
         }
         book.form(
             "/journal/groups/{group}/control-works", .enterLessons, about: group, inputs: ControlWorkForms.inputs,
-            again: { try await ClassControlWorksPage(for: $0, database, wrong: $1) }
+            again: { try await ClassControlWorksPage(for: $0, database, errors: $1) }
         ) { try await plans.plan($0) }
         book.post("/journal/groups/{group}/control-works/{work}/withdrawal", .enterLessons, about: group) { try await plans.withdraw($0) }
     }
@@ -89,14 +89,14 @@ enum ResultRoutes {
         }
         book.form(
             "/journal/classes/{class}/results", .enterLessons, about: .schoolClass(parameter: "class"), inputs: SubjectResultForm.inputs,
-            again: { try await SubjectResultsPage(for: $0, database, wrong: $1) }
+            again: { try await SubjectResultsPage(for: $0, database, errors: $1) }
         ) { try await results.save($0) }
         book.page("/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"), inputs: query) {
             try await SubjectResultsPage(for: $0, database)
         }
         book.form(
             "/journal/groups/{group}/results", .enterLessons, about: .group(parameter: "group"), inputs: SubjectResultForm.inputs,
-            again: { try await SubjectResultsPage(for: $0, database, wrong: $1) }
+            again: { try await SubjectResultsPage(for: $0, database, errors: $1) }
         ) { try await results.save($0) }
         let periods = PeriodForms(database: database)
         book.page("/journal/periods", .closePeriods, about: .anySchool, inputs: PeriodsPage.query.and(Input.saved)) {
@@ -105,11 +105,11 @@ enum ResultRoutes {
         book.post("/journal/schools/{school}/closings", .closePeriods, about: .school(parameter: "school")) { try await periods.close($0) }
         book.form(
             "/journal/schools/{school}/openings", .closePeriods, about: .school(parameter: "school"), inputs: PeriodForms.opening,
-            again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), wrong: $1) }
+            again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), errors: $1) }
         ) { try await periods.open($0) }
         book.form(
             "/journal/schools/{school}/assessment-rules", .closePeriods, about: .school(parameter: "school"), inputs: PeriodForms.rules,
-            again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), wrong: $1) }
+            again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), errors: $1) }
         ) { try await periods.rule($0) }
     }
 
@@ -120,7 +120,7 @@ enum ResultRoutes {
         }
         book.form(
             "/journal/schools/{school}/debts/{result}", .closePeriods, about: .school(parameter: "school"), inputs: DebtForm.inputs,
-            again: { try await DebtsPage(for: $0, database, wrong: $1) }
+            again: { try await DebtsPage(for: $0, database, errors: $1) }
         ) { try await debts.save($0) }
     }
 

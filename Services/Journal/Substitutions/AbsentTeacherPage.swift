@@ -20,7 +20,7 @@ struct AbsentTeacherPage: Page {
         let field: String
         let wasField: String
         let was: String
-        /// Nothing decided, or something that is decided elsewhere.
+        /// The choices before the groups: «not decided», and a change made on the lesson's own page.
         let first: [Field.Choice]
         let shelves: [Shelf]
         let wrong: String?
@@ -52,9 +52,9 @@ struct AbsentTeacherPage: Page {
 }
 
 extension AbsentTeacherPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (planner, absence, days) = try await database.read { tx in try AbsentTeacherReading.read(id, school, in: tx) }
         title = planner.name(absence.person)
         address = Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id)

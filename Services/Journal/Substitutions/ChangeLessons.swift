@@ -30,7 +30,7 @@ struct ChangeLessons {
         try AnnounceClassDays(school: school).run(at: now, in: transaction, outbox: outbox)
     }
 
-    /// A lesson is not held as and where it was to be: who was absent from it was not.
+    /// Clears the absences of a lesson that is cancelled, moved or given another subject. Refuses if it has marks.
     private func leave(
         _ lesson: UUID, _ change: LessonChange, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
@@ -53,7 +53,7 @@ struct ChangeLessons {
         try outbox.publish(there.map { facts.changed($0) }, in: transaction)
     }
 
-    /// Topic and homework go with their lesson.
+    /// Moves the recorded lesson and its extra homework to the new day and number.
     private func settle(_ change: LessonChange, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let (id, held) = (change.heldID, change.held)
         try transaction.execute("update homework_task set day = \(held.day), number = \(held.number) where lesson_id = \(id)")

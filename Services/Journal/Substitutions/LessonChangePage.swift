@@ -32,10 +32,10 @@ struct LessonChangePage: Page {
 }
 
 extension LessonChangePage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let (school, lesson) = (try visit.uuid("school"), try visit.uuid("lesson"))
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (planner, present) = try await database.read { tx in
             let planner = try Planner(school, in: tx)
             return (planner, try planner.day(day, in: tx))
@@ -71,7 +71,7 @@ extension LessonChangePage {
         clash = form.notice(besides: fields)
         let inputs = SubstitutionForms.changed
         let (isClash, isAsked) = (form.errors["clash"] != nil, (form.reader ?? visit.queryReader).has(inputs.swap))
-        let isElsewhere = form.reader.map { $0[inputs.wish.day] != day || $0[inputs.wish.number] != slot.number } ?? false
+        let isElsewhere = form.reader.map { $0[inputs.edit.day] != day || $0[inputs.edit.number] != slot.number } ?? false
         (mayPass, isSwap) = (isClash, isAsked)
         maySwap = isAsked || isClash && isElsewhere
         cancelling =
@@ -100,7 +100,7 @@ struct LessonFieldsOfDay {
 
     /// - Parameter meeting: nil for a lesson that is to be added.
     init(_ planner: Planner, _ day: SchoolDay, _ meeting: SchoolTimetable.Meeting?, _ form: FormRenderer) {
-        let (inputs, visit, slot) = (LessonWish.inputs, form.visit, meeting?.slot)
+        let (inputs, visit, slot) = (LessonEdit.inputs, form.visit, meeting?.slot)
         // The form's own hour, or the one by whose link one came.
         let asked = form.sentOrLinked(inputs.number)
         let number = asked ?? slot?.number ?? planner.timetable.bells.keys.filter { $0 > 0 }.min() ?? 1

@@ -51,25 +51,25 @@ struct SubstitutionForms {
         let reader = try await visit.formReader()
         try await database.transaction { tx in
             let (planner, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
-            var wrong = FieldErrors()
+            var errors = FieldErrors()
             var changes: [LessonChange] = []
             var fields: [UUID: String] = [:]
             var taken: Set<Hour> = []
             for day in days {
                 for meeting in day.lessons(of: absence.person) {
                     let field = Self.decisions.decision.row(meeting.id.text)
-                    // What stayed as the page showed it is nobody's wish: meanwhile another may have decided.
-                    guard reader.has(field), let decision = reader.read(field, noting: &wrong),
+                    // What stayed as the page showed it is not saved: somebody else may have decided meanwhile.
+                    guard reader.has(field), let decision = reader.read(field, noting: &errors),
                         decision != reader[Self.decisions.was.row(meeting.id.text)]
                     else { continue }
                     if case .teacher(let teacher) = decision {
                         let own = Set(meeting.lessons.map(\.key.lessonID))
                         if !planner.mayTeach(teacher) {
-                            wrong[field] = visit.tr("Choose a teacher of the school.")
+                            errors[field] = visit.tr("Choose a teacher of the school.")
                         } else if let other = day.busy(teacher, at: meeting.hour, except: own) {
-                            wrong[field] = planner.words(.teacher(teacher, other), visit)
+                            errors[field] = planner.words(.teacher(teacher, other), visit)
                         } else if !taken.insert(Hour(day: day.day, number: meeting.slot.number, teacher: teacher)).inserted {
-                            wrong[field] = visit.tr("%@ has been chosen for this hour already.", planner.name(teacher))
+                            errors[field] = visit.tr("%@ has been chosen for this hour already.", planner.name(teacher))
                         }
                     }
                     let decided = Self.changes(decision, meeting, day, without: absence.person)
@@ -77,7 +77,7 @@ struct SubstitutionForms {
                     changes += decided
                 }
             }
-            try wrong.throwIfAny()
+            try errors.throwIfAny()
             do { try change(changes, school, visit, in: tx) } catch ChangeLessons.Refused.hasMarks(let lesson) {
                 throw FieldErrors([fields[lesson] ?? "": visit.tr("There are marks in this lesson: it has been held.")])
             }
@@ -98,7 +98,7 @@ struct SubstitutionForms {
         }
     }
 
-    /// Nothing where the other group has no such lesson.
+    /// The changes that join a lesson to that of another group; empty if that group has no such lesson.
     private static func joined(_ meeting: SchoolTimetable.Meeting, with lesson: UUID, on day: SchoolDay) -> [LessonChange] {
         guard let twin = day.twins(of: meeting).first(where: { $0.lessons.contains { $0.key.lessonID == lesson } }) else { return [] }
         return meeting.changes(on: day.day) {
@@ -124,45 +124,45 @@ struct SubstitutionForms {
         let reader = try await visit.formReader()
         let held = try await database.transaction { tx -> Day in
             let (planner, day, meeting) = try Self.named(visit, in: tx)
-            let wish = try LessonWish(reader, planner, keeping: meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? []))
-            let target = wish.place.day == day.day ? day : try planner.day(wish.place.day, in: tx)
+            let edit = try LessonEdit(reader, planner, keeping: meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? []))
+            let target = edit.place.day == day.day ? day : try planner.day(edit.place.day, in: tx)
             let own = Set(meeting.lessons.map(\.key.lessonID))
             let here = LessonChange.Place(day: day.day, number: meeting.slot.number)
-            if let together = try Self.together(reader, meeting, day, wish, visit) {
+            if let together = try Self.together(reader, meeting, day, edit, visit) {
                 try keep(together, planner.school, visit, in: tx)
                 return day.day
             }
-            var clashes = target.clashes(of: .init(meeting, at: wish.place.number, wish.content), except: own)
-            var changes = meeting.changes(on: day.day) { wish.apply(to: &$0) }
-            if reader.has(Self.changed.swap), wish.place != here {
-                let swap = Swap(meeting, of: day, to: wish.place.number, of: target, wish.content, own: own)
+            var clashes = target.clashes(of: .init(meeting, at: edit.place.number, edit.content), except: own)
+            var changes = meeting.changes(on: day.day) { edit.apply(to: &$0) }
+            if reader.has(Self.changed.swap), edit.place != here {
+                let swap = Swap(meeting, of: day, to: edit.place.number, of: target, edit.content, own: own)
                 clashes = swap.clashes
-                changes += swap.others.flatMap { $0.changes(on: wish.place.day) { $0.held = here } }
+                changes += swap.others.flatMap { $0.changes(on: edit.place.day) { $0.held = here } }
             }
-            if !clashes.isEmpty, !reader.has(LessonWish.inputs.anyway) {
+            if !clashes.isEmpty, !reader.has(LessonEdit.inputs.anyway) {
                 throw FieldErrors(["clash": clashes.map { planner.words($0, visit) }.joined(separator: " ")])
             }
             try keep(changes, planner.school, visit, in: tx)
-            return wish.place.day
+            return edit.place.day
         }
         return try Self.back(visit, held)
     }
 
     /// What the field of groups that learn together asks for; nil where it asks for nothing new.
     private static func together(
-        _ reader: FormReader, _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, _ wish: LessonWish, _ visit: Visit
+        _ reader: FormReader, _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, _ edit: LessonEdit, _ visit: Visit
     ) throws -> [LessonChange]? {
         let other = try reader.read(changed.together)
         guard reader.has(changed.together), other != meeting.slot.change?.joined else { return nil }
         // Whoever is taken apart again has his own teacher and room, unless others were chosen with it.
-        if other == nil, wish.content != meeting.content { return nil }
-        guard wish.place == .init(day: day.day, number: meeting.slot.number) else {
+        if other == nil, edit.content != meeting.content { return nil }
+        guard edit.place == .init(day: day.day, number: meeting.slot.number) else {
             throw FieldErrors(changed.together, visit.tr("Save this first, and the hour afterwards."))
         }
         let changes = other.map { joined(meeting, with: $0, on: day) } ?? meeting.changes(on: day.day) { $0.restore() }
         return changes.map { change in
             var noted = change
-            noted.remark = wish.remark
+            noted.remark = edit.remark
             return noted
         }
     }
@@ -185,7 +185,7 @@ struct SubstitutionForms {
         let reader = try await visit.formReader()
         let day = try await database.transaction { tx -> Day in
             let planner = try Planner(try visit.uuid("school"), in: tx)
-            let wish = try LessonWish(reader, planner)
+            let edit = try LessonEdit(reader, planner)
             guard let group = reader[Self.added.group], let record = try Directory.group(group, in: tx), planner.mayLearn(record) else {
                 throw FieldErrors(Self.added.group, visit.tr("Choose who learns."))
             }
@@ -193,18 +193,18 @@ struct SubstitutionForms {
                 record.kind == .wholeClass
                 ? nil
                 : SchoolTimetable.Part(id: group, title: record.title, classIDs: record.classIDs, isWhole: record.kind.takesWholeClasses)
-            let asked = SchoolDay.Wish(classes: record.classIDs, part: part, number: wish.place.number, content: wish.content)
+            let asked = SchoolDay.Proposal(classes: record.classIDs, part: part, number: edit.place.number, content: edit.content)
             // Sent again it is the same lesson; for other pupils, chosen after Back, it is another one.
             let id = reader.form.newID("lesson of \(group.text)", of: planner.school, at: visit.now)
-            let clashes = try planner.day(wish.place.day, in: tx).clashes(of: asked, except: [id])
-            if !clashes.isEmpty, !reader.has(LessonWish.inputs.anyway) {
+            let clashes = try planner.day(edit.place.day, in: tx).clashes(of: asked, except: [id])
+            if !clashes.isEmpty, !reader.has(LessonEdit.inputs.anyway) {
                 throw FieldErrors(["clash": clashes.map { planner.words($0, visit) }.joined(separator: " ")])
             }
             let added = LessonChange(
-                lesson: id, group: group, home: nil, held: wish.place, was: nil, now: wish.content, remark: wish.remark)
+                lesson: id, group: group, home: nil, held: edit.place, was: nil, now: edit.content, remark: edit.remark)
             try keep([added], planner.school, visit, in: tx)
             try FormTokens.note(reader.form, made: id, as: "lesson", visit, in: tx)
-            return wish.place.day
+            return edit.place.day
         }
         return try Self.back(visit, day)
     }

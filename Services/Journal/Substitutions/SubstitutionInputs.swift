@@ -22,9 +22,9 @@ struct DecisionInputs: Inputs {
     }
 }
 
-/// One lesson of the timetable, otherwise on one day.
+/// The form that changes one lesson on one day.
 struct ChangedLessonInputs: Inputs {
-    let wish = LessonWish.inputs
+    let edit = LessonEdit.inputs
     /// The lesson of the group with which it learns together.
     let together = Input.identifier("together", .tr("Together with a group")).optional
     /// It changes places with what stands at its new hour.

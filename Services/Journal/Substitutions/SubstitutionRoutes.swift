@@ -15,20 +15,21 @@ enum SubstitutionRoutes {
             guard let first = schools.first else { throw Problem.notFound }
             return .seeOther(Routes.address("/journal/schools/{school}/substitutions", first.id))
         }
-        let dayAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await SubstitutionsPage(for: visit, database, wrong: wrong) }
+        let dayAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await SubstitutionsPage(for: visit, database, errors: errors)
+        }
         book.page("/journal/schools/{school}/substitutions", .manageTimetable, about: school, inputs: SubstitutionsPage.query) {
             try await SubstitutionsPage(for: $0, database)
         }
         book.form(
             "/journal/schools/{school}/substitutions", .manageTimetable, about: school,
-            inputs: SubstitutionForms.added.and(LessonWish.inputs), again: dayAgain
+            inputs: SubstitutionForms.added.and(LessonEdit.inputs), again: dayAgain
         ) { try await forms.add($0) }
         book.form(
             "/journal/schools/{school}/absent-teachers", .manageTimetable, about: school, inputs: SubstitutionForms.absence, again: dayAgain
         ) { try await forms.absent($0) }
         let absence = "/journal/schools/{school}/absent-teachers/{absence}"
-        let absenceAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in
-            try await AbsentTeacherPage(for: visit, database, wrong: wrong)
+        let absenceAgain = { @Sendable (visit: Visit, errors: FieldErrors) in
+            try await AbsentTeacherPage(for: visit, database, errors: errors)
         }
         book.page(absence, .manageTimetable, about: school, inputs: Input.saved) { try await AbsentTeacherPage(for: $0, database) }
         book.form(absence, .manageTimetable, about: school, inputs: SubstitutionForms.decisions, again: absenceAgain) {
@@ -45,8 +46,10 @@ enum SubstitutionRoutes {
         }
 
         let lesson = "/journal/schools/{school}/substitutions/{day}/{lesson}"
-        let lessonAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await LessonChangePage(for: visit, database, wrong: wrong) }
-        book.page(lesson, .manageTimetable, about: school, inputs: LessonWish.inputs.number.and(SubstitutionForms.changed.swap)) {
+        let lessonAgain = { @Sendable (visit: Visit, errors: FieldErrors) in
+            try await LessonChangePage(for: visit, database, errors: errors)
+        }
+        book.page(lesson, .manageTimetable, about: school, inputs: LessonEdit.inputs.number.and(SubstitutionForms.changed.swap)) {
             try await LessonChangePage(for: $0, database)
         }
         book.form(lesson, .manageTimetable, about: school, inputs: SubstitutionForms.changed, again: lessonAgain) {

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What is otherwise at a school on one day: the list that hangs in the hall (LS-13), and where the deputy head changes it.
+/// The changed lessons of a school on one day: the list that hangs in the hall (LS-13), and where the deputy head changes it.
 struct SubstitutionsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
@@ -75,11 +75,11 @@ extension SubstitutionsPage {
 
     static let query = Query()
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let isAdding = form.typed != nil && !visit.path.hasSuffix("/absent-teachers")
-        let typedDay = form.reader?[isAdding ? LessonWish.inputs.day : SubstitutionForms.absence.days.first]
+        let typedDay = form.reader?[isAdding ? LessonEdit.inputs.day : SubstitutionForms.absence.days.first]
         let day = typedDay ?? visit.query(Self.query.day) ?? visit.today
         let (planner, present, absences) = try await database.read { tx in
             let planner = try Planner(school, in: tx)

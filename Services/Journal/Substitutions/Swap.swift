@@ -15,14 +15,14 @@ struct Swap: Sendable, Equatable {
         _ meeting: SchoolTimetable.Meeting, of day: SchoolDay, to number: Int, of target: SchoolDay, _ content: LessonChange.Content,
         own: Set<UUID>
     ) {
-        let wish = SchoolDay.Wish(meeting, at: number, content)
-        let others = target.clashes(of: wish, except: own).compactMap { clash -> SchoolTimetable.Meeting? in
+        let proposal = SchoolDay.Proposal(meeting, at: number, content)
+        let others = target.clashes(of: proposal, except: own).compactMap { clash -> SchoolTimetable.Meeting? in
             if case .pupils(let other) = clash { other } else { nil }
         }
         let moved = own.union(others.flatMap(\.lessons).map(\.key.lessonID))
         self.others = others
         clashes =
-            target.clashes(of: wish, except: moved)
+            target.clashes(of: proposal, except: moved)
             + others.flatMap { day.clashes(of: .init($0, at: meeting.slot.number, $0.content), except: moved) }
     }
 }

@@ -51,7 +51,7 @@ extension SubstitutionForms {
 }
 
 extension AbsentTeacher {
-    /// He is there from a day on.
+    /// Ends an absence on the day before `day`, or deletes it if it had not begun.
     ///
     /// - Returns: whether he was away at all.
     static func end(_ absence: AbsentTeacher, before day: Day, in transaction: borrowing Transaction) throws -> Bool {

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Where a lesson stands: class, day and number. Its identifier follows from them, in the timetable and in the books.
+/// Where a lesson stands: class, day and number. Its identifier follows from them, in the timetable and in the gradebook.
 struct LessonKey: Sendable, Hashable {
     /// The class in whose journal it stands.
     let classID: UUID

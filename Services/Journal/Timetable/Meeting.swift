@@ -19,7 +19,7 @@ extension SchoolTimetable {
         }
 
         var slot: Slot { lessons[0].slot }
-        /// By which pages name it, whatever becomes of it on its day.
+        /// The identifier that pages use; it stays when the lesson is changed or moved.
         var id: UUID { slot.change?.lesson ?? lessons[0].key.lessonID }
 
         fileprivate mutating func join(_ other: Meeting) {
@@ -28,7 +28,7 @@ extension SchoolTimetable {
         }
     }
 
-    /// What makes lessons one.
+    /// The key by which lessons of several classes are merged into one meeting.
     private struct Place: Hashable {
         let number: Int
         let subject: String

@@ -20,7 +20,7 @@ enum TimetableRoutes {
         let forms = SchoolYearForms(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
         let year = "/journal/schools/{school}/school-year"
-        let again = { @Sendable (visit: Visit, wrong: FieldErrors) in try await SchoolYearPage(for: visit, database, wrong: wrong) }
+        let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await SchoolYearPage(for: visit, database, errors: errors) }
         book.page(year, .manageTimetable, about: school, inputs: SchoolYearForms.bell.plan.and(Input.saved)) {
             try await SchoolYearPage(for: $0, database)
         }
@@ -51,17 +51,17 @@ enum TimetableRoutes {
         let school = RouteSubject.school(parameter: "school")
         let lines = "/journal/schools/{school}/timetable-lines"
         let line = lines + "/{line}"
-        let lineAgain = { @Sendable (visit: Visit, wrong: FieldErrors) in try await LinePage(for: visit, database, wrong: wrong) }
-        let hour = LineWish.inputs.weekday.and(LineWish.inputs.number)
+        let lineAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await LinePage(for: visit, database, errors: errors) }
+        let hour = LineEdit.inputs.weekday.and(LineEdit.inputs.number)
         book.page(lines, .manageTimetable, about: school, inputs: hour.and(WeekLessonsPage.schoolClass).and(Input.saved)) {
             try await WeekLessonsPage(for: $0, database)
         }
         book.form(
-            lines, .manageTimetable, about: school, inputs: LineForms.added.and(LineWish.inputs),
-            again: { visit, wrong in try await WeekLessonsPage(for: visit, database, wrong: wrong) }
+            lines, .manageTimetable, about: school, inputs: LineForms.added.and(LineEdit.inputs),
+            again: { visit, errors in try await WeekLessonsPage(for: visit, database, errors: errors) }
         ) { try await forms.add($0) }
         book.page(line, .manageTimetable, about: school, inputs: hour) { try await LinePage(for: $0, database) }
-        book.form(line, .manageTimetable, about: school, inputs: LineWish.inputs, again: lineAgain) { try await forms.change($0) }
+        book.form(line, .manageTimetable, about: school, inputs: LineEdit.inputs, again: lineAgain) { try await forms.change($0) }
         book.form(line + "/end", .manageTimetable, about: school, inputs: LineForms.last, again: lineAgain) { try await forms.end($0) }
     }
 
@@ -74,13 +74,13 @@ enum TimetableRoutes {
         }
         book.form(
             files, .manageTimetable, about: school, most: 8 << 20, inputs: TimetableFileForms.file.and(TimetableFileForms.from),
-            again: { visit, wrong in try await BringTimetablePage(for: visit, database, wrong: wrong) }
+            again: { visit, errors in try await BringTimetablePage(for: visit, database, errors: errors) }
         ) { try await forms.bring($0) }
         book.page(files + "/{file}", .manageTimetable, about: school) { try await FilePage(for: $0, database) }
         book.form(
             files + "/{file}", .manageTimetable, about: school,
             inputs: NameFields.meaning.and(TimetableFileForms.from).and(TimetableFileForms.take),
-            again: { visit, wrong in try await FilePage(for: visit, database, wrong: wrong) }
+            again: { visit, errors in try await FilePage(for: visit, database, errors: errors) }
         ) { try await forms.decide($0) }
     }
 }

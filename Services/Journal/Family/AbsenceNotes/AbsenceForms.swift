@@ -102,7 +102,7 @@ struct AbsenceForms {
             })
     }
 
-    /// A certificate comes when the illness is over: it is hung on what was said.
+    /// A certificate comes when the illness is over: it is attached to the existing note.
     func attach(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("note"))
         let files = try await visit.formReader().read(AbsenceInputs.files)

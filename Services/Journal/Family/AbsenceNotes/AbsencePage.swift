@@ -59,11 +59,11 @@ extension AbsencePage {
     private static let shown = 60
 
     /// - Parameter wrong: what is wrong with the form that was sent.
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
         // The form of a certificate has nothing to do with the one of a new note.
         let attached = try visit.path.hasSuffix("/files") ? visit.uuid("note") : nil
-        let sent = try await FormRenderer(for: visit, errors: wrong)
+        let sent = try await FormRenderer(for: visit, errors: errors)
         let noteForm = sent.ifSent(attached == nil)
         let asked = noteForm.reader?[AbsenceInputs.note] ?? visit.query(Self.query.corrected)
         let viewer = visit.viewer

@@ -15,7 +15,7 @@ enum AbsenceRoutes {
         book.page("/journal/children/{child}/absence", .seeAbsenceNotes, about: child, inputs: AbsencePage.query) {
             try await AbsencePage(for: $0, database)
         }
-        let again = { @Sendable (visit: Visit, wrong: FieldErrors) in try await AbsencePage(for: visit, database, wrong: wrong) }
+        let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await AbsencePage(for: visit, database, errors: errors) }
         let (most, inputs, files) = (AttachedFile.mostOfForm, AbsenceForms.inputs, AbsenceInputs.files)
         book.form("/journal/children/{child}/absence", .sendAbsenceNotes, about: child, most: most, inputs: inputs.and(files), again: again)
         {

@@ -13,7 +13,7 @@ struct CalendarLink: Sendable, Equatable {
     let readAt: Date?
 
     /// The most that one reader has for a child: each device may have its own.
-    static let most = 10
+    static let maximumCount = 10
 
     static func of(_ child: UUID, for person: UUID, in transaction: borrowing Transaction) throws -> [CalendarLink] {
         try transaction.records(
@@ -27,7 +27,7 @@ struct CalendarLink: Sendable, Equatable {
     /// - Returns: the secret part of the new address, which is never shown again; nil when there are too many.
     static func make(_ child: UUID, for viewer: Viewer, at now: Date, in transaction: borrowing Transaction) throws -> String? {
         let person = viewer.personID
-        guard try of(child, for: person, in: transaction).count < most else { return nil }
+        guard try of(child, for: person, in: transaction).count < maximumCount else { return nil }
         var dice = SystemRandomNumberGenerator()
         let secret = (0..<4).map { _ in String(dice.next() as UInt64, radix: 36) }.joined()
         try transaction.execute(
@@ -45,7 +45,7 @@ struct CalendarLink: Sendable, Equatable {
     static let hearing = Hearing(
         queue: "journal.calendars", [.each(SignInsEnded.self, neverSkip: true) { heard, tx, _ in try end(after: heard.event, in: tx) }])
 
-    /// Whoever had somebody's session may have made an address: none from before stays, and none of a session that was ended.
+    /// Ends the person's earlier addresses and those made by the ended sessions, because an intruder may have made them.
     static func end(after ended: SignInsEnded, in transaction: borrowing Transaction) throws {
         // Applied here too: this queue may be ahead of the directory's, and the session could make another.
         let sessions = ended.sessionIDs.map { SessionEnded(sessionID: $0, personID: ended.personID, at: ended.at) }

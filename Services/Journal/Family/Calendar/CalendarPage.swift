@@ -56,6 +56,6 @@ extension CalendarPage {
                     decision: visit.tr("Take back")))
         }
         hasLinks = !links.isEmpty
-        alarm = isFull ? visit.tr("There are %@ addresses already: take back one that nobody reads.", CalendarLink.most) : nil
+        alarm = isFull ? visit.tr("There are %@ addresses already: take back one that nobody reads.", CalendarLink.maximumCount) : nil
     }
 }

@@ -59,7 +59,7 @@ extension DiaryPage {
     }
 }
 
-/// A pupil ticks off what he has done; nobody does it for him. Pressed twice it stays as it was wished.
+/// A pupil ticks off what he has done; nobody does it for him. The form names the new state, so it is idempotent.
 struct TickHomework {
     struct Fields: Inputs {
         let isDone = Input.choice("done", among: [("1", true, nil), ("0", false, nil)]).or(true)

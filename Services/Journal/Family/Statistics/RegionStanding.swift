@@ -35,7 +35,7 @@ struct RegionStanding: Sendable, Equatable {
     }
 }
 
-/// Counts what the marks of a school's pupils come to.
+/// Stores the weighted sums of marks of a school's pupils, from which places in the region are counted.
 struct CountStandings {
     let school: SchoolRecord
 

@@ -44,8 +44,8 @@ struct ExtraHomeworkPage: Page {
 }
 
 extension ExtraHomeworkPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (lesson, tasks, people, attached) = try await database.read { tx in
             let lesson = try TaughtLesson(visit, in: tx)
             let tasks = try ExtraHomework.of(lesson.key, in: tx)

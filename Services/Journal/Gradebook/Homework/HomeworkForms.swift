@@ -35,7 +35,7 @@ struct HomeworkForms {
             book.page(path, .enterLessons, about: about, inputs: Input.saved) { try await ExtraHomeworkPage(for: $0, database) }
             book.form(
                 path, .enterLessons, about: about, most: AttachedFile.mostOfForm, inputs: inputs,
-                again: { try await ExtraHomeworkPage(for: $0, database, wrong: $1) }
+                again: { try await ExtraHomeworkPage(for: $0, database, errors: $1) }
             ) { try await forms.give($0) }
             book.post(path + "/{task}/withdrawal", .enterLessons, about: about) { try await forms.withdraw($0) }
             book.get(path + "/{task}/files/{file}", .enterLessons, about: about) { try await forms.file($0) }

@@ -26,7 +26,7 @@ struct RemarkForm {
         }
     }
 
-    /// The pupil, his class's timetable and what he has of it. The door has let in nobody but those who teach him.
+    /// The pupil, his class's timetable and what he has of it. The route has already checked that the reader teaches him.
     static func pupil(
         _ child: UUID, in transaction: borrowing Transaction
     ) throws -> (record: ChildRecord, timetable: SchoolTimetable, groups: OwnGroups) {

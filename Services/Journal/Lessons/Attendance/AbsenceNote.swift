@@ -30,7 +30,7 @@ struct AbsenceNote: Sendable, Equatable {
     /// What it puts into the register.
     var registerReason: AbsenceReason { reason == .illness ? .illness : .valid }
 
-    /// What the others are told.
+    /// Its event.
     func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
         AbsenceNoteChanged(
             noteID: id, version: version, personID: personID, schoolID: schoolID, classID: classID, from: term.from, until: term.until,
@@ -84,7 +84,7 @@ extension AbsenceNote: Record {
 // MARK: - Writing
 
 extension AbsenceNote {
-    /// The note that says of a child already what is to be said.
+    /// The child's existing note that covers these days and lessons.
     static func saying(_ term: AbsenceTerm, of child: UUID, in transaction: borrowing Transaction) throws -> AbsenceNote? {
         try standing(of: [child], from: term.from, to: term.until, in: transaction).first { $0.term.takesIn(term) }
     }

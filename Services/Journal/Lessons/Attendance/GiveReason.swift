@@ -14,7 +14,7 @@ struct GiveReason {
     /// Whether it also takes the place of another reason.
     let replaces: Bool
 
-    /// - Returns: in how many lessons something is written now that was not.
+    /// - Returns: how many lessons were changed.
     @discardableResult
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let state = RegisterSign.state(for: reason)

@@ -7,7 +7,7 @@ import Messaging
 import Postgres
 import Service
 
-/// Keeps what does not fit together in a class's day, and tells the parents of what has stayed so for an hour.
+/// Stores the discrepancies between gate, register and notes in a class's day, and publishes those that last for an hour.
 struct WatchDiscrepancies {
     /// How long the class teacher has before the parents hear.
     static let patience: TimeInterval = 3600
@@ -48,7 +48,7 @@ struct WatchDiscrepancies {
             let isNew = before?.hasEnded ?? true
             let foundAt = isNew ? now : before?.foundAt ?? now
             var version = before?.version ?? 0
-            // An even number was said last: nothing stands with the parents.
+            // An even version means that the parents have no open notice of it.
             if version.isMultiple(of: 2), now.timeIntervalSince(foundAt) >= Self.patience {
                 version += 1
                 tell(id, entry.person, entry.found, foundAt, version: version, ended: false)

@@ -6,8 +6,8 @@ struct CellMarks: Sendable, Equatable {
     /// The marks by part, of each part its attempts from the first to the last.
     let parts: [[String]]
 
-    static let mostParts = 3
-    static let mostAttempts = 3
+    static let maximumParts = 3
+    static let maximumAttempts = 3
 
     /// What people type between two attempts, the longest first.
     private static let arrows = ["->", "→", ">", "–", "—", "-"]
@@ -31,7 +31,8 @@ struct CellMarks: Sendable, Equatable {
             part.split(separator: "→", omittingEmptySubsequences: false).map { Self.value(String($0)) }
         }
         let known = parts.map { $0.compactMap(\.self) }
-        guard known.count <= Self.mostParts, zip(known, parts).allSatisfy({ $0.count == $1.count && $0.count <= Self.mostAttempts }) else {
+        guard known.count <= Self.maximumParts, zip(known, parts).allSatisfy({ $0.count == $1.count && $0.count <= Self.maximumAttempts })
+        else {
             return nil
         }
         self.parts = known

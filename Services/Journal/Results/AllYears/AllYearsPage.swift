@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Everything that a pupil has come to, in this year and in all before it (JR-10).
+/// A pupil's marks of periods and years, in this year and all before it (JR-10).
 struct AllYearsPage: Page {
     struct Subject: Encodable, Sendable, Equatable {
         let name: String

@@ -54,9 +54,9 @@ struct LessonLock: Sendable {
 
     func reason(_ form: Form) -> String? { FormReader(form, for: visit)[Self.correction] }
 
-    func field(_ typed: Form?, _ wrong: FieldErrors, _ visit: Visit) -> Field? {
-        guard period.isCorrected || wrong[Self.correction] != nil, mayWrite else { return nil }
-        return FormRenderer(for: visit, typed: typed, errors: wrong).field(Self.correction)
+    func field(_ typed: Form?, _ errors: FieldErrors, _ visit: Visit) -> Field? {
+        guard period.isCorrected || errors[Self.correction] != nil, mayWrite else { return nil }
+        return FormRenderer(for: visit, typed: typed, errors: errors).field(Self.correction)
     }
 
     func words(_ visit: Visit) -> String? {

@@ -37,7 +37,7 @@ struct PeriodForms {
         }
     }
 
-    /// Closed again it ends what was opened.
+    /// Closes a period, and ends its openings if it was closed before.
     func close(_ visit: Visit) async throws -> Answer {
         let one = try Part(visit)
         try await database.transaction { tx in

@@ -14,7 +14,7 @@ struct PeriodLock: Sendable, Equatable {
 
     /// Nobody but the deputy head writes there now.
     var isShut: Bool { closed != nil && openUntil == nil }
-    /// Families have read what stands there: whatever changes is corrected before their eyes (BY-14).
+    /// Whether it was ever closed: then a change is a correction that families see (BY-14).
     var isCorrected: Bool { closed != nil }
 
     static func == (one: PeriodLock, other: PeriodLock) -> Bool {

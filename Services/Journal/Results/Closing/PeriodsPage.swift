@@ -49,8 +49,8 @@ struct PeriodsPage: Page {
 extension PeriodsPage {
     static let query = PeriodQuery()
 
-    init(for visit: Visit, _ database: Database, school given: UUID? = nil, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, school given: UUID? = nil, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let asked = given ?? visit.query(Self.query.school)
         let askedPart = visit.query(Self.query.shown) ?? visit.query(Self.query.chosen.part)
         let read = try await database.read { tx in

@@ -36,8 +36,8 @@ struct ClassControlWorksPage: Page {
 }
 
 extension ClassControlWorksPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let subject = form.sentOrLinked(ControlWorkForms.inputs.subject)
         // A form that comes again shows the period of the lesson that was chosen there.
         let day = form.reader?[ControlWorkForms.inputs.lesson]?.day
@@ -106,7 +106,7 @@ extension ControlWorkNorms.Objection {
         switch self {
         case .sameDay(let subject): visit.tr("%@ on that day already", subject)
         case .tooSoon(let day): visit.tr("too near to %@", visit.format.date(day))
-        case .tooMany(let most): visit.tr("more than %@ in the year", most)
+        case .tooMany(let maximum): visit.tr("more than %@ in the year", maximum)
         case .edgeOfDay: visit.tr("first or last lesson")
         }
     }

@@ -9,7 +9,7 @@ struct ControlWorkNorms {
         /// The last or next of the subject is nearer than two weeks and a half.
         case tooSoon(after: Day)
         /// More than a tenth of the subject's lessons.
-        case tooMany(most: Int)
+        case tooMany(maximum: Int)
         /// The first or last lesson of a day, for a subject that has others.
         case edgeOfDay
     }
@@ -26,7 +26,7 @@ struct ControlWorkNorms {
     let weekly: Int
 
     /// - Parameter lessonsAWeek: of the subject.
-    static func most(lessonsAWeek: Int) -> Int { lessonsAWeek * weeks / 10 }
+    static func maximum(lessonsAWeek: Int) -> Int { lessonsAWeek * weeks / 10 }
 
     /// What speaks against one more, planned for a lesson.
     func objections(to subject: String, _ key: LessonKey) -> [Objection] {
@@ -36,8 +36,8 @@ struct ControlWorkNorms {
         if let near = own.first(where: { $0.day != key.day && abs($0.day.days(until: key.day)) < Self.fewestDays }) {
             found.append(.tooSoon(after: near.day))
         }
-        let most = Self.most(lessonsAWeek: weekly)
-        if own.count >= most { found.append(.tooMany(most: most)) }
+        let maximum = Self.maximum(lessonsAWeek: weekly)
+        if own.count >= maximum { found.append(.tooMany(maximum: maximum)) }
         let numbers = lessons(key.day)
         if weekly > 1, key.number == numbers.first || key.number == numbers.last { found.append(.edgeOfDay) }
         return found

@@ -51,6 +51,6 @@ struct Debt: Sendable, Equatable {
         }
     }
 
-    /// Debts of earlier years than the last are the archive's.
+    /// The first school year whose debts are shown: the one before this.
     static func firstYear(_ today: Day) -> Int { StudyPeriods.year(of: today) - 1 }
 }

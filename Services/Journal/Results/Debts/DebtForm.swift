@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Saves when somebody tries again and how it went; a pass takes the place of the year's result, before the family's eyes (BY-14).
+/// Saves when somebody tries again and how it went; a pass takes the place of the year's result, as a correction that the family sees (BY-14).
 struct DebtForm {
     /// A row for each attempt.
     struct Fields: Inputs {
@@ -50,24 +50,24 @@ struct DebtForm {
     }
 
     private static func read(_ reader: FormReader, by rules: AssessmentRules, _ visit: Visit) throws -> [Int: Debt.Attempt] {
-        var wrong = FieldErrors()
+        var errors = FieldErrors()
         var attempts: [Int: Debt.Attempt] = [:]
         for number in Debt.attempts {
             let (dayInput, markInput) = (inputs.day.row(number), inputs.mark.row(number))
-            let (day, mark) = (reader.read(dayInput, noting: &wrong), reader.read(markInput, noting: &wrong) ?? "")
+            let (day, mark) = (reader.read(dayInput, noting: &errors), reader.read(markInput, noting: &errors) ?? "")
             guard day != nil || !mark.isEmpty else { continue }
             let entry = mark.isEmpty ? nil : try? ResultEntry(mark, by: rules)
             if !mark.isEmpty, entry?.value == nil || entry?.reason != nil {
-                wrong[markInput] =
+                errors[markInput] =
                     rules.givesOnes ? visit.tr("5, 4, 3, 2, 1, н/а, зач or незач.") : visit.tr("5, 4, 3, 2, н/а, зач or незач.")
             }
             guard let chosen = day, attempts[number - 1].map({ $0.day < chosen }) ?? (number == 1) else {
-                wrong[dayInput] = number == 1 ? visit.tr("On which day?") : visit.tr("A day after the first attempt.")
+                errors[dayInput] = number == 1 ? visit.tr("On which day?") : visit.tr("A day after the first attempt.")
                 continue
             }
             attempts[number] = Debt.Attempt(day: chosen, value: entry?.value)
         }
-        try wrong.throwIfAny()
+        try errors.throwIfAny()
         return attempts
     }
 }

@@ -29,10 +29,10 @@ struct DebtsPage: Page {
 }
 
 extension DebtsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
-        let refused = wrong == nil ? nil : try visit.uuid("result")
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let refused = errors == nil ? nil : try visit.uuid("result")
         let (record, pupils, debts) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
             let pupils = try Directory.pupils(ofSchool: school, in: tx)

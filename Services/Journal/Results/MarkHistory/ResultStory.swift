@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What a result of a period or a year was, each time that a family could read it: what a teacher tries before is his own (BY-14).
+/// The history of a period's or year's mark as a family could read it, without the teacher's earlier drafts (BY-14).
 struct ResultStory: Sendable, Equatable {
     let id: UUID
     /// As the school calls the part of the year.

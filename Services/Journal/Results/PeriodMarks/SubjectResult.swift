@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// What a pupil has come to in a subject and a part of a year, as it stands.
+/// A pupil's current mark in a subject for a period, a year or an examination.
 struct SubjectResult: Sendable, Equatable {
     let personID: UUID
     let grade: Int
@@ -70,7 +70,7 @@ struct SetResults {
     let isCorrection: Bool
     let by: UUID?
     let byName: String
-    /// Of earlier days and brought in by a list: news to nobody.
+    /// Imported results of earlier days: they raise no alert and no letter.
     var isHistory = false
 
     /// - Returns: how many were changed.

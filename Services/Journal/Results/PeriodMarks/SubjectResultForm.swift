@@ -56,13 +56,13 @@ struct SubjectResultForm {
 
     /// What is to stand in the cells that were changed.
     private static func cells(_ reader: FormReader, _ read: SubjectResults, _ visit: Visit) throws -> [SetResults.Cell] {
-        var wrong = FieldErrors()
+        var errors = FieldErrors()
         var cells: [SetResults.Cell] = []
         for pupil in read.pupils {
             let field = inputs.cell.row(pupil.id.text)
             let known = read.results[pupil.id]?[read.part]
             let (now, was) = (known?.entry.text ?? "", reader[inputs.was.row(pupil.id.text)] ?? "")
-            guard let typed = reader.has(field) ? reader.read(field, noting: &wrong) : was else { continue }
+            guard let typed = reader.has(field) ? reader.read(field, noting: &errors) : was else { continue }
             let proposal = read.standings[pupil.id]?.proposal
             if reader.has(inputs.fill), typed.isEmpty, now.isEmpty, !read.lock.isCorrected, let proposal {
                 cells.append(.init(person: pupil.id, entry: ResultEntry(value: proposal, reason: nil), proposal: proposal))
@@ -70,30 +70,30 @@ struct SubjectResultForm {
             }
             guard typed != was, typed != now else { continue }
             guard now == was else {
-                wrong[field] = visit.tr("Meanwhile «%@» was written here (%@). Save again if yours is to stay.", now, known?.by ?? "")
+                errors[field] = visit.tr("Meanwhile «%@» was written here (%@). Save again if yours is to stay.", now, known?.by ?? "")
                 continue
             }
             guard let entry = try? ResultEntry(typed, by: read.rules) else {
-                wrong[field] =
+                errors[field] =
                     read.rules.givesOnes
                     ? visit.tr("5, 4, 3, 2, 1, н/а, осв, зач or незач; a reason may follow.")
                     : visit.tr("5, 4, 3, 2, н/а, осв, зач or незач; a reason may follow.")
                 continue
             }
             if read.record.name.grade == 1, read.behaviour == nil, entry.value.flatMap({ Int($0) }) != nil {
-                wrong[field] = visit.tr("The first grade has no marks.")
+                errors[field] = visit.tr("The first grade has no marks.")
             } else if let scale = read.behaviour, let value = entry.value, !scale.values.contains(value) {
-                wrong[field] = visit.tr("Behaviour is one of these: %@.", scale.values.joined(separator: ", "))
+                errors[field] = visit.tr("Behaviour is one of these: %@.", scale.values.joined(separator: ", "))
             } else if read.lock.isCorrected, known != nil, entry.value != known?.value, entry.reason == nil || entry.reason == known?.reason
             {
-                wrong[field] = visit.tr("Families know this mark: write after it why it is corrected.")
+                errors[field] = visit.tr("Families know this mark: write after it why it is corrected.")
             } else if entry.departs(from: proposal), entry.reason == nil {
-                wrong[field] = visit.tr("%@ was proposed: write after the mark why it is another.", proposal ?? "")
+                errors[field] = visit.tr("%@ was proposed: write after the mark why it is another.", proposal ?? "")
             } else {
                 cells.append(.init(person: pupil.id, entry: entry, proposal: proposal))
             }
         }
-        try wrong.throwIfAny()
+        try errors.throwIfAny()
         return cells
     }
 }

@@ -51,8 +51,8 @@ struct SubjectResultsPage: Page {
 }
 
 extension SubjectResultsPage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: wrong)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = SubjectResultForm.inputs
         let read = try await database.read { try inputs.choice.results(form.reader ?? visit.queryReader, in: $0) }
         title = visit.tr("Results")
@@ -92,7 +92,7 @@ extension SubjectResultsPage {
         mayFill = read.mayWrite && !read.lock.isCorrected && rows.contains { $0.was.isEmpty && !$0.proposal.isEmpty }
         lock = Self.words(read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        alarm = wrong.map { $0["form"] ?? visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.") }
+        alarm = errors.map { $0["form"] ?? visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.") }
         gradebook = read.behaviour == nil ? TeacherAddress.gradebook(read.record.id, read.subject, nil, nil, group: read.group) : nil
         behaviour =
             read.setsBehaviour && read.behaviour == nil ? Self.address(read.record.id, Behaviour.subject, read.year, read.part) : nil

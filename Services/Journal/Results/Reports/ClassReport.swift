@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Everything that a class has come to in a part of a year: pupils by subjects, and what follows from it.
+/// A class's results for a part of a year, pupils by subjects, with the figures derived from them.
 struct ClassReport: Sendable {
     struct Row: Sendable {
         let pupil: ChildRecord

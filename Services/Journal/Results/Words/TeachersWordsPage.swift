@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 /// «Замечания» and «Комментарии»: everything that teachers wrote about a pupil in a period, apart from each other. Remarks are there for
-/// those alone whom the one decision lets read them (JR-15); comments for the pupil as well (JR-16).
+/// readers with `.seeRemarks` only (JR-15); comments for the pupil as well (JR-16).
 struct TeachersWordsPage: Page {
     struct Word: Encodable, Sendable, Equatable {
         let day: String

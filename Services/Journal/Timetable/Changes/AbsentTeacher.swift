@@ -27,7 +27,7 @@ struct AbsentTeacher: Sendable, Equatable {
         Set(try of(school: school, from: day, to: day, in: transaction).map(\.person))
     }
 
-    /// The same again is the same absence.
+    /// Records an absence. A second one of the same teacher and first day only changes the last day.
     static func note(
         _ person: UUID, from: Day, until: Day, school: UUID, by noter: UUID, at now: Date, in transaction: borrowing Transaction
     ) throws -> UUID {

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What families, pupils and teachers read about a lesson that is otherwise than usual.
+/// What families, pupils and teachers read about a changed lesson.
 struct ChangeNote: Encodable, Sendable, Equatable {
     /// The subject that it takes the place of, to be struck out.
     let instead: String?

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What is otherwise about one lesson on one day than in the timetable: another teacher, subject, room or hour, or none at all.
+/// How one lesson on one day differs from the timetable: another teacher, subject, room or hour, or none at all.
 struct LessonChange: Sendable, Equatable {
     struct Place: Sendable, Hashable {
         let day: Day
@@ -34,13 +34,13 @@ struct LessonChange: Sendable, Equatable {
     var joined: UUID?
     var remark: String?
 
-    /// The lesson that is written down: in another subject another one, so that topic and homework of the first stay with it.
+    /// The identifier under which it is recorded. Another subject gets a new one, so that the original keeps its topic and homework.
     var heldID: UUID {
         guard let was, was.subject != now.subject else { return lesson }
         return .derived(from: lesson, "instead \(now.subject)")
     }
 
-    /// What it is first of all.
+    /// The most important way in which it differs.
     var kind: Kind {
         if isCancelled { return .cancelled }
         guard let was, let home else { return .added }
@@ -112,7 +112,7 @@ extension LessonChange: Record {
         try rows("lesson_id = \(lesson)", in: transaction).first
     }
 
-    /// The change by which a lesson is what it is.
+    /// The change whose ``heldID`` is this lesson.
     static func find(held lesson: UUID, in transaction: borrowing Transaction) throws -> LessonChange? {
         try rows("held_id = \(lesson)", in: transaction).first
     }
@@ -141,7 +141,7 @@ extension LessonChange: Record {
 extension SchoolTimetable.Meeting {
     var content: LessonChange.Content { .init(subject: slot.subject, teachers: slot.teachers, rooms: slot.rooms) }
 
-    /// What is to be otherwise about its lessons: each as it is now, edited.
+    /// A change for each of its lessons: the stored one or a new one, with `edit` applied.
     func changes(on day: Day, _ edit: (inout LessonChange) -> Void) -> [LessonChange] {
         lessons.map { lesson in
             let slot = lesson.slot

@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the deputy head's pages about a school's days have in common.
+/// A school's timetable, classes and staff, as the deputy head's planning pages need them.
 struct Planner: Sendable {
     let school: UUID
     let timetable: SchoolTimetable
@@ -30,7 +30,7 @@ struct Planner: Sendable {
         try SchoolDay(timetable, day, order: classes.map(\.id), in: transaction)
     }
 
-    /// Where a page lists what the school learns already: a subject that is written otherwise is another one.
+    /// The id of the list that suggests known subjects, because another spelling would make a new subject.
     static let subjects = "subjects"
 
     func subjects(inYearWith day: Day) -> [String] { Set(timetable.lines(inYearWith: day).map(\.subject)).sorted() }
@@ -66,7 +66,7 @@ struct Planner: Sendable {
         return bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? ""
     }
 
-    /// Why a lesson cannot be so, in words.
+    /// A clash as a sentence.
     func words(_ clash: SchoolDay.Clash, _ visit: Visit) -> String {
         switch clash {
         case .teacher(let teacher, let other): visit.tr("%@ teaches %@ then: %@", name(teacher), who(other), other.slot.subject)

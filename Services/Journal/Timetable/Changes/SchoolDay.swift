@@ -5,15 +5,15 @@ import Postgres
 
 /// Everything that is held at a school on one day: by it one sees who is free, and who and what would be in two places (LS-12).
 struct SchoolDay: Sendable {
-    /// Why a lesson cannot be so.
+    /// The teacher, room or pupils that a lesson would share with another at the same time.
     enum Clash: Sendable, Equatable {
         case teacher(UUID, SchoolTimetable.Meeting)
         case room(String, SchoolTimetable.Meeting)
         case pupils(SchoolTimetable.Meeting)
     }
 
-    /// A lesson as somebody wants to have it.
-    struct Wish: Sendable, Equatable {
+    /// A proposed lesson, to be checked for clashes.
+    struct Proposal: Sendable, Equatable {
         let classes: [UUID]
         /// Nil for whole classes.
         let part: SchoolTimetable.Part?
@@ -24,7 +24,7 @@ struct SchoolDay: Sendable {
             (self.classes, self.part, self.number, self.content) = (classes, part, number, content)
         }
 
-        /// A lesson that there is, as it would be then.
+        /// An existing lesson at another hour or with other content.
         init(_ meeting: SchoolTimetable.Meeting, at number: Int, _ content: LessonChange.Content) {
             self.init(classes: meeting.classes, part: meeting.slot.part, number: number, content: content)
         }
@@ -86,20 +86,20 @@ struct SchoolDay: Sendable {
     /// What stands in the way of a lesson.
     ///
     /// - Parameter own: the lesson itself, and those with which it is held together.
-    func clashes(of wish: Wish, except own: Set<UUID>) -> [Clash] {
-        held(at: Hour(number: wish.number, classes: wish.classes), except: own).flatMap { other -> [Clash] in
+    func clashes(of proposal: Proposal, except own: Set<UUID>) -> [Clash] {
+        held(at: Hour(number: proposal.number, classes: proposal.classes), except: own).flatMap { other -> [Clash] in
             // One teacher, one subject, one room: they sit together.
-            let isTogether = other.slot.subject == wish.content.subject && other.slot.rooms == wish.content.rooms
-            let teachers = isTogether ? [] : wish.content.teachers.filter(other.slot.teachers.contains)
-            let rooms = isTogether ? [] : wish.content.rooms.filter(other.slot.rooms.contains)
-            return teachers.map { .teacher($0, other) } + rooms.map { .room($0, other) } + (meet(wish, other) ? [.pupils(other)] : [])
+            let isTogether = other.slot.subject == proposal.content.subject && other.slot.rooms == proposal.content.rooms
+            let teachers = isTogether ? [] : proposal.content.teachers.filter(other.slot.teachers.contains)
+            let rooms = isTogether ? [] : proposal.content.rooms.filter(other.slot.rooms.contains)
+            return teachers.map { .teacher($0, other) } + rooms.map { .room($0, other) } + (meet(proposal, other) ? [.pupils(other)] : [])
         }
     }
 
     /// Whether somebody would have to be in both lessons.
-    private func meet(_ wish: Wish, _ other: SchoolTimetable.Meeting) -> Bool {
-        guard other.classes.contains(where: wish.classes.contains) else { return false }
-        guard let one = wish.part, !one.isWhole, let two = other.slot.part, !two.isWhole else { return true }
+    private func meet(_ proposal: Proposal, _ other: SchoolTimetable.Meeting) -> Bool {
+        guard other.classes.contains(where: proposal.classes.contains) else { return false }
+        guard let one = proposal.part, !one.isWhole, let two = other.slot.part, !two.isWhole else { return true }
         return one.id == two.id || !(members[one.id] ?? []).isDisjoint(with: members[two.id] ?? [])
     }
 

@@ -23,9 +23,9 @@ struct BringTimetablePage: Page {
     /// How many lessons were for classes that nobody knows.
     let left: String?
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let calendar = try await database.read { try SchoolCalendar.of(school: school, in: $0) }
         let first = max(visit.today, calendar.firstDay(ofYearWith: visit.today))
         title = visit.tr("Bring in a timetable")

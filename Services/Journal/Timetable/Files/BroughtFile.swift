@@ -2,14 +2,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A timetable's file that waits for a decision.
+/// An uploaded timetable that the deputy head has not accepted yet.
 struct BroughtFile: Sendable {
     let id: UUID
     let name: String
     let timetable: FileTimetable
     let from: Day
 
-    /// For how many days one may decide.
+    /// For how many days it is kept.
     private static let patience = 14
 
     static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> BroughtFile? {

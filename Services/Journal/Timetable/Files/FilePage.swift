@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What a brought timetable would change (TI-1): names to explain, what does not fit, and the difference class by class.
+/// What an uploaded timetable would change (TI-1): names to explain, what does not fit, and the difference class by class.
 struct FilePage: Page {
     struct ClassPart: Encodable, Sendable, Equatable {
         let name: String
@@ -41,23 +41,23 @@ struct FilePage: Page {
 }
 
 extension FilePage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("file"))
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (file, names, matched, difference, planner) = try await database.read { tx in
             guard let file = try BroughtFile.find(id, school: school, in: tx) else { throw Problem.notFound }
-            let names = try NameBook(school, in: tx)
+            let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
-            let difference = try ReplaceLines(school: school, homes: matched.homes, wishes: matched.wishes, from: file.from)
+            let difference = try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: file.from)
                 .difference(at: visit.today, in: tx)
             return (file, names, matched, difference, try Planner(school, in: tx))
         }
         title = visit.tr("New timetable")
         detail = "\(file.name), \(visit.trn(file.timetable.lessons.count, "%d lesson", "%d lessons"))"
-        func field(_ name: NameBook.Name, _ count: Int?) -> Field {
+        func field(_ name: NameIndex.Name, _ count: Int?) -> Field {
             NameFields.field(name, count, names, matched, form)
         }
-        let order = { (name: NameBook.Name) in (NameBook.Kind.allCases.firstIndex(of: name.kind) ?? 0, name.text) }
+        let order = { (name: NameIndex.Name) in (NameIndex.Kind.allCases.firstIndex(of: name.kind) ?? 0, name.text) }
         self.names = matched.unknown.sorted { order($0.key) < order($1.key) }.map { field($0.key, $0.value) }
         hasNames = !self.names.isEmpty
         explained = matched.explained.sorted { order($0) < order($1) }.map { field($0, nil) }
@@ -68,7 +68,7 @@ extension FilePage {
         }
         hasLeft = !left.isEmpty
         let words = LineWords(planner, matched, visit)
-        clashes = words.clashes(matched.wishes)
+        clashes = words.clashes(matched.newLines)
         hasClashes = !clashes.isEmpty
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in
             Dictionary(grouping: groups, by: \.subject).map { subject, groups in
@@ -78,10 +78,10 @@ extension FilePage {
         hasNewGroups = !newGroups.isEmpty
         parts = words.parts(difference)
         mayTake = !parts.isEmpty
-        isNobody = matched.wishes.isEmpty
-        isSame = parts.isEmpty && !matched.wishes.isEmpty
+        isNobody = matched.newLines.isEmpty
+        isSame = parts.isEmpty && !matched.newLines.isEmpty
         from = form.field(TimetableFileForms.from, file.from)
-        alarm = wrong?["names"]
+        alarm = errors?["names"]
         address = Routes.address("/journal/schools/{school}/timetable-files/{file}", school, id)
         bring = Routes.address("/journal/schools/{school}/timetable-files", school)
     }
@@ -113,12 +113,13 @@ enum NameFields {
     /// A row for each name: an identifier or a subject; empty for what is left out.
     static let meaning = Input.storedName("name-{row}").or("")
 
-    /// Of a name that may have any letters the field's name has none.
-    static func input(_ name: NameBook.Name) -> Input<String> {
+    /// The field for a name. It is called by a hash, because the name may have any characters.
+    static func input(_ name: NameIndex.Name) -> Input<String> {
         meaning.row(UUID.derived(from: root, "\(name.kind.rawValue) \(name.text)").text)
     }
 
-    static func field(_ name: NameBook.Name, _ count: Int?, _ names: NameBook, _ matched: MatchedTimetable, _ form: FormRenderer) -> Field {
+    static func field(_ name: NameIndex.Name, _ count: Int?, _ names: NameIndex, _ matched: MatchedTimetable, _ form: FormRenderer) -> Field
+    {
         let visit = form.visit
         let (label, none, choices): (String, String, [(String, String)]) =
             switch name.kind {

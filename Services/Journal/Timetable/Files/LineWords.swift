@@ -35,10 +35,12 @@ struct LineWords {
     /// What changes, class by class; a class that stays as it is is not there.
     func parts(_ difference: ReplaceLines.Difference) -> [FilePage.ClassPart] {
         var (added, ended): ([UUID: [String]], [UUID: [String]]) = ([:], [:])
-        for (wish, _) in difference.added.sorted(by: { ($0.wish.weekday, $0.wish.number) < ($1.wish.weekday, $1.wish.number) }) {
-            for schoolClass in classes(of: wish.group) {
+        for (newLine, _) in difference.added.sorted(by: {
+            ($0.newLine.weekday, $0.newLine.number) < ($1.newLine.weekday, $1.newLine.number)
+        }) {
+            for schoolClass in classes(of: newLine.group) {
                 added[schoolClass, default: []].append(
-                    words(wish.group, wish.weekday, wish.number, wish.subject, wish.teachers, wish.rooms, wish.weeks))
+                    words(newLine.group, newLine.weekday, newLine.number, newLine.subject, newLine.teachers, newLine.rooms, newLine.weeks))
             }
         }
         for (line, _) in difference.ended {
@@ -59,9 +61,9 @@ struct LineWords {
     }
 
     /// Teachers who would be in two places at once, and rooms that two classes would need (LS-12).
-    func clashes(_ wishes: [ReplaceLines.Wish]) -> [String] {
+    func clashes(_ newLines: [ReplaceLines.NewLine]) -> [String] {
         var found: [String] = []
-        for (_, all) in Dictionary(grouping: wishes, by: { $0.weekday * 20 + $0.number }).sorted(by: { $0.key < $1.key }) {
+        for (_, all) in Dictionary(grouping: newLines, by: { $0.weekday * 20 + $0.number }).sorted(by: { $0.key < $1.key }) {
             for (index, one) in all.enumerated() {
                 for other in all.dropFirst(index + 1)
                 where one.weeks.meets(other.weeks) && !(one.subject == other.subject && one.rooms == other.rooms) {

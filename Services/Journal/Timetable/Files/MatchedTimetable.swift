@@ -4,9 +4,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A file's timetable with its names found: what would hold, which groups it needs, and what does not fit.
+/// A file's timetable with its names resolved: the new lines, the groups that they need, and the names that are unknown.
 struct MatchedTimetable: Sendable {
-    private(set) var wishes: [ReplaceLines.Wish] = []
+    private(set) var newLines: [ReplaceLines.NewLine] = []
     private(set) var groups: NeededGroups
     /// Where the pupils of each group come from.
     private(set) var homes: [UUID: [UUID]] = [:]
@@ -18,15 +18,15 @@ struct MatchedTimetable: Sendable {
     /// Who teaches now, for a file that names nobody.
     private var known: [Taught: [UUID]] = [:]
     /// Names that nobody has explained, each with the number of its lessons.
-    private(set) var unknown: [NameBook.Name: Int] = [:]
+    private(set) var unknown: [NameIndex.Name: Int] = [:]
     /// How many lessons have no class here.
     var homeless: Int { unknown.filter { $0.key.kind == .schoolClass }.values.reduce(0, +) }
     /// What was explained before, and could be explained otherwise.
-    private(set) var explained: Set<NameBook.Name> = []
+    private(set) var explained: Set<NameIndex.Name> = []
     /// The groups that a name could mean, each with its title.
-    private(set) var candidates: [NameBook.Name: [(String, String)]] = [:]
+    private(set) var candidates: [NameIndex.Name: [(String, String)]] = [:]
 
-    init(_ file: FileTimetable, _ names: NameBook, school: UUID, in transaction: borrowing Transaction) throws {
+    init(_ file: FileTimetable, _ names: NameIndex, school: UUID, in transaction: borrowing Transaction) throws {
         groups = try NeededGroups(school, in: transaction)
         // A table that hangs in the hall says what is learned, not always with whom: whoever teaches it now goes on.
         if file.lessons.allSatisfy(\.teachers.isEmpty) {
@@ -38,9 +38,9 @@ struct MatchedTimetable: Sendable {
     }
 
     private mutating func ask<Value: Sendable & Equatable>(
-        _ kind: NameBook.Kind, _ text: String, _ found: NameBook.Found<Value>, _ names: NameBook
+        _ kind: NameIndex.Kind, _ text: String, _ found: NameIndex.Found<Value>, _ names: NameIndex
     ) -> Value? {
-        let name = NameBook.Name(kind: kind, text: text)
+        let name = NameIndex.Name(kind: kind, text: text)
         if names.said[name] != nil { explained.insert(name) }
         switch found {
         case .one(let value): return value
@@ -51,7 +51,7 @@ struct MatchedTimetable: Sendable {
         }
     }
 
-    private mutating func add(_ lesson: FileTimetable.Lesson, _ names: NameBook) {
+    private mutating func add(_ lesson: FileTimetable.Lesson, _ names: NameIndex) {
         let classes = lesson.classes.compactMap { ask(.schoolClass, $0, names.schoolClass($0), names) }
         let teachers = lesson.teachers.compactMap { ask(.teacher, $0, names.teacher($0), names) }
         // What the school has not learned yet is a new subject, unless somebody says that it has another name here.
@@ -60,8 +60,8 @@ struct MatchedTimetable: Sendable {
         for schoolClass in classes {
             let group = lesson.group.map { self.group($0, of: schoolClass, learning: subject, names) } ?? schoolClass
             if homes[group]?.contains(schoolClass) != true { homes[group, default: []].append(schoolClass) }
-            wishes.append(
-                ReplaceLines.Wish(
+            newLines.append(
+                ReplaceLines.NewLine(
                     group: group, weekday: lesson.weekday, number: lesson.number, subject: subject, rooms: lesson.rooms,
                     teachers: known[Taught(group: group, subject: subject)] ?? teachers,
                     weeks: WeekMask(lesson.weeks) ?? .everyWeek))
@@ -69,10 +69,10 @@ struct MatchedTimetable: Sendable {
     }
 
     /// The group of this title; where the class is divided for the subject already and none is called so, somebody has to say which.
-    private mutating func group(_ title: String, of schoolClass: UUID, learning subject: String, _ names: NameBook) -> UUID {
+    private mutating func group(_ title: String, of schoolClass: UUID, learning subject: String, _ names: NameIndex) -> UUID {
         let own = groups.division(of: schoolClass, for: subject)
         let home = names.classes.first { $0.id == schoolClass }?.name.compact ?? ""
-        let name = NameBook.Name(kind: .group, text: "\(home) \(subject): \(title)")
+        let name = NameIndex.Name(kind: .group, text: "\(home) \(subject): \(title)")
         candidates[name] = own.map { ($0.id.text, $0.title) }
         if let meaning = names.said[name] {
             explained.insert(name)
@@ -85,7 +85,7 @@ struct MatchedTimetable: Sendable {
     }
 }
 
-/// A timetable that was brought in holds from a day on.
+/// Puts an uploaded timetable into force from a day on.
 struct TakeTimetable {
     let school: UUID
     let matched: MatchedTimetable
@@ -94,7 +94,7 @@ struct TakeTimetable {
     func run(at now: Date, in transaction: borrowing Transaction) throws {
         try matched.groups.make(school: school, from: from, in: transaction)
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        try ReplaceLines(school: school, homes: matched.homes, wishes: matched.wishes, from: from).run(at: today, in: transaction)
+        try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from).run(at: today, in: transaction)
         try FollowTimetable(school: school).run(at: now, in: transaction)
     }
 }

@@ -51,9 +51,9 @@ struct TimetableFileForms {
             guard let file = try BroughtFile.find(id, school: school, in: tx) else { throw Problem.notFound }
             try BroughtFile(id: id, name: file.name, timetable: file.timetable, from: from)
                 .save(school: school, by: visit.viewer.personID, at: visit.now, in: tx)
-            var names = try NameBook(school, in: tx)
+            var names = try NameIndex(school, in: tx)
             var matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
-            var said: [NameBook.Name: String] = [:]
+            var said: [NameIndex.Name: String] = [:]
             var errors = FieldErrors()
             for name in matched.explained.union(matched.unknown.keys) {
                 let input = NameFields.input(name)
@@ -64,9 +64,9 @@ struct TimetableFileForms {
                 if names.can(name, mean: meaning) { said[name] = meaning }
             }
             try errors.throwIfAny()
-            try NameBook.say(said, school: school, in: tx)
+            try NameIndex.say(said, school: school, in: tx)
             guard reader.has(Self.take) else { return nil }
-            names = try NameBook(school, in: tx)
+            names = try NameIndex(school, in: tx)
             matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             // TI-3: nothing is saved while it is not known which group is meant.
             if matched.unknown.keys.contains(where: { $0.kind == .group }) {

@@ -16,7 +16,7 @@ struct LineFields {
     init(
         _ planner: Planner, _ clashes: LineClashes, _ line: TimetableLine?, of classes: [UUID], from first: Day, _ form: FormRenderer
     ) {
-        let (inputs, visit) = (LineWish.inputs, form.visit)
+        let (inputs, visit) = (LineEdit.inputs, form.visit)
         let (askedDay, askedNumber) = (form.sentOrLinked(inputs.weekday), form.sentOrLinked(inputs.number))
         let bells = planner.timetable.bells.isEmpty ? Set(Self.usualHours) : Set(planner.timetable.bells.keys)
         let numbers = bells.union([line?.number, askedNumber].compactMap(\.self)).sorted()

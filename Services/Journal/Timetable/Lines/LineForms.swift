@@ -32,12 +32,12 @@ struct LineForms {
         return .seeOther(Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": shown, "saved": 1]))
     }
 
-    /// Whatever stands in the way is said before anything is saved; the deputy head may know better.
+    /// Refuses a line that clashes with another, unless the deputy head has chosen to save it anyway.
     private static func check(
         _ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil, _ reader: FormReader,
         _ planner: Planner, in transaction: borrowing Transaction
     ) throws {
-        guard !reader.has(LineWish.inputs.anyway) else { return }
+        guard !reader.has(LineEdit.inputs.anyway) else { return }
         let visit = reader.visit
         let clashes = try LineClashes(planner.timetable, from: line.from ?? visit.today, in: transaction)
             .of(line, learning: part, insteadOf: old)
@@ -48,7 +48,7 @@ struct LineForms {
         let reader = try await visit.formReader()
         return try await save(visit) { planner, tx in
             let shown = visit.query(WeekLessonsPage.schoolClass)
-            let wish = try LineWish(reader, planner)
+            let edit = try LineEdit(reader, planner)
             guard let group = reader[Self.added.group], let record = try Directory.group(group, in: tx),
                 planner.mayLearn(record), [.wholeClass, .subgroup, .merged].contains(record.kind)
             else { throw FieldErrors(Self.added.group, visit.tr("Choose who learns.")) }
@@ -56,10 +56,10 @@ struct LineForms {
                 record.kind == .wholeClass
                 ? nil
                 : SchoolTimetable.Part(id: group, title: record.title, classIDs: record.classIDs, isWhole: record.kind.takesWholeClasses)
-            if let own = record.subject, own.lowercased() != wish.subject.lowercased() {
-                throw FieldErrors(LineWish.inputs.subject, visit.tr("This group learns %@.", own))
+            if let own = record.subject, own.lowercased() != edit.subject.lowercased() {
+                throw FieldErrors(LineEdit.inputs.subject, visit.tr("This group learns %@.", own))
             }
-            let line = wish.line(reader.form.newID("line", of: planner.school, at: visit.now), of: group, until: nil)
+            let line = edit.line(reader.form.newID("line", of: planner.school, at: visit.now), of: group, until: nil)
             try Self.check(line, learning: part, reader, planner, in: tx)
             try ReviseLine.save(line, school: planner.school, in: tx)
             try FormTokens.note(reader.form, made: line.id, as: "line", visit, in: tx)
@@ -71,18 +71,18 @@ struct LineForms {
         let id = try visit.uuid("line")
         let reader = try await visit.formReader()
         return try await save(visit) { planner, tx in
-            let day = reader[LineWish.inputs.from]
+            let day = reader[LineEdit.inputs.from]
             guard let line = try ReviseLine.named(id, from: day, school: planner.school, in: tx) else { throw Problem.notFound }
-            let wish = try LineWish(reader, planner, keeping: line.teachers)
-            let wished: TimetableLine
-            do throws(ReviseLine.Refused) { wished = try ReviseLine.wished(wish, for: line) } catch {
+            let edit = try LineEdit(reader, planner, keeping: line.teachers)
+            let revised: TimetableLine
+            do throws(ReviseLine.Refused) { revised = try ReviseLine.revised(edit, for: line) } catch {
                 switch error {
                 case .ended(let last):
-                    throw FieldErrors(LineWish.inputs.from, visit.tr("This lesson is held until %@ only.", visit.format.date(last)))
+                    throw FieldErrors(LineEdit.inputs.from, visit.tr("This lesson is held until %@ only.", visit.format.date(last)))
                 }
             }
-            try Self.check(wished, learning: planner.timetable.part(line.group), insteadOf: line.id, reader, planner, in: tx)
-            try ReviseLine.change(line, to: wished, school: planner.school, in: tx)
+            try Self.check(revised, learning: planner.timetable.part(line.group), insteadOf: line.id, reader, planner, in: tx)
+            try ReviseLine.change(line, to: revised, school: planner.school, in: tx)
             return planner.timetable.classes(of: line.group).first
         }
     }

@@ -23,9 +23,9 @@ struct LinePage: Page {
 }
 
 extension LinePage {
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("line"))
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let today = visit.today
         let (planner, line, clashes) = try await database.read { tx in
             guard let line = try TimetableLine.find(id, school: school, in: tx) else { throw Problem.notFound }
@@ -37,7 +37,7 @@ extension LinePage {
         title = "\(planner.who(line.group)) \(line.subject)"
         when = "\(visit.format.weekday(Day(daysSince1970: 3 + line.weekday))), \(visit.tr("lesson %@", line.number))"
         fields = LineFields(planner, clashes, line, of: classes, from: max(today, begin, line.from ?? today), form).all
-        clash = wrong?["clash"]
+        clash = errors?["clash"]
         address = Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, id)
         subjects = planner.subjects(inYearWith: today)
         free = clashes.weekdays.compactMap { weekday in

@@ -5,7 +5,7 @@ import Postgres
 /// Classes get new lessons of the week from a day on. What was before that day stays as it was.
 struct ReplaceLines {
     /// A lesson of the week as it is to be.
-    struct Wish: Sendable, Hashable {
+    struct NewLine: Sendable, Hashable {
         let group: UUID
         let weekday: Int
         let number: Int
@@ -25,7 +25,7 @@ struct ReplaceLines {
         var kept: [TimetableLine] = []
         /// Lines that end, each with the first day without them.
         var ended: [(line: TimetableLine, from: Day)] = []
-        var added: [(wish: Wish, from: Day)] = []
+        var added: [(newLine: NewLine, from: Day)] = []
 
         static func == (one: Difference, other: Difference) -> Bool {
             one.kept == other.kept && one.ended.elementsEqual(other.ended) { $0 == $1 }
@@ -36,7 +36,7 @@ struct ReplaceLines {
     let school: UUID
     /// By group, the classes that its pupils come from.
     let homes: [UUID: [UUID]]
-    let wishes: [Wish]
+    let newLines: [NewLine]
     /// Classes of which some lesson could not be read: they keep what stands at hours that were not listed.
     var incomplete: Set<UUID> = []
     /// The first day; nil for today, and for a class that had no lessons yet for the first day of the school year.
@@ -58,9 +58,9 @@ struct ReplaceLines {
         }
         var difference = Difference()
         // Classes that share a group name its lessons each for itself: that is one lesson.
-        var named: Set<Wish> = []
-        var open = wishes.filter { named.insert($0).inserted }
-        let listed = Set(wishes.flatMap { classes(of: $0.group) })
+        var named: Set<NewLine> = []
+        var open = newLines.filter { named.insert($0).inserted }
+        let listed = Set(newLines.flatMap { classes(of: $0.group) })
         for line in known {
             let homes = all[line.group] ?? [line.group]
             guard homes.contains(where: listed.contains) else { continue }
@@ -72,8 +72,9 @@ struct ReplaceLines {
                 difference.kept.append(line)
                 continue
             }
-            let isListed = wishes.contains { wish in
-                wish.weekday == line.weekday && wish.number == line.number && classes(of: wish.group).contains(where: homes.contains)
+            let isListed = newLines.contains { newLine in
+                newLine.weekday == line.weekday && newLine.number == line.number
+                    && classes(of: newLine.group).contains(where: homes.contains)
             }
             if isListed || !homes.contains(where: incomplete.contains) { difference.ended.append((line, first)) }
         }
@@ -97,12 +98,12 @@ struct ReplaceLines {
             update timetable_line l set until_on = gone.first - 1
             from unnest(\(ended.map(\.line.id)), \(ended.map(\.from))) as gone (id, first) where l.id = gone.id
             """)
-        for (wish, first) in difference.added {
+        for (newLine, first) in difference.added {
             try transaction.execute(
                 """
                 insert into timetable_line (id, school_id, group_id, weekday, number, subject, rooms, teacher_ids, weeks, from_on)
-                values (\(UUID.v7()), \(school), \(wish.group), \(wish.weekday), \(wish.number), \(wish.subject), \(wish.rooms),
-                    \(wish.teachers), \(wish.weeks.text), \(first))
+                values (\(UUID.v7()), \(school), \(newLine.group), \(newLine.weekday), \(newLine.number), \(newLine.subject), \(newLine.rooms),
+                    \(newLine.teachers), \(newLine.weeks.text), \(first))
                 """)
         }
         return difference

@@ -2,10 +2,10 @@ import Foundation
 import Kernel
 import Postgres
 
-/// One lesson of the week is otherwise from a day on, new, or no more. The weeks before stay as they were.
+/// Changes, adds or ends one lesson of the week from a day on. The weeks before stay as they were.
 enum ReviseLine {
     enum Refused: Error, Equatable {
-        /// It is over before the day from which it is to be otherwise.
+        /// The line ends before the first day of the change.
         case ended(last: Day)
     }
 
@@ -19,19 +19,19 @@ enum ReviseLine {
     }
 
     /// The line as it would be.
-    static func wished(_ wish: LineWish, for line: TimetableLine) throws(Refused) -> TimetableLine {
-        if let last = line.until, last < wish.from { throw .ended(last: last) }
-        let isNew = line.from.map { $0 < wish.from } ?? true
-        return wish.line(isNew ? successor(of: line.id, from: wish.from) : line.id, of: line.group, until: line.until)
+    static func revised(_ edit: LineEdit, for line: TimetableLine) throws(Refused) -> TimetableLine {
+        if let last = line.until, last < edit.from { throw .ended(last: last) }
+        let isNew = line.from.map { $0 < edit.from } ?? true
+        return edit.line(isNew ? successor(of: line.id, from: edit.from) : line.id, of: line.group, until: line.until)
     }
 
-    static func change(_ line: TimetableLine, to wished: TimetableLine, school: UUID, in transaction: borrowing Transaction) throws {
-        if wished.id != line.id {
+    static func change(_ line: TimetableLine, to revised: TimetableLine, school: UUID, in transaction: borrowing Transaction) throws {
+        if revised.id != line.id {
             // Nothing but the day was chosen.
-            if wished.says(line) { return }
-            if let from = wished.from { try end(line, after: from - 1, in: transaction) }
+            if revised.says(line) { return }
+            if let from = revised.from { try end(line, after: from - 1, in: transaction) }
         }
-        try save(wished, school: school, in: transaction)
+        try save(revised, school: school, in: transaction)
     }
 
     /// A new line, or the same one again.
@@ -48,7 +48,7 @@ enum ReviseLine {
             """)
     }
 
-    /// It is held until this day and no longer; what had not begun by then never was.
+    /// Ends a line after `last`, or deletes it if it begins later.
     static func end(_ line: TimetableLine, after last: Day, in transaction: borrowing Transaction) throws {
         if let from = line.from, last < from {
             try transaction.execute("delete from timetable_line where id = \(line.id)")

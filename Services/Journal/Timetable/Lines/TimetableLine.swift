@@ -14,7 +14,7 @@ struct TimetableLine: Sendable, Hashable {
     let rooms: [String]
     let teachers: [UUID]
     var weeks = WeekMask.everyWeek
-    /// The first day; nil for lines of before there were dates.
+    /// The first day; nil for a line that has always held.
     var from: Day?
     /// The last day; nil while it goes on.
     var until: Day?

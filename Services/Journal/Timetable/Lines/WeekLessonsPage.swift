@@ -45,9 +45,9 @@ struct WeekLessonsPage: Page {
 extension WeekLessonsPage {
     static let schoolClass = Input.identifier("class")
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let asked = visit.query(Self.schoolClass)
         let today = visit.today
         let (planner, chosen, clashes, lines, groups) = try await database.read { tx in
@@ -99,8 +99,8 @@ extension WeekLessonsPage {
         subjects = planner.subjects(inYearWith: today)
         address = link(chosen.id)
         formID = form.text(LineForms.added.token, UUID.v7(at: visit.now))
-        clash = wrong?["clash"]
-        isAdding = wrong != nil || visit.query(LineWish.inputs.number) != nil
+        clash = errors?["clash"]
+        isAdding = errors != nil || visit.query(LineEdit.inputs.number) != nil
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 

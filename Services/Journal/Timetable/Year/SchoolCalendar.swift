@@ -10,7 +10,7 @@ struct SchoolCalendar: Sendable, Equatable {
         let ends: Day
         /// Whose it is; empty for everybody's. Half-years of the seniors lie over the quarters of all.
         var grades: [Int] = []
-        /// It is kept as longer than a term can be, and this is the part of it that counts.
+        /// Whether the stored term is too long and this is the shortened one.
         var isCut = false
 
         /// In days: pages go through every day of a term.
@@ -18,7 +18,7 @@ struct SchoolCalendar: Sendable, Equatable {
 
         static func isTooLong(_ starts: Day, _ ends: Day) -> Bool { starts.days(until: ends) > longest }
 
-        /// Of one that is too long the end is believed that is nearer to today: the other has a slip in its year.
+        /// Shortens a term that is too long. The end nearer to today stays, because the other probably has a mistyped year.
         func cut(today: Day) -> Term {
             guard Self.isTooLong(starts, ends) else { return self }
             let believesStart = abs(starts.days(until: today)) <= abs(ends.days(until: today))

@@ -37,28 +37,28 @@ struct SchoolYearForms {
     /// The terms of this year as the list says, and no others; earlier years stay.
     func terms(_ visit: Visit) async throws -> Answer {
         let (reader, inputs) = (try await visit.formReader(), Self.term)
-        var wrong = FieldErrors()
+        var errors = FieldErrors()
         var terms: [SchoolCalendar.Term] = []
         let needsNames = try reader.read(inputs.needsNames)
         for row in TermInputs.rows {
             let (title, first, last) = (inputs.name.row(row), inputs.starts.row(row), inputs.ends.row(row))
-            guard let name = reader.read(title, noting: &wrong) else {
+            guard let name = reader.read(title, noting: &errors) else {
                 let hasDays = [first, last].contains { reader.form[$0.name]?.allSatisfy(\.isWhitespace) == false }
-                if needsNames, hasDays, wrong[title] == nil { wrong[title] = visit.tr("Write the name, or empty the whole line.") }
+                if needsNames, hasDays, errors[title] == nil { errors[title] = visit.tr("Write the name, or empty the whole line.") }
                 continue
             }
-            let (starts, ends) = (reader.read(first, noting: &wrong), reader.read(last, noting: &wrong))
-            let grades = reader.read(inputs.grades.row(row), noting: &wrong)
-            if let starts, let ends, ends < starts { wrong[last] = visit.tr("Not before the first day.") }
+            let (starts, ends) = (reader.read(first, noting: &errors), reader.read(last, noting: &errors))
+            let grades = reader.read(inputs.grades.row(row), noting: &errors)
+            if let starts, let ends, ends < starts { errors[last] = visit.tr("Not before the first day.") }
             guard let starts, let ends, let grades, starts <= ends else { continue }
-            if SchoolCalendar.Term.isTooLong(starts, ends) { wrong[last] = visit.tr("No term is so long: check the years.") }
+            if SchoolCalendar.Term.isTooLong(starts, ends) { errors[last] = visit.tr("No term is so long: check the years.") }
             if let other = terms.first(where: { $0.starts <= ends && starts <= $0.ends && GradeRange.meet($0.grades, grades) }) {
-                wrong[first] = visit.tr("It overlaps «%@».", other.name)
+                errors[first] = visit.tr("It overlaps «%@».", other.name)
             }
             terms.append(.init(name: name, starts: starts, ends: ends, grades: grades))
         }
-        if terms.isEmpty, wrong.messages.isEmpty { wrong["terms"] = visit.tr("A year has at least one term.") }
-        try wrong.throwIfAny()
+        if terms.isEmpty, errors.messages.isEmpty { errors["terms"] = visit.tr("A year has at least one term.") }
+        try errors.throwIfAny()
         return try await save(visit) { [terms] school, tx in
             let begin = try SchoolCalendar.of(school: school, in: tx).firstDay(ofYearWith: visit.today)
             try tx.execute("delete from term where school_id = \(school) and ends_on >= \(begin)")
@@ -99,26 +99,26 @@ struct SchoolYearForms {
         guard let (shift, weekday, variant) = try? reader.read(inputs.plan.shift, inputs.plan.weekday, inputs.plan.variant) else {
             throw Problem.badRequest
         }
-        var wrong = FieldErrors()
+        var errors = FieldErrors()
         var bells: [Int: SchoolBells.Bell] = [:]
         for number in 0...14 {
             let (from, to) = (inputs.from.row(number), inputs.to.row(number))
-            let (starts, ends) = (reader.read(from, noting: &wrong), reader.read(to, noting: &wrong))
-            guard starts != nil || ends != nil, wrong[from] == nil, wrong[to] == nil else { continue }
+            let (starts, ends) = (reader.read(from, noting: &errors), reader.read(to, noting: &errors))
+            guard starts != nil || ends != nil, errors[from] == nil, errors[to] == nil else { continue }
             guard let starts, let ends, starts < ends else {
-                wrong[to] = visit.tr("A time after the beginning.")
+                errors[to] = visit.tr("A time after the beginning.")
                 continue
             }
             if let other = bells.first(where: { $0.value.starts < ends && starts < $0.value.ends }) {
-                wrong[from] = visit.tr("Lesson %@ is at that time.", other.key)
+                errors[from] = visit.tr("Lesson %@ is at that time.", other.key)
             }
             bells[number] = .init(starts: starts, ends: ends)
         }
         let plan = SchoolBells.Plan(shift: shift, weekday: weekday)
-        if bells.isEmpty, variant == nil, wrong.messages.isEmpty, plan == .init() {
-            wrong["bells"] = visit.tr("Without bells nobody knows when lessons are.")
+        if bells.isEmpty, variant == nil, errors.messages.isEmpty, plan == .init() {
+            errors["bells"] = visit.tr("Without bells nobody knows when lessons are.")
         }
-        try wrong.throwIfAny()
+        try errors.throwIfAny()
         if let variant {
             return try await save(visit, shift: shift, variant: variant) { [bells] school, tx in
                 guard try BellVariant.of(school: school, in: tx)[variant] != nil else { throw Problem.notFound }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The frame in which lessons are held: terms by parallel, single days, bells by weekday and shift.
+/// Where the deputy head edits the school year: terms by parallel, single days, bells by weekday and shift.
 struct SchoolYearPage: Page {
     struct Line: Encodable, Sendable, Equatable {
         let title: String
@@ -58,12 +58,12 @@ struct SchoolYearPage: Page {
 }
 
 extension SchoolYearPage {
-    /// One more than schools have, so that there is room for a new one.
+    /// How many empty rows are offered for new terms.
     private static let spareTerms = 2
 
-    init(for visit: Visit, _ database: Database, wrong: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: wrong)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (calendar, ringing, all) = try await database.read { tx in
             (
                 try SchoolCalendar.of(school: school, in: tx), try SchoolBells.of(school: school, in: tx),
@@ -91,7 +91,7 @@ extension SchoolYearPage {
             ? visit.tr("These are the terms and bells of most schools. Check them, and save the terms and the bells.") : nil
         let known = isNew ? UsualYear.terms(from: begin) : calendar.terms.filter { $0.ends >= begin }
         terms = (0..<(known.count + Self.spareTerms)).map { Self.line($0, known.indices.contains($0) ? known[$0] : nil, form) }
-        wrongTerms = wrong?["terms"]
+        wrongTerms = errors?["terms"]
         special = calendar.unusual.filter { $0.key >= begin }.sorted { $0.key < $1.key }.map { day, unusual in
             SpecialDay(
                 title: format.longDate(day),
@@ -142,7 +142,7 @@ extension SchoolYearPage {
                 title: visit.tr("lesson %@", number),
                 fields: [form.field(bell.from.row(number), rings[number]?.starts), form.field(bell.to.row(number), rings[number]?.ends)])
         }
-        wrongBells = wrong?["bells"]
+        wrongBells = errors?["bells"]
         let late = Set(ringing.shifts.filter { $0.value == 2 }.keys)
         classes = all.map { ClassBox(id: "late-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: late.contains($0.id)) }
         // LS-10: the school decides, and knows what it does.

@@ -9,7 +9,7 @@ import Postgres
 struct TellSchoolHours {
     let school: UUID
 
-    /// Only what is new; whoever calls sees to it that nobody tells of the same school at the same time.
+    /// Publishes only if something has changed. The caller must hold a lock on the school.
     func run(
         _ ringing: SchoolBells, _ calendar: SchoolCalendar, on today: Day, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {

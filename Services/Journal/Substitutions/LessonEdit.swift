@@ -3,8 +3,8 @@ import Foundation
 import Kernel
 import Web
 
-/// One lesson of one day as a form describes it.
-struct LessonWish: Sendable, Equatable {
+/// What the deputy head's form asks one lesson of one day to be.
+struct LessonEdit: Sendable, Equatable {
     let content: LessonChange.Content
     let place: LessonChange.Place
     let remark: String?
@@ -16,7 +16,7 @@ struct LessonWish: Sendable, Equatable {
         let rooms = Input.line("room", .tr("Room"), maximumLength: 500).or("")
         let day = Input.nearDay("day", .tr("Day"))
         let number = Input.numberOfLesson
-        /// It hangs in the hall, in one line.
+        /// One line, shown in the public list of substitutions.
         let remark = Input.line("remark", .tr("Note for everybody"), maximumLength: 100).optional
         let anyway = Input.anyway
     }

@@ -4,8 +4,8 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Who and what is meant by the names of a file: what was said once (TI-2), else whoever is called so and nobody else is.
-struct NameBook: Sendable {
+/// Resolves the names in a timetable file: by the meaning that the school has saved (TI-2), else by an unambiguous match.
+struct NameIndex: Sendable {
     enum Kind: String, Sendable, CaseIterable {
         case schoolClass = "class"
         case teacher, subject, group
@@ -16,7 +16,7 @@ struct NameBook: Sendable {
         let text: String
     }
 
-    /// What was said: an identifier or a subject; nothing for what is left out.
+    /// The saved meanings: an identifier or a subject; empty for a name that is left out.
     private(set) var said: [Name: String]
     let classes: [ClassRecord]
     let staff: [PersonRecord]
@@ -92,7 +92,7 @@ struct NameBook: Sendable {
         }
     }
 
-    /// A new subject is one, too; a school that has none yet takes all of them.
+    /// A known subject, whatever its case. A school without subjects accepts any.
     func subject(_ text: String) -> Found<String> {
         found(Name(kind: .subject, text: text)) {
             $0
@@ -101,7 +101,7 @@ struct NameBook: Sendable {
         }
     }
 
-    /// Notes what was said. An empty meaning leaves the name out.
+    /// Saves the meanings of names. An empty meaning leaves the name out.
     static func say(_ names: [Name: String], school: UUID, in transaction: borrowing Transaction) throws {
         for (name, meaning) in names.sorted(by: { ($0.key.kind.rawValue, $0.key.text) < ($1.key.kind.rawValue, $1.key.text) }) {
             try transaction.execute(

@@ -2,11 +2,11 @@ import Foundation
 import Kernel
 import Web
 
-/// Holds the form of a lesson against what stands in the lesson now, for others may have written there since the page was made.
-struct LessonWishes {
+/// Merges the form of a lesson with what is stored now, for others may have written there since the page was made.
+struct LessonMerge {
     private let inputs = GradebookForm.inputs
     private let reader: FormReader
-    /// The fields in which both have written, and he has not chosen.
+    /// The conflicting fields for which the teacher has not chosen a version.
     private(set) var undecided: Set<String> = []
 
     /// - Parameter reader: of a form in which ``LessonEntries`` has found nothing wrong.

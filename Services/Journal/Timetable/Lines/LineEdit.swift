@@ -3,15 +3,15 @@ import Foundation
 import Kernel
 import Web
 
-/// A lesson of the week as a form describes it.
-struct LineWish: Sendable, Equatable {
+/// What the deputy head's form asks a lesson of the week to be.
+struct LineEdit: Sendable, Equatable {
     let weekday: Int
     let number: Int
     let subject: String
     let rooms: [String]
     let teachers: [UUID]
     let weeks: WeekMask
-    /// The first day on which it is so.
+    /// The first day on which the edit applies.
     let from: Day
 
     struct Fields: Inputs {
