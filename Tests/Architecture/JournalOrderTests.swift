@@ -1,3 +1,4 @@
+import Support
 import Testing
 
 /// Journal is one module, so the compiler lets any folder use any other. This keeps them in the order that its README describes.
@@ -10,15 +11,15 @@ import Testing
     private static let root = "Services/Journal/"
 
     /// The Swift files by their paths below the service's folder.
-    private static func sources() throws -> [String: String] {
-        let paths = SourceTree.files(in: root, ending: ".swift")
-        return Dictionary(uniqueKeysWithValues: try paths.map { (String($0.dropFirst(root.count)), try SourceTree.text($0)) })
+    private static func sources() throws -> [String: [SwiftToken]] {
+        let files = try SwiftFile.product.get().filter { $0.path.hasPrefix(root) }
+        return Dictionary(uniqueKeysWithValues: files.map { (String($0.path.dropFirst(root.count)), $0.tokens) })
     }
 
     private static func folder(of path: String) -> String? { path.firstIndex(of: "/").map { String(path[..<$0]) } }
 
     /// Every use of a top-level type that a higher folder declares.
-    private static func upwardUses(in sources: [String: String]) -> [String] {
+    private static func upwardUses(in sources: [String: [SwiftToken]]) -> [String] {
         func height(_ path: String) -> Int { folder(of: path).flatMap { order.firstIndex(of: $0) } ?? order.count }
         let files = sources.mapValues(TypeNames.init)
         var homes: [String: String] = [:]
@@ -53,13 +54,13 @@ import Testing
             "Lessons/Qualified.swift": "let average: Page.Average",
         ]
         #expect(
-            Self.upwardUses(in: sources) == [
+            Self.upwardUses(in: sources.mapValues(SwiftToken.all)) == [
                 "Lessons/Interpolation.swift uses Service of Service.swift", "Lessons/Lesson.swift uses Average of Results/Average.swift",
             ])
     }
 }
 
-/// The names of types in a Swift file, outside its comments and the text of its string literals.
+/// The names of types in a Swift file.
 private struct TypeNames {
     private static let keywords: Set = ["struct", "enum", "class", "actor", "protocol", "typealias"]
 
@@ -67,70 +68,24 @@ private struct TypeNames {
     private(set) var topLevel: Set<String> = []
     /// Declared at any depth.
     private(set) var declared: Set<String> = []
-    /// Capitalized names that do not follow a dot.
+    /// Every word that is not a member of what stands before it.
     private(set) var used: Set<String> = []
 
-    init(_ source: String) {
-        for line in Self.code(Array(source.utf8)).split(separator: UInt8(ascii: "\n")) {
-            let isTopLevel = line.first != UInt8(ascii: " ")
-            var before: [String] = []
-            for slice in line.split(whereSeparator: { !Self.isInName($0) }) {
-                let word = String(decoding: slice, as: UTF8.self)
-                defer { before.append(word) }
-                guard word.first?.isUppercase == true else { continue }
-                if let keyword = before.last, Self.keywords.contains(keyword) {
-                    declared.insert(word)
-                    if isTopLevel, !before.contains("private"), !before.contains("fileprivate") { topLevel.insert(word) }
-                } else if !line[..<slice.startIndex].reversed().starts(with: ".".utf8) || Self.endsInRange(line[..<slice.startIndex]) {
-                    used.insert(word)
-                }
-            }
+    init(_ file: [SwiftToken]) {
+        for index in file.indices {
+            guard let name = Self.declaration(at: index, in: file) else { continue }
+            let modifiers = file[..<index].suffix(3).filter { $0.line == file[index].line }.compactMap(\.word)
+            if !modifiers.contains("private"), !modifiers.contains("fileprivate") { topLevel.insert(name) }
+        }
+        file.walk { tokens, index in
+            if let name = Self.declaration(at: index, in: tokens) { declared.insert(name) }
+            let isMember = tokens.at(index - 1)?.isSign(".") == true && tokens.at(index - 2)?.isSign(".") != true
+            if let word = tokens[index].word, !isMember { used.insert(word) }
         }
     }
 
-    private static func endsInRange(_ code: ArraySlice<UInt8>) -> Bool { code.reversed().starts(with: "...".utf8) }
-
-    private static func isInName(_ byte: UInt8) -> Bool {
-        switch Unicode.Scalar(byte) {
-        case "a"..."z", "A"..."Z", "0"..."9", "_": true
-        default: false
-        }
-    }
-
-    private enum Context: Equatable { case text, longText, parentheses }
-
-    /// The source without comments and without the text of string literals; their interpolations stay.
-    private static func code(_ source: [UInt8]) -> [UInt8] {
-        var (rest, code, open) = (source[...], [UInt8](), [Context]())
-        func take(_ sign: String) -> Bool {
-            guard rest.starts(with: sign.utf8) else { return false }
-            rest = rest.dropFirst(sign.utf8.count)
-            return true
-        }
-        while let byte = rest.first {
-            let isText = open.last == .text || open.last == .longText
-            switch (Unicode.Scalar(byte), isText) {
-            case ("\\", true):
-                if take("\\(") {
-                    open.append(.parentheses)
-                    code.append(UInt8(ascii: " "))
-                } else {
-                    rest = rest.dropFirst(2)
-                }
-            case ("\"", true):
-                if take(open.last == .text ? "\"" : "\"\"\"") { open.removeLast() } else { rest = rest.dropFirst() }
-            // A quote in a regular expression opens no literal that could go on in the next line.
-            case ("\n", true) where open.last == .text: open.removeLast()
-            case (_, true): rest = rest.dropFirst()
-            case ("\"", false):
-                if take("\"\"\"") { open.append(.longText) } else if take("\"") { open.append(.text) }
-            case ("/", false) where rest.starts(with: "//".utf8): rest = rest.drop { $0 != UInt8(ascii: "\n") }
-            case (let sign, false):
-                if sign == "(", !open.isEmpty { open.append(.parentheses) }
-                if sign == ")", !open.isEmpty { open.removeLast() }
-                code.append(rest.removeFirst())
-            }
-        }
-        return code
+    /// The word at an index, if it is the name in the declaration of a type.
+    private static func declaration(at index: Int, in tokens: [SwiftToken]) -> String? {
+        tokens.at(index - 1)?.word.map(keywords.contains) == true ? tokens[index].word : nil
     }
 }

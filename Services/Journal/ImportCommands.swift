@@ -188,3 +188,20 @@ struct ImportAbsencesCommand: AsyncParsableCommand {
         try await list.take(announce: false) { try absences.run(school: $1, at: Date(), in: $2, outbox: $0.outbox) }
     }
 }
+
+/// `journal import-results FILE`
+struct ImportResultsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "import-results", abstract: "Marks of periods and years: pupil_number,year,grade,part,subject,value,date.",
+        discussion: """
+            year is when the school year began (2025), part the number of a period, or year, exam, final. value is 5 to 2, н/а, осв, зач or \
+            незач; date, when it was set, may be left out. Earlier results are history: they raise no alert and no letter. Bringing the same \
+            list in again changes nothing.
+            """)
+    @OptionGroup var list: ListOptions
+
+    func run() async throws {
+        let results = ImportResults(table: try list.table(ListKind.results))
+        try await list.take(announce: false) { try results.run(school: $1, at: Date(), in: $2, outbox: $0.outbox) }
+    }
+}
