@@ -33,7 +33,7 @@ extension Input<String> {
 
 /// The search above a list.
 struct Search: Sendable {
-    /// Words that are too long are looked for all the same, and the field says what is wrong: the list never looks unfiltered.
+    /// The text to search for. One that is too long still filters the list, and the field shows the error.
     let words: String
     let field: Field
 

@@ -37,10 +37,10 @@ public struct ColumnNames: Sendable {
 
 /// What somebody has said of a file's columns.
 struct ColumnAnswer: Sendable {
-    /// As everybody knows it.
+    /// The kind of table, without the school's own titles for its columns.
     let kind: TableKind
-    /// All that were asked about.
+    /// The titles of all columns that the form asked about.
     let titles: [String]
-    /// What of it is not known anyway.
+    /// Column keys by title, for the answers that differ from what the title means by itself.
     let names: [String: String]
 }

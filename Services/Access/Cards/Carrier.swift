@@ -27,7 +27,7 @@ enum Carrier: String, CaseIterable, Sendable {
         }
     }
 
-    /// The catalogue has the Russian.
+    /// Its name in English, which `ru.po` translates.
     var english: String {
         switch self {
         case .serviceCard: "service card"
@@ -42,7 +42,7 @@ enum Carrier: String, CaseIterable, Sendable {
 }
 
 extension CardStatus {
-    /// The catalogue has the Russian.
+    /// Its name in English, which `ru.po` translates.
     var english: String {
         switch self {
         case .active: "opens doors"

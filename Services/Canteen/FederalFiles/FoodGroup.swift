@@ -1,6 +1,6 @@
 import Kernel
 
-/// Whom a federal file of a menu is about: each has files of his own, by the end of their names.
+/// The group of pupils that a federal menu file is for. The end of the file's name tells the group.
 enum FoodGroup: String, Sendable, CaseIterable {
     case primary = "-sm"
     case main = ""

@@ -51,7 +51,7 @@ extension DraftMeal {
             })
     }
 
-    /// As it is served; nil while something is missing.
+    /// The meal in the form that `ImportMenu` takes; nil while it has flaws.
     var served: ImportMenu.Meal? {
         guard flaws.isEmpty else { return nil }
         return ImportMenu.Meal(

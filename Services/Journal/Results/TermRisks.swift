@@ -17,7 +17,7 @@ struct TermRisks: Sendable {
     /// Only those for whom there is one.
     let byPupil: [UUID: [Risk]]
 
-    /// From how many days before its end on too few marks endanger a period.
+    /// Too few marks count as a risk when the period ends within this many days.
     private static let soon = 14
 
     static func of(

@@ -14,7 +14,7 @@ struct MailboxPage: Page {
         let time: String
         let isNew: Bool
         let files: String?
-        /// Whether there is a page on the web with it.
+        /// Whether the message carries a link.
         let hasLink: Bool
         /// How many have opened what he sent.
         let readers: String?

@@ -7,7 +7,7 @@ import Web
 /// What is said of an achievement when it is added or corrected; what one section does not ask is nil.
 struct AchievementFields: Encodable, Sendable, Equatable {
     let address: String
-    /// Of the achievement's section.
+    /// The identifier of the portfolio section that the achievement belongs to.
     let section: String
     let title: Field
     let subject: Field

@@ -10,7 +10,7 @@ struct QuizzesPage: Page {
         let title: String
         let detail: String
         let address: String
-        /// `идёт`.
+        /// «Open now» or «not open yet» for an assigned test; otherwise nil.
         let state: String?
     }
 

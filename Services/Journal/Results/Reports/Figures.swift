@@ -35,7 +35,7 @@ struct Figures: Sendable, Equatable {
     static func text(_ hundredths: Int?, _ language: Language) -> String { hundredths.map { Average.text(hundredths: $0, language) } ?? "" }
 }
 
-/// How a pupil stands by all his results of a part: a class is told in these words.
+/// A pupil's category by all his results of a period. Reports count a class's pupils in these categories.
 enum PupilStanding: Sendable, Equatable, CaseIterable {
     case allFives, oneFour, fours, oneThree, threes, failing
 

@@ -102,7 +102,7 @@ extension ContractBookPage {
         many = prolongable > 1 ? visit.trn(prolongable, "Prolong %d contract", "Prolong %d contracts") : nil
     }
 
-    /// What came of a prolongation.
+    /// The message that reports the outcome of prolonging contracts.
     private static func prolonged(_ visit: Visit) -> String? {
         guard let count = visit.query(query.prolonged) else { return nil }
         let said = visit.trn(

@@ -24,9 +24,9 @@ struct EditProgrammePage: Page {
     let hasGroups: Bool
     let adding: String
     let isPublished: Bool
-    /// Where it is published, or withdrawn if it is.
+    /// The address of the form that publishes the programme, or withdraws a published one.
     let publication: String
-    /// As families read it.
+    /// The address of the programme's page for families; nil until it is published.
     let page: String?
     let saved: String?
 }

@@ -24,9 +24,9 @@ struct OwnProgrammesPage: Page {
     /// How many families wait for an answer.
     let waiting: String?
     let adding: String
-    /// Why families find nothing of it.
+    /// Shown while the organisation is hidden from families.
     let warning: String?
-    /// Where they read about it.
+    /// The address of the organisation's page for families; nil while it is hidden from them.
     let page: String?
     let programmes: [Row]
     let hasProgrammes: Bool

@@ -47,7 +47,7 @@ struct ProgrammeForms {
         }
     }
 
-    /// Families find it from now on, or find it no more.
+    /// Shows the programme in the families' navigator, or hides it.
     func publish(_ visit: Visit, _ isPublished: Bool) async throws -> Answer {
         return try await database.transaction { tx -> Answer in
             var programme = try Programme.named(visit, in: tx)

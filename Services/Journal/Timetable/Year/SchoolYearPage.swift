@@ -50,7 +50,7 @@ struct SchoolYearPage: Page {
     let wrongBells: String?
     let shift: Int
     let weekday: Int
-    /// The bells of short days that are shown; empty for those of a weekday.
+    /// The identifier of the short-day bell schedule that is shown; empty when a weekday's is shown.
     let variant: String
     let classes: [ClassBox]
     /// Grades that should not learn in the second shift.

@@ -64,7 +64,7 @@ struct SendPings: RepeatedWork {
         return count
     }
 
-    /// Whoever leaves lets those come back that have set off.
+    /// Waits for new pings, at most for `pause`. When the task is cancelled, it also waits for the sends in flight.
     func rest(_ pause: Duration) async {
         await Self.asked.wait(upTo: pause)
         if Task.isCancelled { await finish() }
