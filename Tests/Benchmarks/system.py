@@ -190,8 +190,7 @@ def passages(context) -> list[Row]:
         system.quiet()
     kept = statistics.median(sustained)
     return [
-        # The last reading is published a little after the first: 2 % are the time of the last batch.
-        Row("passages at 6,000 a second", "/s", kept, "within 2 % of the rate sent", kept >= rate * 0.98,
+        Row("passages at 6,000 a second", "/s", kept, "at least 6,000 a second", kept >= rate,
             note=f"{count:,} readings over AMQP, to the last published event; never more than {int(statistics.median(behind)):,}"
                  " behind the sender; who hears of them stands still meanwhile"),
         Row("passages as fast as they come", "/s", statistics.median(burst), "", None,
