@@ -192,6 +192,16 @@ import Testing
         #expect(try await holder() == other)
     }
 
+    @Test("AX-03: a social card alone opens the gate") func socialCard() async throws {
+        try await school.open()
+        let (pupil, outbox, number) = (school.pupils[1], school.outbox, try CardNumber("04A2B3C4D5E680"))
+        try await school.database.transaction {
+            _ = try AssignCard(person: pupil, number: number, kind: .socialCard).run(in: $0, outbox: outbox)
+        }
+        let cards = try await school.database.read { try Card.open(of: [pupil], in: $0) }[pupil] ?? []
+        #expect(cards.count == 1 && Card.holder(of: number, among: cards, at: Date()) == pupil)
+    }
+
     @Test("AC-16: others hear of every kind of card by a name that they know") func kinds() {
         for carrier in Carrier.allCases {
             #expect(carrier.told == (CardKind(rawValue: carrier.rawValue) ?? .serviceCard))

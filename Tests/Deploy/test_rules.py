@@ -9,7 +9,7 @@ from repository import ROOT, files
 PAGE = ROOT / "Tests" / "rules.md"
 ROWS = re.findall(r"(?m)^\| ([A-Z]+-\d+) \| (.+) \|$", PAGE.read_text())
 RULES = dict(ROWS)
-MARKED = {rule for rule, text in RULES.items() if text.endswith(("(**principle**)", "(**not built**)", "(**no test**)"))}
+MARKED = {rule for rule, text in RULES.items() if text.endswith(("(**principle**)", "(**not built**)"))}
 #: Any two letters count, so that a new family of rules is noticed. After «%» they are a byte of an address.
 CITATION = re.compile(r"(?<![\w%-])([A-Z]{2}|D)-(\d{1,2})(?: to \1-(\d{1,2}))?(?!\w)")
 

@@ -31,6 +31,8 @@ import Web
             #expect(try await mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
             let read = try await mother.get(address)
             #expect(read.status == .ok && read.body.contains("отключили воду") && read.body.contains(">Прочитала<"))
+            // MS-11: its day and time; midnight may just have passed.
+            #expect(read.body.contains(/(сегодня|вчера), \d?\d:\d\d/))
             // Opened is not confirmed: it still waits.
             #expect(try await mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
             #expect(try await director.json("\(address)/readers")["read"] as? Int == 0)
