@@ -82,7 +82,7 @@ public enum EventCatalogue {
                 ChargeAccepted.self, ChargeDeclined.self, ChargeWithdrawn.self, AccountChanged.self,
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
-                ConsentChanged.self, ChargesReported.self, BooksRewound.self,
+                ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self,
             ]
         ),
         ("access", people + [TransferChanged.self, PersonErased.self]),
