@@ -70,7 +70,7 @@ public struct MealsCancelled: VersionedEvent {
     /// When the parent said so, and which day that was at the school.
     public let at: Date
     public let day: Day
-    /// Nobody cooks them, and nobody pays.
+    /// Nobody cooks them, and nobody pays. A meal stays here when the note was taken back after ordering for its day had closed.
     public let saved: [CancelledMeal]
     /// The kitchen cooked already.
     public let late: [CancelledMeal]

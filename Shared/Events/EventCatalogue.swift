@@ -86,7 +86,12 @@ public enum EventCatalogue {
             ]
         ),
         ("access", people + [TransferChanged.self, PersonErased.self]),
-        ("journal", people + [TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self]),
+        (
+            "journal",
+            people + [
+                TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
+            ]
+        ),
         (
             "notifier",
             people + [

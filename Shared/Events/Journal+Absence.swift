@@ -17,7 +17,7 @@ public enum AbsenceNoteState: String, DescribedEnum {
     case sent
     /// The class teacher has read it and agrees (JR-18).
     case confirmed
-    /// Taken back by a parent before it began.
+    /// Taken back by a parent, at the latest on its first school day.
     case withdrawn
 }
 
