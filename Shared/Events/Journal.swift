@@ -54,7 +54,8 @@ public struct LessonSlot: Codable, Sendable, Equatable {
     }
 }
 
-/// The timetable of a class on one day, substitutions included.
+/// The timetable of a class on one day, substitutions included. A club, a course or a group of supplementary education has days of its
+/// own: `classID` is then the group's identifier, and every lesson has `isClub`.
 public struct ClassDayChanged: VersionedEvent {
     public static let name = "journal.class-day.changed.v1"
 

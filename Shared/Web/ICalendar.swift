@@ -11,14 +11,14 @@ public struct ICalendar: Sendable {
         }
 
         /// The same for the same thing, whenever it is read.
-        let id: String
+        public let id: String
         let time: Time
         let title: String
         let place: String?
         let words: String?
         let isCancelled: Bool
-        /// How often it was changed: a program that has it already takes what is newer.
-        let changes: Int
+        /// Its `SEQUENCE`. A calendar program replaces its copy of the event only when this number has grown.
+        public var changes: Int
 
         public init(
             id: String, time: Time, title: String, place: String? = nil, words: String? = nil, isCancelled: Bool = false, changes: Int = 0
@@ -31,6 +31,9 @@ public struct ICalendar: Sendable {
             self.isCancelled = isCancelled
             self.changes = changes
         }
+
+        /// Everything that a calendar shows of the event, as one text. When it differs from the last time, ``changes`` must grow.
+        public var content: String { ICalendar.details(of: self).joined(separator: "\n") + (isCancelled ? "\nSTATUS:CANCELLED" : "") }
     }
 
     let name: String
@@ -49,21 +52,28 @@ public struct ICalendar: Sendable {
         ]
         for event in events {
             lines += ["BEGIN:VEVENT", "UID:\(event.id)@zvonok", "DTSTAMP:\(Self.moment(now))"]
-            switch event.time {
-            case .from(let start, let end): lines += ["DTSTART:\(Self.moment(start))", "DTEND:\(Self.moment(end))"]
-            // The end of a whole day is the day after it; such a day keeps nobody busy.
-            case .days(let first, let last):
-                lines += ["DTSTART;VALUE=DATE:\(Self.day(first))", "DTEND;VALUE=DATE:\(Self.day(last + 1))", "TRANSP:TRANSPARENT"]
-            }
-            lines.append("SUMMARY:\(Self.escaped(event.title))")
-            if let place = event.place { lines.append("LOCATION:\(Self.escaped(place))") }
-            if let words = event.words { lines.append("DESCRIPTION:\(Self.escaped(words))") }
+            lines += Self.details(of: event)
             if event.changes > 0 { lines.append("SEQUENCE:\(event.changes)") }
             if event.isCancelled { lines.append("STATUS:CANCELLED") }
             lines.append("END:VEVENT")
         }
         lines.append("END:VCALENDAR")
         return lines.map { Self.folded($0) + "\r\n" }.joined()
+    }
+
+    /// The lines for an event's time, title, place and description.
+    private static func details(of event: Event) -> [String] {
+        var lines: [String] = []
+        switch event.time {
+        case .from(let start, let end): lines += ["DTSTART:\(Self.moment(start))", "DTEND:\(Self.moment(end))"]
+        // The end of a whole day is the day after it; such a day keeps nobody busy.
+        case .days(let first, let last):
+            lines += ["DTSTART;VALUE=DATE:\(Self.day(first))", "DTEND;VALUE=DATE:\(Self.day(last + 1))", "TRANSP:TRANSPARENT"]
+        }
+        lines.append("SUMMARY:\(Self.escaped(event.title))")
+        if let place = event.place { lines.append("LOCATION:\(Self.escaped(place))") }
+        if let words = event.words { lines.append("DESCRIPTION:\(Self.escaped(words))") }
+        return lines
     }
 
     private static func day(_ day: Day) -> String { day.iso.replacing("-", with: "") }
