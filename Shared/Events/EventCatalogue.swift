@@ -48,7 +48,7 @@ public enum EventCatalogue {
             facts: [
                 ClassDayChanged.self, LessonRecorded.self, MarkChanged.self, AttendanceChanged.self,
                 RemarkChanged.self, CommentChanged.self, DiaryTransferred.self, GroupChanged.self, AbsenceNoteChanged.self,
-                ResultChanged.self,
+                ResultChanged.self, ControlWorkRequestChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self,
             ]),
@@ -102,7 +102,7 @@ public enum EventCatalogue {
                 AttendanceChanged.self, RemarkChanged.self, CommentChanged.self, ResultChanged.self, TransferChanged.self, ConsentChanged.self,
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
-                CertificateChanged.self,
+                CertificateChanged.self, ControlWorkRequestChanged.self,
                 VisitChanged.self, SalesForgotten.self,
             ]
         ),

@@ -162,12 +162,16 @@ public struct MarkChanged: VersionedEvent {
     public let subject: String
     /// “5” … “2”.
     public let value: String
+    /// The mark with its plus or minus, as the teacher typed it: “5-”. Nil for a mark without a sign.
+    public let shown: String?
     public let weight: Int
     /// What it is for: контрольная работа, ответ у доски …
     public let work: String?
     public let comment: String?
     /// The mark before this change.
     public let previous: String?
+    /// The mark before this change as it was typed, where `previous` does not say it: it had a sign, or only the sign has changed.
+    public let previousShown: String?
     /// The teacher, as the diary names him.
     public let by: String
     public let at: Date
@@ -176,8 +180,8 @@ public struct MarkChanged: VersionedEvent {
 
     public init(
         markID: UUID, version: Int64, personID: UUID, classID: UUID, lessonID: UUID, day: Day, lessonNumber: Int,
-        subject: String, value: String, weight: Int, work: String? = nil, comment: String? = nil,
-        previous: String? = nil, by: String, at: Date, ended: Bool = false
+        subject: String, value: String, shown: String? = nil, weight: Int, work: String? = nil, comment: String? = nil,
+        previous: String? = nil, previousShown: String? = nil, by: String, at: Date, ended: Bool = false
     ) {
         self.markID = markID
         self.version = version
@@ -188,10 +192,12 @@ public struct MarkChanged: VersionedEvent {
         self.lessonNumber = lessonNumber
         self.subject = subject
         self.value = value
+        self.shown = shown
         self.weight = weight
         self.work = work
         self.comment = comment
         self.previous = previous
+        self.previousShown = previousShown
         self.by = by
         self.at = at
         self.ended = ended
@@ -202,8 +208,8 @@ public struct MarkChanged: VersionedEvent {
     public static var example: MarkChanged {
         MarkChanged(
             markID: Example.mark, version: 2, personID: Example.child, classID: Example.schoolClass,
-            lessonID: Example.lesson, day: Example.day, lessonNumber: 3, subject: "Алгебра", value: "5", weight: 2,
-            work: "Самостоятельная работа", comment: "Решено вторым способом", previous: "4", by: "Е. С. Кравцова",
+            lessonID: Example.lesson, day: Example.day, lessonNumber: 3, subject: "Алгебра", value: "5", shown: "5-", weight: 2,
+            work: "Самостоятельная работа", comment: "Решено вторым способом", previous: "4", previousShown: "4+", by: "Е. С. Кравцова",
             at: Example.moment, ended: false)
     }
 }

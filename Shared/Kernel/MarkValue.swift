@@ -1,4 +1,4 @@
-/// What a mark says, on the scale it belongs to: `4` of five, `зач` or `незач`, `17/20` in points, `н/а` and `осв` of a period.
+/// What a mark says, on the scale it belongs to: `4` or `4+` of five, `зач` or `незач`, `17/20` in points, `н/а` and `осв` of a period.
 public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
     public enum Scale: Sendable, Hashable {
         /// `5` is the best; `1` only where a school gives it.
@@ -42,6 +42,11 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
         case "зач", "незач", "обр", "уд", "неуд": self.init(.pass, text)
         case "осв", "н/а": self.init(.none, text)
         default:
+            if let last = text.last, Self.signs.contains(last) {
+                guard text.count == 2, let number = Int(text.prefix(1)), (1...5).contains(number) else { return nil }
+                self.init(.five, text, number)
+                return
+            }
             let parts = text.split(separator: "/", omittingEmptySubsequences: false)
             let numbers = parts.compactMap { $0.allSatisfy { "0123456789".contains($0) } ? Int($0) : nil }
             guard numbers.count == parts.count else { return nil }
@@ -52,6 +57,19 @@ public struct MarkValue: Sendable, Hashable, CustomStringConvertible {
             default: return nil
             }
         }
+    }
+
+    /// What may follow a mark of five. It is shown and never counted: `5-` counts as 5, and `4+` as 4.
+    public static let signs: Set<Character> = ["+", "-"]
+
+    /// A cell without the signs of its marks: `5-` gives `5`, and `4+/3` gives `4/3`. Released fields and events carry this form.
+    public static func plain(_ cell: String) -> String {
+        let letters = Array(cell)
+        let kept = letters.indices.filter { index in
+            let isBeforeDigit = index + 1 < letters.count && letters[index + 1].isNumber
+            return !(signs.contains(letters[index]) && index > 0 && "12345".contains(letters[index - 1]) && !isBeforeDigit)
+        }
+        return String(kept.map { letters[$0] })
     }
 
     /// Whether it says that the work has failed. Points say so only when a school turns them into a mark.

@@ -25,6 +25,14 @@ import Testing
         #expect(MarkValue(text) == nil && MarkValue.hasFailing(text) == hasFailing)
     }
 
+    @Test("a plus or a minus is shown and not counted") func signs() {
+        #expect(MarkValue("5-")?.number == 5 && MarkValue("4+")?.number == 4 && MarkValue("4+")?.text == "4+")
+        #expect(MarkValue.hasFailing("2+") && MarkValue.hasFailing("4-/2+") && !MarkValue.hasFailing("3-"))
+        for text in ["+", "-", "6+", "0-", "5--", "5+-", "15-", "зач+"] { #expect(MarkValue(text) == nil) }
+        let cells = ["5-", "4+/3-", "2+→4-", "5-, 4", "+", "2-4", "н/а", ""]
+        #expect(cells.map(MarkValue.plain) == ["5", "4/3", "2→4", "5, 4", "+", "2-4", "н/а", ""])
+    }
+
     @Test("a mark is what one types: digits, and a З that looks like a 3") func given() {
         #expect(MarkValue.given.map(\.text) == ["5", "4", "3", "2"])
         for value in MarkValue.given { #expect(MarkValue(given: value.text) == value) }

@@ -3,7 +3,10 @@ import Kernel
 
 /// A mark in its cell, for the partial `mark`.
 public struct MarkCell: Encodable, Sendable, Equatable {
+    /// Without a plus or a minus.
     public let value: String
+    /// As the teacher typed it: `5-`.
+    public let shown: String
     /// Where its comment or lesson is; a cell without one is no link.
     let address: String?
     let isTwo: Bool
@@ -11,15 +14,18 @@ public struct MarkCell: Encodable, Sendable, Equatable {
     let hasComment: Bool
     /// The mark that this one replaced, crossed out beside it.
     let previous: String?
+    let previousShown: String?
 
-    /// - Parameter value: `5` to `2`, or `н` for an absence.
+    /// - Parameter value: `5` to `2`, with its sign if it has one, or `н` for an absence.
     public init(_ value: String, address: String? = nil, hasComment: Bool = false, previous: String? = nil) {
-        self.value = value
+        self.value = MarkValue.plain(value)
+        shown = value
         self.address = address
         isTwo = MarkValue.hasFailing(value)
         isAbsence = MarkValue(value) == nil && !value.contains(where: \.isNumber)
         self.hasComment = hasComment
-        self.previous = previous
+        self.previous = previous.map(MarkValue.plain)
+        previousShown = previous
     }
 }
 
