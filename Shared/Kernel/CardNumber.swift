@@ -60,19 +60,24 @@ public struct CardNumber: Sendable, Hashable, Codable {
 
     /// Reads a number.
     ///
-    /// - Parameter text: as typed, printed or sent; spaces around it and Cyrillic look-alikes of A, B, C, E are
-    ///   understood.
+    /// - Parameter text: as typed, printed or sent; spaces, a leading «№», the Russian keyboard layout and Cyrillic
+    ///   look-alikes of A, B, C, E are understood. Of two readings this takes the first: to find a card, use ``lookUp(_:in:)``.
     /// - Parameter notation: how it is written; without one it is told from the form, where `NNN,NNNNN` means 3.5C
     ///   and ten digits mean DEZ 10, unless they are more than 32 bits hold: then they can only be hexadecimal.
     /// - Throws: ``CardNumberRefused`` with what is wrong with it.
     public init(_ text: String, as notation: Notation? = nil) throws(CardNumberRefused) {
         // The longest notation has 34 signs, and may have a blank behind each.
         guard text.utf8.count <= 200 else { throw .notANumber(String(decoding: text.utf8.prefix(40), as: UTF8.self)) }
-        var letters: [Character] = []
-        for character in text.uppercased() where !character.isWhitespace {
-            letters.append(Self.latin[character] ?? character)
-        }
+        try self.init(letters: Self.latinSpellings(of: text)[0], as: notation)
+    }
+
+    /// Reads upper-case Latin signs without spaces.
+    init(letters: [Character], as notation: Notation?) throws(CardNumberRefused) {
         guard !letters.isEmpty else { throw .empty }
+        if notation == nil, let whole = Self.wholePrint(letters) {
+            self = whole
+            return
+        }
         let form: Notation
         if let notation { form = notation } else { form = try Self.recognise(letters) }
         switch form {
@@ -119,9 +124,23 @@ public struct CardNumber: Sendable, Hashable, Codable {
     }
 
     private static let hexDigits = Array("0123456789ABCDEF")
-    private static let latin: [Character: Character] = ["А": "A", "В": "B", "С": "C", "Е": "E"]
+
+    /// Both numbers that are printed side by side on most cards, «0004532178 069,10194», if they agree.
+    private static func wholePrint(_ letters: [Character]) -> CardNumber? {
+        guard letters.count == 19, let long = try? decimal(Array(letters[..<10]), bits: 32),
+            let short = try? pair(Array(letters[10...]), highBits: 8, shift: 16), long.value != 0, long.matches(short)
+        else { return nil }
+        return long
+    }
+
+    /// Whether the signs are three or more pairs with hyphens between them: «64-A4-29-39-6A».
+    private static func isHyphenatedBytes(_ letters: [Character]) -> Bool {
+        let groups = letters.split(separator: "-", omittingEmptySubsequences: false)
+        return groups.count >= 3 && groups.allSatisfy { $0.count == 2 }
+    }
 
     private static func recognise(_ letters: [Character]) throws(CardNumberRefused) -> Notation {
+        if isHyphenatedBytes(letters) { return .hex }
         if let separator = letters.firstIndex(where: { ",./-".contains($0) }) {
             return separator <= 3 ? .threeFiveC : .fiveFive
         }
@@ -139,7 +158,8 @@ public struct CardNumber: Sendable, Hashable, Codable {
     }
 
     private static func hexadecimal(_ letters: [Character]) throws(CardNumberRefused) -> CardNumber {
-        var digits = letters.filter { $0 != ":" }
+        let separator: Character = isHyphenatedBytes(letters) ? "-" : ":"
+        var digits = letters.filter { $0 != separator }
         if digits.starts(with: ["0", "X"]) { digits.removeFirst(2) }
         guard [6, 8, 10, 14].contains(digits.count) else { throw .notANumber(String(letters)) }
         var value: UInt64 = 0

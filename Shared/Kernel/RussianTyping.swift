@@ -11,6 +11,32 @@ public enum RussianTyping {
         return readings.first(where: isKnown)
     }
 
+    /// A code of Latin letters and digits as it may have been meant, in upper case and without spaces or a leading «№».
+    ///
+    /// First as typed, then by the keys that were pressed in the Russian layout, then with Latin letters for Cyrillic look-alikes.
+    public static func latinSpellings(of code: String) -> [String] {
+        let typed = code.drop { $0.isWhitespace || "№#".contains($0) }.filter { !$0.isWhitespace }.uppercased()
+        var spellings: [String] = []
+        for spelling in [typed, onLatinKeys(typed).uppercased(), withLatinTwins(typed)] where !spellings.contains(spelling) {
+            spellings.append(spelling)
+        }
+        return spellings
+    }
+
+    /// What the same keys give in the Latin layout, in lower case: «Ф-12» is «a-12».
+    public static func onLatinKeys(_ text: String) -> String { String(text.lowercased().map { latinKeys[$0] ?? $0 }) }
+
+    /// What the same keys give in the Russian layout, in lower case: «<-12» and «,-12» are «б-12».
+    public static func onRussianKeys(_ text: String) -> String { String(text.lowercased().map { keys[$0] ?? shiftedKeys[$0] ?? $0 }) }
+
+    /// The text in upper case, with a Latin letter for every Cyrillic one that looks the same.
+    public static func withLatinTwins(_ text: String) -> String { String(text.uppercased().map { latinTwins[$0] ?? $0 }) }
+
+    private static let latinTwins = Dictionary(uniqueKeysWithValues: zip("АВЕКМНОРСТУХ", "ABEKMHOPCTYX"))
+    private static let latinKeys = Dictionary(uniqueKeysWithValues: keys.map { ($0.value, $0.key) })
+    /// The Latin signs on the keys of six capital Russian letters, and of «Ё».
+    private static let shiftedKeys = Dictionary(uniqueKeysWithValues: zip("{}:\"<>~", "хъжэбюё"))
+
     /// Letters of the one alphabet that look like signs of the other, in either case.
     private static let twins: [Character: Character] = [
         "a": "а", "b": "в", "c": "с", "e": "е", "h": "н", "k": "к", "m": "м", "o": "о", "p": "р", "t": "т", "x": "х", "y": "у", "з": "3",
