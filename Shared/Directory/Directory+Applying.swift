@@ -23,7 +23,8 @@ public struct Told<E: VersionedEvent>: Sendable {
 /// The hearing does so for every service. Identity, which knows first, may apply its own in the transaction of the
 /// change.
 extension Directory {
-    public static func apply(_ told: [Told<SchoolChanged>], in tx: borrowing Transaction) throws {
+    /// - Parameter names: Whether the school's contact persons are stored.
+    public static func apply(_ told: [Told<SchoolChanged>], names: Bool = true, in tx: borrowing Transaction) throws {
         let states = newest(told)
         guard !states.isEmpty else { return }
         let events = states.map(\.event)
@@ -34,7 +35,7 @@ extension Directory {
                 version, told_at
             from unnest(
                 \(events.map(\.schoolID)), \(events.map(\.name)), \(events.map(\.timeZone)),
-                \(events.map { JSON($0.modules) }), \(events.map { JSON($0.contacts) }), \(events.map(\.ended)),
+                \(events.map { JSON($0.modules) }), \(events.map { JSON(names ? $0.contacts : []) }), \(events.map(\.ended)),
                 \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at))
             ) as s (id, name, time_zone, modules, contacts, ended, epoch, version, told_at)
             on conflict (id) do update set

@@ -15,19 +15,24 @@ public enum DirectoryParts {
         public let pupils: [UUID]
     }
 
-    /// Hears from Identity about schools, classes, pupils, rights, keys and ended sessions, and from Journal about groups.
+    /// Hears from Identity about schools, classes, pupils, rights, keys and ended sessions, and from Journal about groups and school days.
     ///
     /// - Parameters:
     ///   - queue: `canteen.directory`.
-    ///   - names: Whether the names of people are heard and stored; Ledger says no.
+    ///   - names: Whether the names of people are heard and stored, a school's contact persons included; Ledger says no.
     ///   - groups: Whether Journal's groups are heard: where it matters who learns and teaches together.
     ///   - placed: What the service does in the same transaction, so that nothing of its own is behind the places of pupils.
+    ///   - daysChanged: What the service does in the same transaction for the schools whose school days have changed.
     public static func hearing(
         queue: String, names: Bool = true, groups: Bool = false,
-        placed: @escaping @Sendable (Placed, borrowing Transaction, Outbox) throws -> Void = { _, _, _ in }
+        placed: @escaping @Sendable (Placed, borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
+        daysChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in }
     ) -> Hearing {
         var subscriptions: [Subscription] = [
-            state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, in: tx) },
+            state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) },
+            state(SchoolDaysChanged.self, table: "directory_school_days") { told, tx, outbox in
+                try daysChanged(try Directory.apply(told, in: tx), tx, outbox)
+            },
             state(ClassChanged.self, table: "directory_class") { told, tx, outbox in
                 try Directory.apply(told, in: tx)
                 try placed(Placed(classes: told.map(\.event.classID), pupils: []), tx, outbox)

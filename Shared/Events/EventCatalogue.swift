@@ -50,7 +50,7 @@ public enum EventCatalogue {
                 RemarkChanged.self, CommentChanged.self, DiaryTransferred.self, GroupChanged.self, AbsenceNoteChanged.self,
                 ResultChanged.self, ControlWorkRequestChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
-                SchoolHoursChanged.self,
+                SchoolHoursChanged.self, SchoolDaysChanged.self,
             ]),
         Publisher(service: "notifier", facts: [DigestSent.self]),
     ]
@@ -64,7 +64,7 @@ public enum EventCatalogue {
             receiver: "identity"),
     ]
 
-    /// Which facts each service hears, by service. Everyone hears of people through Directory.
+    /// Which facts each service hears, by service. Everyone hears of people and school days through Directory.
     public static let listeners: [(service: String, facts: [any Event.Type])] = [
         (
             "identity",
@@ -110,7 +110,7 @@ public enum EventCatalogue {
 
     private static let people: [any Event.Type] = [
         SchoolChanged.self, ClassChanged.self, PersonChanged.self, PupilChanged.self, RightsChanged.self,
-        SigningKeyChanged.self, SessionEnded.self,
+        SigningKeyChanged.self, SessionEnded.self, SchoolDaysChanged.self,
     ]
 
     /// Every fact, by publisher, then every command.
