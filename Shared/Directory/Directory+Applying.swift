@@ -93,8 +93,8 @@ extension Directory {
         let states = newest(told)
         guard !states.isEmpty else { return }
         let events = states.map(\.event)
-        try rememberClasses(left: states, in: tx)
-        try tx.execute(
+        try rememberClasses(left: states.filter { $0.event.pastClasses == nil }, in: tx)
+        let written = try tx.rows(
             """
             insert into directory_pupil as t (
                 id, school_id, class_id, account_number, pupil_code, roster_number, ended, epoch, version, told_at)
@@ -110,7 +110,10 @@ extension Directory {
                 placed_at = case when (t.class_id, t.ended) is distinct from (excluded.class_id, excluded.ended)
                     then excluded.told_at else t.placed_at end
             where (excluded.epoch, excluded.version) > (t.epoch, t.version)
-            """)
+            returning id
+            """, as: UUID.self)
+        let changed = Set(written)
+        try replaceStays(of: events.filter { $0.pastClasses != nil && changed.contains($0.personID) }, in: tx)
     }
 
     public static func apply(_ told: [Told<RightsChanged>], in tx: borrowing Transaction) throws {

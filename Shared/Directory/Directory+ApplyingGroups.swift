@@ -49,8 +49,9 @@ extension Directory {
         ])
     }
 
-    /// Remembers the classes that pupils leave with these states, before they are written.
+    /// For events without dates: notes the classes that pupils leave, at the moment of the event. Runs before the states are written.
     static func rememberClasses(left states: [Told<PupilChanged>], in tx: borrowing Transaction) throws {
+        guard !states.isEmpty else { return }
         let events = states.map(\.event)
         try tx.execute(
             """

@@ -103,7 +103,7 @@ extension Directory {
     }
 
     /// These pupils by surname (by account number where names are not known).
-    static func childrenBySurname(_ ids: [UUID], in tx: borrowing Transaction) throws -> [ChildRecord] {
+    public static func childrenBySurname(_ ids: [UUID], in tx: borrowing Transaction) throws -> [ChildRecord] {
         guard !ids.isEmpty else { return [] }
         return try childRows(
             """

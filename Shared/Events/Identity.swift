@@ -196,12 +196,16 @@ public struct PupilChanged: VersionedEvent {
     /// ИДН.
     public let pupilCode: String
     public let rosterNumber: String?
+    /// The first day in his class; nil when he has left, or was there before the school's records began.
+    public let since: Day?
+    /// The classes that he has left, oldest first; nil from a publisher that keeps no dates.
+    public let pastClasses: [PastClass]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         personID: UUID, version: Int64, schoolID: UUID, classID: UUID? = nil, accountNumber: String,
-        pupilCode: String, rosterNumber: String? = nil, ended: Bool = false
+        pupilCode: String, rosterNumber: String? = nil, since: Day? = nil, pastClasses: [PastClass]? = nil, ended: Bool = false
     ) {
         self.personID = personID
         self.version = version
@@ -210,6 +214,8 @@ public struct PupilChanged: VersionedEvent {
         self.accountNumber = accountNumber
         self.pupilCode = pupilCode
         self.rosterNumber = rosterNumber
+        self.since = since
+        self.pastClasses = pastClasses
         self.ended = ended
     }
 
@@ -218,7 +224,9 @@ public struct PupilChanged: VersionedEvent {
     public static var example: PupilChanged {
         PupilChanged(
             personID: Example.child, version: 4, schoolID: Example.school, classID: Example.schoolClass,
-            accountNumber: "4071000714", pupilCode: "ИДН-0714-26", rosterNumber: "У-0714", ended: false)
+            accountNumber: "4071000714", pupilCode: "ИДН-0714-26", rosterNumber: "У-0714", since: Example.day,
+            pastClasses: [PastClass(schoolID: Example.school, classID: Example.otherClass, from: Example.day - 80, until: Example.day - 1)],
+            ended: false)
     }
 }
 
