@@ -1,19 +1,7 @@
-/// How many letters must be put in, left out or replaced to make one word of the other (Levenshtein).
-func distance(_ one: String, _ other: String) -> Int {
-    let a = Array(one.lowercased())
-    let b = Array(other.lowercased())
-    var row = Array(0...b.count)
-    for (i, letter) in a.enumerated() {
-        var diagonal = row[0]
-        row[0] = i + 1
-        for (j, counterpart) in b.enumerated() {
-            let replaced = diagonal + (letter == counterpart ? 0 : 1)
-            diagonal = row[j + 1]
-            row[j + 1] = min(replaced, diagonal + 1, row[j] + 1)
-        }
-    }
-    return row[b.count]
-}
+import Kernel
+
+/// The edit distance of two words, whatever their case.
+func distance(_ one: String, _ other: String) -> Int { one.lowercased().editDistance(to: other.lowercased()) }
 
 /// The word of `known` that is nearest to `word`; the first of several equally near ones.
 func nearest(to word: String, among known: [String]) -> String? {

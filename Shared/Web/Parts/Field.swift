@@ -41,6 +41,8 @@ public struct Field: Encodable, Sendable, Equatable {
     let isChoice: Bool
     /// The hint and the error, for those who hear the page; nil when there is neither.
     let describedBy: String?
+    /// The hidden value of ``askingAboutSpelling``.
+    var spelling: String? = nil
 
     private init(
         _ name: String, _ label: String, type: String = "text", value: String, hint: String?, wrong: String?,
