@@ -36,7 +36,7 @@ extension DayLine {
         return drawing + "</svg>"
     }
 
-    /// From each entry to the next exit; to now, or the end of the last lesson, when there is none yet.
+    /// From each entry to the next exit; to now, or the end of the last lesson, when there is none yet. A club may meet in another building.
     var stays: [(from: TimeOfDay, to: TimeOfDay)] {
         var stays: [(from: TimeOfDay, to: TimeOfDay)] = []
         var since: TimeOfDay?
@@ -48,7 +48,7 @@ extension DayLine {
                 since = nil
             }
         }
-        if let from = since, let to = now ?? lessons.last?.endsAt, from < to { stays.append((from, to)) }
+        if let from = since, let to = now ?? lessons.last(where: { !$0.isClub })?.endsAt, from < to { stays.append((from, to)) }
         return stays
     }
 
