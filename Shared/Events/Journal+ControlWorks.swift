@@ -10,6 +10,8 @@ public struct ControlWorkRequestChanged: VersionedEvent {
     public let version: Int64
     public let schoolID: UUID
     public let classID: UUID
+    /// Who is to write the work, where it is not the whole class.
+    public let groupID: UUID?
     /// Who asks.
     public let teacherID: UUID
     public let subject: String
@@ -23,13 +25,14 @@ public struct ControlWorkRequestChanged: VersionedEvent {
     public let ended: Bool
 
     public init(
-        requestID: UUID, version: Int64, schoolID: UUID, classID: UUID, teacherID: UUID, subject: String, day: Day,
+        requestID: UUID, version: Int64, schoolID: UUID, classID: UUID, groupID: UUID? = nil, teacherID: UUID, subject: String, day: Day,
         isAllowed: Bool? = nil, answeredOn: Day? = nil, ended: Bool = false
     ) {
         self.requestID = requestID
         self.version = version
         self.schoolID = schoolID
         self.classID = classID
+        self.groupID = groupID
         self.teacherID = teacherID
         self.subject = subject
         self.day = day
@@ -43,7 +46,7 @@ public struct ControlWorkRequestChanged: VersionedEvent {
     public static var example: ControlWorkRequestChanged {
         ControlWorkRequestChanged(
             requestID: .derived(from: Example.lesson, "control work request"), version: 2, schoolID: Example.school,
-            classID: Example.schoolClass, teacherID: Example.teacher, subject: "Алгебра", day: Example.day, isAllowed: true,
-            answeredOn: Example.day)
+            classID: Example.schoolClass, groupID: Example.group, teacherID: Example.teacher, subject: "Алгебра", day: Example.day,
+            isAllowed: true, answeredOn: Example.day)
     }
 }

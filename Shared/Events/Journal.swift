@@ -170,7 +170,7 @@ public struct MarkChanged: VersionedEvent {
     public let comment: String?
     /// The mark before this change.
     public let previous: String?
-    /// The mark before this change as it was typed, where `previous` does not say it: it had a sign, or only the sign has changed.
+    /// The mark before this change with its plus or minus. Nil if it had no sign.
     public let previousShown: String?
     /// The teacher, as the diary names him.
     public let by: String
