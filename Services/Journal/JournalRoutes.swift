@@ -32,7 +32,7 @@ struct JournalRoutes {
         ) {
             try await homework.answer($0)
         }
-        book.page("/journal/gradebook", .enterLessons, about: .anySchool, inputs: LessonsPage.shownDay) {
+        book.page("/journal/gradebook", .enterLessons, about: .anySchool, inputs: LessonsPage.shownDay.and(Input.saved)) {
             try await LessonsPage(for: $0, database)
         }
         book.page(
@@ -78,6 +78,7 @@ struct JournalRoutes {
         }
         book.post("/journal/lessons/{lesson}", .enterLessons, about: Learners.substitute, inputs: lesson) { try await gradebook.save($0) }
         HomeworkForms.add(to: &book, database, outbox)
+        RollCall.add(to: &book, database, outbox)
         book.page("/journal/classes/{class}/register", .enterLessons, about: .schoolClass(parameter: "class"), inputs: RegisterPage.query) {
             try await RegisterPage(for: $0, database)
         }

@@ -104,6 +104,8 @@ struct GradebookPage: Page {
     /// Whether he writes to the families: a substitute does not.
     let hasRemarks: Bool
     let standing: LessonStanding.Shown
+    /// Whether «Все были» is offered: saving the lesson without absences records it.
+    let asksRoll: Bool
 }
 
 extension GradebookPage {
@@ -144,6 +146,7 @@ extension GradebookPage {
                 learners: learners, slot: slot, key: key, term: term,
                 open: try WrittenLesson.find(key.lessonID, in: tx), notes: try NotesOfLesson(key, learners.pupils, in: tx),
                 cells: try LessonCells.of(term.all.map(\.id) + [key.lessonID], in: tx),
+                isRollDue: try RollCall.isDue(key, timetable, visit, in: tx),
                 writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
                 standing: try LessonStanding(key, slot.subject, learners, timetable.calendar, visit, in: tx),
                 releases: try Releases(
@@ -217,6 +220,7 @@ extension GradebookPage {
         disagreements = undecided.isEmpty ? [] : Self.disagreements(undecided, read, stored, sent, visit)
         hasDisagreements = !disagreements.isEmpty
         isTyped = typed != nil
+        asksRoll = read.isRollDue && typed == nil && read.notes.byPupil.isEmpty
         standing = read.standing.shown(typed, errors, visit)
         self.address = read.learners.address(read.key.day, read.slot.number)
         hasRemarks = read.learners.only == nil
@@ -290,6 +294,7 @@ extension GradebookPage {
         let open: WrittenLesson?
         let notes: NotesOfLesson
         let cells: [UUID: [UUID: LessonCells]]
+        let isRollDue: Bool
         /// Read only where he has to decide between himself and another.
         let writers: LastWriters?
         let standing: LessonStanding

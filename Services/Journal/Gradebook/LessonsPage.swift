@@ -20,6 +20,8 @@ struct LessonsPage: Page {
         let isNow: Bool
         /// What is still to be written about it; nil for nothing, and as long as it has not begun.
         let missing: String?
+        /// Where «Все были» is sent; nil once it is known who was there.
+        let roll: String?
     }
 
     static let template = "gradebook/index"
@@ -34,6 +36,7 @@ struct LessonsPage: Page {
     let classes: [Link]
     let hasClasses: Bool
     let reports: OwnReports
+    let saved: String?
 }
 
 extension LessonsPage {
@@ -50,6 +53,7 @@ extension LessonsPage {
             )
         }
         self.reports = reports
+        saved = visit.isAsked(.saved) ? visit.tr("Recorded: everybody was there.") : nil
         title = visit.tr("Gradebook")
         self.day = visit.format.longDate(day)
         today = own.lessons.filter { $0.key.day == day }.map { lesson in
@@ -84,7 +88,7 @@ extension LessonsPage {
         return Lesson(
             title: "\(lesson.name) \(lesson.slot.subject)", detail: detail, address: lesson.address,
             isNow: isToday && hasBegun && lesson.bell.map { time < $0.ends } ?? false,
-            missing: names.isEmpty || !hasBegun ? nil : visit.tr("still to write: %@", names.joined(separator: ", ")))
+            missing: names.isEmpty || !hasBegun ? nil : visit.tr("still to write: %@", names.joined(separator: ", ")),
+            roll: hasBegun && missing.contains(.roll) ? RollCall.address(of: lesson) : nil)
     }
-
 }

@@ -36,7 +36,7 @@ struct OwnLessons: Sendable {
     private let written: [UUID: Written]
 
     /// What is written about a lesson.
-    private struct Written: Sendable {
+    struct Written: Sendable {
         let hasTopic: Bool
         let hasHomework: Bool
         let isCalled: Bool
@@ -101,7 +101,7 @@ extension OwnLessons {
         written = try Self.written(lessons.map(\.key.lessonID), in: tx)
     }
 
-    private static func written(_ lessons: [UUID], in tx: borrowing Transaction) throws -> [UUID: Written] {
+    static func written(_ lessons: [UUID], in tx: borrowing Transaction) throws -> [UUID: Written] {
         Dictionary(
             try tx.records(
                 """

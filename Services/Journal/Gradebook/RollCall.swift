@@ -1,0 +1,73 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// «Все были»: a teacher records with one press that nobody missed a lesson.
+struct RollCall {
+    let database: Database
+    let outbox: Outbox
+
+    private static let notBegun = Problem(.conflict, "This lesson has not begun yet")
+
+    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+        let roll = RollCall(database: database, outbox: outbox)
+        book.post("/journal/classes/{class}/lessons/{day}/{number}/roll", .enterLessons, about: .schoolClass(parameter: "class")) {
+            try await roll.save($0)
+        }
+        book.post("/journal/groups/{group}/lessons/{day}/{number}/roll", .enterLessons, about: .group(parameter: "group")) {
+            try await roll.save($0)
+        }
+        book.post("/journal/lessons/{lesson}/roll", .enterLessons, about: Learners.substitute) { try await roll.save($0) }
+    }
+
+    static func address(of lesson: OwnLessons.Lesson) -> String {
+        let (key, number) = (lesson.key, lesson.slot.number)
+        guard lesson.isOwn else { return Routes.address("/journal/lessons/{lesson}/roll", key.lessonID) }
+        if let group = key.groupID { return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/roll", group, key.day, number) }
+        return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/roll", key.classID, key.day, number)
+    }
+
+    /// Whether a lesson has begun and nothing says yet who was there.
+    static func isDue(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit, in tx: borrowing Transaction) throws -> Bool {
+        try hasBegun(key, timetable, visit) && OwnLessons.written([key.lessonID], in: tx)[key.lessonID]?.isCalled != true
+    }
+
+    private static func hasBegun(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
+        visit.zone.date(key.day, timetable.bell(key.number, of: key.classID, on: key.day)?.starts ?? .midnight) <= visit.now
+    }
+
+    /// Changes no cell. If the lesson is closed, or somebody has marked an absence meanwhile, the teacher is taken to the lesson instead.
+    private func save(_ visit: Visit) async throws -> Answer {
+        let address = try await database.transaction { [outbox] tx -> String in
+            let learners = try Learners(visit, in: tx)
+            let (day, number) = try learners.place(visit)
+            let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: tx)
+            guard let slot = timetable.slots(of: learners.classID, on: day).first(where: { $0.number == number && learners.allow($0) })
+            else { throw Problem.notFound }
+            let key = slot.key(in: learners.classID, on: day)
+            guard Self.hasBegun(key, timetable, visit) else { throw Self.notBegun }
+            try key.lock(in: tx)
+            if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Problem.notFound }
+            let absent = try tx.first(
+                "select person_id from attendance where lesson_id = \(key.lessonID) and state in ('absent', 'excused') limit 1",
+                as: UUID.self)
+            guard absent == nil, try LessonLock(visit, learners.home, timetable.calendar, day, in: tx).mayWrite else {
+                return learners.only == nil
+                    ? TeacherAddress.gradebook(key.classID, slot.subject, day, number, group: key.groupID) : learners.address(day, number)
+            }
+            if try WrittenLesson.find(key.lessonID, in: tx) == nil {
+                try RecordLesson(
+                    slot: key, school: learners.school, subject: slot.subject, topic: nil, homework: nil, works: [:],
+                    teacher: visit.viewer.personID, teacherName: visit.viewer.name
+                ).run(at: visit.now, in: tx, outbox: outbox)
+            }
+            try tx.execute("update lesson set called_at = \(visit.now) where id = \(key.lessonID) and called_at is null")
+            return Routes.address("/journal/gradebook", query: ["saved": 1])
+        }
+        return .seeOther(address)
+    }
+}

@@ -1,0 +1,41 @@
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Journal
+
+/// Today is Friday, 20 November 2026, 12:47; biology is on Wednesdays and Fridays.
+@Suite("Everybody was there", .serialized, .database(JournalService.migrations)) struct RollCallTests {
+    private let school = School()
+
+    @Test("JR-21: one press ends the question who was absent, and changes nothing that is written") func onePress() async throws {
+        try await school.story { [school] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let (roll, book) = ("\(school.lesson)/roll", school.gradebook + School.biology + "&day=2026-11-20&number=3")
+            #expect(try await teacher.get("/journal/gradebook").body.contains("action=\"\(roll)\""))
+            #expect(try await teacher.get(book).body.contains("Все были"))
+            #expect(try await school.reader(school.stranger, client).post(roll).status == .notFound)
+            #expect(try await teacher.post(roll.replacing("2026-11-20", with: "2026-11-27")).status == .conflict)
+            #expect(try await teacher.post(roll.replacing("/3/", with: "/4/")).status == .notFound, "history is not hers")
+            #expect(try await school.database.rows("select count(*) from lesson", as: Int.self) == [0])
+
+            for _ in 1...2 { #expect(try await teacher.post(roll).location == "/journal/gradebook?saved=1") }
+            let day = try await teacher.get("/journal/gradebook?saved=1").body
+            #expect(day.contains("на уроке были все") && day.contains("осталось записать: тему, домашнее задание<") && !day.contains(roll))
+            #expect(try await !teacher.get(book).body.contains("Все были"))
+            #expect(try await school.database.rows("select count(*) from attendance", as: Int.self) == [0])
+
+            // Pressed on an old page, it leads to the absence that was marked meanwhile.
+            #expect(try await teacher.post(school.lesson, ["topic": "Листья", "cell-\(school.masha.text)": "н"]).status == .seeOther)
+            #expect(try await teacher.post(roll).location?.contains("/gradebook?subject=") == true)
+            #expect(
+                try await school.database.rows("select topic || ' ' || state from lesson, attendance", as: String.self) == ["Листья absent"]
+            )
+        }
+    }
+}
