@@ -52,6 +52,7 @@ struct GradebookForm {
             if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Self.notHeld }
             let written = try WrittenLesson.find(key.lessonID, in: tx)
             let known = try LessonCells.of(key.lessonID, in: tx)
+            let pupils = try learners.at(key, in: tx).pupils
             var merge = LessonMerge(reader)
             let topic = merge.value(of: inputs.topic, now: written?.topic)
             let homework = merge.value(of: inputs.homework, now: written?.homework)
@@ -59,15 +60,15 @@ struct GradebookForm {
             let works = merge.works(of: written)
             var cells: [Int: [UUID: CellEntry]] = [:]
             for (place, entries) in typed.cells {
-                // Cells of people who are not in the class are nobody's.
-                for pupil in learners.pupils.map(\.id) {
+                // Cells of people who were not in the class that day are ignored.
+                for pupil in pupils.map(\.id) {
                     guard let entry = entries[pupil] else { continue }
                     let now = known[pupil]?.entry(of: place).text ?? ""
                     if merge.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }
                 }
             }
             guard merge.undecided.isEmpty else { return .undecided(merge.undecided) }
-            cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, learners.pupils, in: tx).explain($0) }
+            cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, pupils, in: tx).explain($0) }
             if let errors = Self.nameless(works, cells, known, visit) { return .refused(errors) }
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             try RecordLesson(

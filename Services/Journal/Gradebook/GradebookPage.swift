@@ -56,6 +56,8 @@ struct GradebookPage: Page {
         let placeholder: String?
         /// The cells for the lesson's other works; nil where it has none.
         let further: OpenWorks.Cells?
+        /// `выбыл 26.12`, for somebody who has left since the lesson. His own pages are no longer open to its teacher.
+        var gone: String?
     }
 
     /// What a field said when the page was made, sent along with it.
@@ -129,14 +131,15 @@ extension GradebookPage {
         let asked = given?.number ?? visit.query(Self.query.number)
         let wanted = visit.queryReader.soughtName(Self.query.subject) ?? reader?[inputs.subject]
         let read = try await database.read { tx -> Reading in
-            let learners = try Learners(visit, in: tx)
+            var learners = try Learners(visit, in: tx)
             let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: tx)
             guard
                 let (key, slot) = timetable.lesson(
                     of: learners.classID, near: learners.only?.held.day ?? day, number: learners.only?.held.number ?? asked,
                     where: { learners.allow($0) && (wanted == nil || $0.subject == wanted) })
             else { throw Problem.notFound }
-            let own = { (other: SchoolTimetable.Slot) in learners.allow(other) && other.subject == slot.subject }
+            learners = try learners.at(key, in: tx)
+            let own = { [learners] (other: SchoolTimetable.Slot) in learners.allow(other) && other.subject == slot.subject }
             // A substitute knows this lesson alone.
             let term =
                 try learners.only == nil
@@ -206,7 +209,7 @@ extension GradebookPage {
                 away: note.map { AbsenceWords.reason($0.reason, visit) }
                     ?? release.map { visit.tr("released until %@", visit.format.date($0.until)) },
                 placeholder: release.map { _ in Release.sign },
-                further: further.isEmpty ? nil : .init(cells: further))
+                further: further.isEmpty ? nil : .init(cells: further), gone: read.learners.roll.departure(of: pupil, visit))
         }
         let offered = typed == nil && read.open?.work.title == nil ? read.standing.offered : [:]
         let stored = inputs.fields(read.open, works: LessonWork.places, FormRenderer(for: visit, typed: nil))
@@ -300,7 +303,9 @@ extension GradebookPage {
         let standing: LessonStanding
         let releases: Releases
 
-        func release(of pupil: UUID, on day: Day) -> Release? { releases.release(of: pupil, from: slot.subject, on: day) }
+        func release(of pupil: UUID, on day: Day) -> Release? {
+            learners.roll.hasGone(pupil, by: day) ? nil : releases.release(of: pupil, from: slot.subject, on: day)
+        }
 
         /// What a pupil has in lessons that are not open.
         func shown(of pupil: UUID, in lessons: [TermLessons.Lesson]) -> [Cell] {

@@ -51,10 +51,7 @@ struct LessonStanding: Sendable {
         group = learners.part
         isSubstitute = learners.only != nil
         // A substitute knows this lesson alone.
-        let pupils = learners.only == nil ? learners.pupils.map(\.id) : []
-        marks = Dictionary(
-            grouping: try WorkMark.of(pupils, subject: subject, from: period.starts, to: period.ends, today: visit.today, in: tx),
-            by: \.personID)
+        marks = learners.only == nil ? try learners.marks(in: subject, of: period, today: visit.today, in: tx) : [:]
         planned = try ControlWork.planned(for: key, subject, in: tx)
         lock = try LessonLock(visit, learners.home, calendar, key.day, in: tx)
         tasks = learners.homeworkAddress(key.day, key.number)

@@ -23,6 +23,8 @@ struct RegisterPage: Page {
         let average: String
         /// What he has come to.
         let result: String
+        /// `прибыл 12.11, выбыл 26.12`; nil for somebody who was there throughout.
+        let stay: String?
     }
 
     struct Lesson: Encodable, Sendable, Equatable {
@@ -83,18 +85,21 @@ extension RegisterPage {
             Row(
                 number: index + 1, name: pupil.name?.listed ?? pupil.pupilCode,
                 cells: read.lessons.flatMap { lesson in
-                    let isReleased = read.releases.release(of: pupil.id, from: read.subject, on: lesson.day) != nil
+                    let isReleased =
+                        !learners.roll.hasGone(pupil.id, by: lesson.day)
+                        && read.releases.release(of: pupil.id, from: read.subject, on: lesson.day) != nil
                     return lesson.works.keys.sorted().map {
                         Self.cell(read.cells[lesson.id]?[pupil.id], place: $0, isReleased: isReleased)
                     }
-                }, average: read.averages[pupil.id]?.text(visit.language) ?? "", result: read.results[pupil.id] ?? "")
+                }, average: read.averages[pupil.id]?.text(visit.language) ?? "", result: read.results[pupil.id] ?? "",
+                stay: learners.roll.words(about: pupil, from: period.firstDay, to: read.lastDay, visit))
         }
         lessons = read.lessons.map {
             Lesson(date: $0.day.short, topic: $0.topic ?? "", homework: $0.homework ?? "")
         }
         isEmpty = lessons.isEmpty
         func names(_ isMeant: (ChildRecord) -> Bool) -> String? {
-            let names = learners.pupils.filter(isMeant).map(\.listedName)
+            let names = learners.pupils.filter { !learners.roll.hasGone($0.id, by: visit.today) && isMeant($0) }.map(\.listedName)
             return names.isEmpty || read.lessons.isEmpty || period.ends < visit.today ? nil : names.joined(separator: ", ")
         }
         few = names { (read.averages[$0.id]?.count ?? 0) < read.fewestMarks }
@@ -115,6 +120,8 @@ extension RegisterPage {
         let subject: String
         let periods: StudyPeriods
         let period: StudyPeriods.Period
+        /// The last day whose pupils are listed.
+        let lastDay: Day
         let lessons: [WrittenLesson]
         let cells: [UUID: [UUID: LessonCells]]
         let averages: [UUID: Average]
@@ -124,7 +131,7 @@ extension RegisterPage {
         let owing: Set<UUID>
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
-            learners = try Learners(visit, in: tx)
+            var learners = try Learners(visit, in: tx)
             let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
             let plan = try ClassPlan(learners.home, today: visit.today, in: tx)
             let taught = (learners.part.map { plan.subjects(of: $0) } ?? plan.subjects).filter(may.allows(subject:))
@@ -137,16 +144,22 @@ extension RegisterPage {
             lessons = try WrittenLesson.held(
                 learners.classID, group: learners.part, subject: subject, from: period.starts, to: period.ends, in: tx)
             cells = try LessonCells.of(lessons.map(\.id), in: tx)
+            let (roll, end) = (learners.roll, period.countingDay(today: visit.today))
+            lastDay = max(end, lessons.map(\.day).max() ?? end)
+            learners = try learners.listing(roll.pupils(from: period.firstDay, to: lastDay).union(cells.values.flatMap(\.keys)), in: tx)
+            self.learners = learners
             let people = learners.pupils.map(\.id)
-            let marks = try WorkMark.of(people, subject: subject, from: period.starts, to: period.ends, today: visit.today, in: tx)
-            averages = Dictionary(grouping: marks, by: \.personID).mapValues { Average($0) }
+            let marks = try learners.marks(in: subject, of: period, today: visit.today, in: tx)
+            averages = marks.mapValues { Average($0) }
             let part: ResultPart = period.isYear ? .year : .period(period.number)
             results = Dictionary(
                 try SubjectResult.of(people, years: [period.year], subject: subject, in: tx).filter { $0.part == part }
+                    // Whoever left before the end got his result elsewhere, unless it was set while he was here.
+                    .filter { !roll.hasGone($0.personID, by: min(end, visit.zone.day(of: $0.at))) }
                     .map { ($0.personID, $0.value) }, uniquingKeysWith: { first, _ in first })
             releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
             fewestMarks = try AssessmentRules.of(school: learners.school, in: tx).fewestMarks
-            owing = Set(marks.filter { $0.owed != nil && $0.owed?.homework == nil }.map(\.personID))
+            owing = Set(marks.values.joined().filter { $0.owed != nil && $0.owed?.homework == nil }.map(\.personID))
         }
     }
 }

@@ -33,7 +33,7 @@ struct PastPlaces: Sendable, Equatable {
         return found
     }
 
-    /// By transfers, which name the day, and by what the school's lists have changed without one.
+    /// By Identity's dates, which the school may correct, and by transfers from before Directory kept past classes.
     static func of(_ person: UUID, present: Place, in transaction: borrowing Transaction) throws -> PastPlaces {
         let transfers = try transaction.records(
             "select school_id, class_id, until_on from past_place where person_id = \(person) order by until_on, transfer_id"
@@ -41,9 +41,7 @@ struct PastPlaces: Sendable, Equatable {
         let lists = try Directory.pastClasses(of: person, in: transaction).map {
             (place: Place(schoolID: $0.schoolID, classID: $0.classID), until: $0.until)
         }
-        // A transfer changes the lists too; between two zones the days may differ by one.
-        let others = lists.filter { one in !transfers.contains { $0.place == one.place && abs($0.until.days(until: one.until)) <= 1 } }
-        return PastPlaces(transfers + others, present: present)
+        return PastPlaces(transfers.filter { one in !lists.contains { $0.place == one.place } } + lists, present: present)
     }
 
     static func == (one: PastPlaces, other: PastPlaces) -> Bool {

@@ -17,7 +17,10 @@ struct Learners: Sendable {
     let part: UUID?
     /// `7 «Б»`; `7 «Б», 1 группа`; `10А + 10Б`.
     let title: String
-    let pupils: [ChildRecord]
+    /// Who ever learned there, and when.
+    let roll: Roll
+    /// Whom the page lists, by surname: today's pupils, unless ``listing(_:in:)`` has named others.
+    private(set) var pupils: [ChildRecord]
     /// The one lesson that a substitute writes; nil for whoever teaches them.
     let only: LessonChange?
     private let may: MayWrite
@@ -34,10 +37,23 @@ struct Learners: Sendable {
         self.home = home
         part = group.kind == .wholeClass ? nil : id
         title = Self.title(group.kind == .subgroup || group.kind == .wholeClass ? home.name : nil, part: part == nil ? nil : group.title)
-        pupils =
-            try part == nil
-            ? Directory.pupils(of: id, in: transaction) : Directory.members(of: id, on: visit.today, in: transaction)
+        roll = try Roll(of: group, today: visit.today, in: transaction)
+        pupils = try Directory.childrenBySurname(Array(roll.pupils(from: visit.today, to: visit.today)), in: transaction)
         may = try MayWrite(visit.viewer, id, on: visit.today, in: transaction)
+    }
+
+    /// The same class or group with other pupils listed.
+    func listing(_ people: Set<UUID>, in transaction: borrowing Transaction) throws -> Learners {
+        guard people != Set(pupils.map(\.id)) else { return self }
+        var other = self
+        other.pupils = try Directory.childrenBySurname(Array(people), in: transaction)
+        return other
+    }
+
+    /// The same with the pupils of one lesson: those of its day, and whoever has an entry in it, as somebody who left that afternoon has.
+    func at(_ lesson: LessonKey, in transaction: borrowing Transaction) throws -> Learners {
+        let written = try LessonCells.of(lesson.lessonID, in: transaction).keys
+        return try listing(roll.pupils(from: lesson.day, to: lesson.day).union(written), in: transaction)
     }
 
     static func title(_ name: ClassName?, part: String?) -> String { [name?.text, part].compactMap(\.self).joined(separator: ", ") }

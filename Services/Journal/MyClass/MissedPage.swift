@@ -18,6 +18,8 @@ struct MissedPage: Page {
         let late: String
         /// Where the open ones get their reason.
         let reason: String?
+        /// `выбыл 26.12`, for somebody who has left; his absences count until then.
+        var gone: String?
     }
 
     static let template = "class/missed"
@@ -52,7 +54,7 @@ extension MissedPage {
         let today = visit.today
         let span = visit.query(Span.input) ?? .term
         let viewer = visit.viewer
-        let (record, pupils, missed, from, mayReason) = try await database.read { tx in
+        let (record, roll, pupils, missed, from, mayReason) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
             let from: Day =
@@ -62,9 +64,14 @@ extension MissedPage {
                 case .term: timetable.calendar.terms(of: record.name.grade).last { $0.starts <= today }?.starts ?? today.monday
                 case .year: timetable.calendar.firstDay(ofYearBegunBy: today)
                 }
-            let pupils = try Directory.pupils(of: schoolClass, in: tx)
+            let roll = try Roll(ofClass: schoolClass, in: tx)
+            let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: from, to: today)), in: tx)
+            var missed: [UUID: AbsenceCount] = [:]
+            for (last, people) in Dictionary(grouping: pupils.map(\.id), by: { min(roll.lastDay(of: $0) ?? today, today) }) {
+                missed.merge(try AbsenceCount.of(people, schoolClass, from: from, to: last, timetable, in: tx)) { $1 }
+            }
             return (
-                record, pupils, try AbsenceCount.of(pupils.map(\.id), schoolClass, from: from, to: today, timetable, in: tx), from,
+                record, roll, pupils, missed, from,
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed
             )
         }
@@ -87,8 +94,11 @@ extension MissedPage {
         }
         rows = pupils.compactMap { pupil in
             let reason = Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": pupil.id], fragment: "reason")
+            let gone = roll.departure(of: pupil, visit)
             return missed[pupil.id].map {
-                row(pupil.listedName, $0, mayReason && $0.open > 0 ? reason : nil)
+                var shown = row(pupil.listedName, $0, mayReason && $0.open > 0 && gone == nil ? reason : nil)
+                shown.gone = gone
+                return shown
             }
         }
         total = row(visit.tr("The class"), missed.values.reduce(AbsenceCount()) { $0 + $1 }, nil)

@@ -4,19 +4,23 @@ import Kernel
 import Postgres
 import Web
 
-/// A child, the periods of the child's grade, and the one of them that is shown.
+/// A child, the periods of the child's school years, and the one of them that is shown.
 struct ChildPeriod: Sendable {
     let child: ChildRecord
     let calendar: SchoolCalendar
     let periods: StudyPeriods
     let period: StudyPeriods.Period
+    /// The child's class in the year of that period; nil where it is not known.
+    let className: ClassName?
 
     /// - Parameter key: names the period; nil or an unknown key means today's.
     init(of id: UUID, key: String?, today: Day, in tx: borrowing Transaction) throws {
         guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
         self.child = child
         calendar = try SchoolCalendar.of(school: child.schoolID, in: tx)
-        periods = StudyPeriods(calendar, grade: child.className?.grade, today: today)
+        let years = try PupilYears(of: child, calendar, today: today, in: tx)
+        periods = years.periods
         period = periods.period(key) ?? periods.period(on: today)
+        className = years.className(in: period.year)
     }
 }

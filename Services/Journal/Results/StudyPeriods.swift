@@ -21,6 +21,9 @@ struct StudyPeriods: Sendable, Equatable {
 
         /// `2026-2`, and `2026` for a whole year.
         var key: String { isYear ? "\(year)" : "\(year)-\(number)" }
+
+        /// The day whose pupils count for the period: its last, or today while it lasts.
+        func countingDay(today: Day) -> Day { min(lastDay, max(today, firstDay)) }
     }
 
     /// From which grade on a year of four terms is assessed twice.
@@ -59,6 +62,9 @@ struct StudyPeriods: Sendable, Equatable {
         }
         all = periods.isEmpty ? [Self.bareYear(with: today)] : periods
     }
+
+    /// Periods that were chosen year by year; not empty.
+    init(joining periods: [Period]) { all = periods }
 
     /// July and August belong to the year that they prepare.
     static func year(of day: Day) -> Int { day.month >= 7 ? day.year : day.year - 1 }

@@ -19,7 +19,7 @@ struct TaughtLesson: Sendable {
         guard let found = timetable.lesson(of: learners.classID, near: day, number: number, where: { learners.allow($0) }) else {
             throw Problem.notFound
         }
-        self.learners = learners
+        self.learners = try learners.at(found.key, in: transaction)
         key = found.key
         slot = found.slot
         next = timetable.step(from: found.key, by: 1) { $0.subject == found.slot.subject && $0.part?.id == found.slot.part?.id }?.day

@@ -105,7 +105,9 @@ struct AssignedQuiz: Sendable, Equatable {
             select person_id from assigned_quiz_pupil where assigned_id = \(id)
             union select person_id from quiz_attempt where assigned_id = \(id)
             """, as: UUID.self)
-        let members = try isForAll ? Directory.members(of: groupID, on: day, in: transaction) : []
+        // A test that has closed keeps the pupils of its last day.
+        let last = min(day, try Directory.zone(of: schoolID, in: transaction).day(of: closes))
+        let members = try isForAll ? Directory.members(of: groupID, on: last, in: transaction) : []
         let others = try Directory.children(chosen.filter { id in !members.contains { $0.id == id } }, in: transaction)
         return (members + others).sorted { ($0.listedName, $0.id.text) < ($1.listedName, $1.id.text) }
     }

@@ -54,7 +54,7 @@ struct GiveMarks {
             try key.lock(in: tx)
             let written = try WrittenLesson.find(key.lessonID, in: tx)
             let place = try assigned.workPlace ?? Self.freePlace(written, visit)
-            let members = Set(try Directory.members(of: assigned.groupID, on: visit.today, in: tx).map(\.id))
+            let members = Set(try [key.day, visit.today].flatMap { try Directory.members(of: assigned.groupID, on: $0, in: tx).map(\.id) })
             let marks = try QuizMark.all(assigned.id, in: tx)
             var cells: [UUID: CellEntry] = [:]
             for line in results.lines where members.contains(line.pupil.id) {

@@ -47,16 +47,15 @@ extension AllYearsPage {
             let owed = try Debt.of([child], since: Debt.firstYear(visit.today), in: tx).filter(\.isOpen)
             return (head, try SubjectResult.of([child], in: tx), try CorrectedResult.of(child, in: tx), owed)
         }
-        let (record, calendar) = (head.shown.child, head.shown.calendar)
         title = visit.tr("All years")
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
         (siblings, parts) = (head.siblings, head.parts)
         years = Dictionary(grouping: results, by: \.year).sorted { $0.key > $1.key }.map { year, results in
-            Self.year(year, results, calendar, visit)
+            Self.year(year, results, visit)
         }
         isEmpty = years.isEmpty
         corrections = corrected.map { one in
-            let part = Self.title(one.part, year: one.year, calendar, grade: record.className?.grade, visit)
+            let part = Self.title(one.part, year: one.year, head.shown.periods, visit)
             let change = visit.tr("corrected from %@ to %@", one.before, one.after)
             let day = visit.format.date(visit.zone.day(of: one.at), thisYear: visit.today.year)
             return "\(one.subject), \(part): \(change), \(day), \(one.by)" + (one.reason.map { ": \($0)" } ?? "")
@@ -70,7 +69,7 @@ extension AllYearsPage {
         hasDebts = !debts.isEmpty
     }
 
-    private static func year(_ year: Int, _ results: [SubjectResult], _ calendar: SchoolCalendar, _ visit: Visit) -> Year {
+    private static func year(_ year: Int, _ results: [SubjectResult], _ visit: Visit) -> Year {
         let grade = results.map(\.grade).max() ?? 0
         let parts = Set(results.map(\.part)).sorted()
         let years = "\(year)/\((year + 1) % 100 < 10 ? "0" : "")\((year + 1) % 100)"
@@ -97,8 +96,7 @@ extension AllYearsPage {
         }
     }
 
-    private static func title(_ part: ResultPart, year: Int, _ calendar: SchoolCalendar, grade: Int?, _ visit: Visit) -> String {
-        let periods = StudyPeriods(calendar, grade: grade, today: visit.today)
+    private static func title(_ part: ResultPart, year: Int, _ periods: StudyPeriods, _ visit: Visit) -> String {
         guard case .period(let number) = part, let period = periods.all.first(where: { $0.year == year && $0.number == number }) else {
             return short(part, visit)
         }

@@ -78,9 +78,6 @@ struct PeriodStates: Sendable {
                 reason: row["reason", as: String.self]
             )
         }
-        let pupils = Dictionary(grouping: try Directory.pupils(ofSchool: school.id, in: tx).filter { $0.classID != nil }) {
-            $0.classID ?? $0.id
-        }.mapValues { $0.map(\.id) }
         let end = parts.days(of: part).ends
         let byGrade = Dictionary(grouping: try Directory.classes(ofSchool: school.id, in: tx), by: \.name.grade).sorted { $0.key < $1.key }
         var parallels: [Parallel] = []
@@ -89,6 +86,9 @@ struct PeriodStates: Sendable {
             let same = parts.periods.first { $0.ends == end }.map { ResultPart.period($0.number) }
             guard let own = part == .year ? .year : same else { continue }
             let key = Key(grade: grade, part: own.key)
+            let day = parts.days(of: own).countingDay(today: visit.today)
+            let stays = try Directory.stays(inClasses: classes.map(\.id), in: tx).filter { $0.includes(day) }
+            let pupils = Dictionary(grouping: stays, by: \.classID).mapValues { $0.map(\.personID) }
             parallels.append(
                 Parallel(
                     grade: grade, part: own, title: parts.title(own, visit), classes: classes,

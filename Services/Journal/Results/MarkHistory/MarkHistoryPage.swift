@@ -104,8 +104,7 @@ extension MarkHistoryPage {
         init(_ id: UUID, _ visit: Visit, isTeacher: Bool, in tx: borrowing Transaction) throws {
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
             self.child = child
-            periods = StudyPeriods(
-                try SchoolCalendar.of(school: child.schoolID, in: tx), grade: child.className?.grade, today: visit.today)
+            periods = try PupilYears(of: child, SchoolCalendar.of(school: child.schoolID, in: tx), today: visit.today, in: tx).periods
             let query = MarkHistoryPage.query
             let lesson = visit.query(query.lesson)
             var (day, subject) = (visit.today, visit.query(query.subject))

@@ -75,18 +75,17 @@ struct SubjectResults: Sendable {
         isHead =
             try Directory.decide(visit.viewer, .closePeriods, about: .schoolClass(record.id), on: visit.today, in: tx) == .allowed
 
-        let pupils = learners.pupils
+        let days = parts.days(of: chosenPart)
+        let assessed = try learners.assessed(for: days, of: parts.year, today: visit.today, in: tx)
+        let pupils = assessed.pupils
         self.pupils = pupils
         let all = try SubjectResult.of(pupils.map(\.id), subject: chosen, in: tx)
         let results = Dictionary(grouping: all.filter { $0.year == chosenYear }, by: \.personID).mapValues { own in
             Dictionary(own.map { ($0.part, $0) }, uniquingKeysWith: { first, _ in first })
         }
         self.results = results
-        let days = parts.days(of: chosenPart)
-        let marks = Dictionary(
-            grouping: try WorkMark.of(
-                pupils.map(\.id), subject: chosen, from: days.starts, to: days.ends, today: visit.today, in: tx), by: \.personID)
-        let attended = try Self.attended(learners, chosen, days, in: tx)
+        let marks = try assessed.marks(in: chosen, of: days, today: visit.today, in: tx)
+        let attended = try Self.attended(assessed, chosen, days, in: tx)
         held = attended.held
         let rules = try AssessmentRules.of(school: record.schoolID, in: tx)
         self.rules = rules

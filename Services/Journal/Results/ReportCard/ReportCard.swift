@@ -18,6 +18,8 @@ struct ReportCard: Sendable {
 
     let child: ChildRecord
     let period: StudyPeriods.Period
+    /// His class in that year; nil where it is not known.
+    let className: ClassName?
     /// In their alphabet; those that he learns and has no mark in as well.
     let subjects: [Subject]
     /// Whether his school gives a 1.
@@ -33,6 +35,7 @@ struct ReportCard: Sendable {
         self.child = record
         givesOnes = try AssessmentRules.of(school: record.schoolID, in: tx).givesOnes
         period = shown.period
+        className = shown.className
         let marks = Dictionary(
             grouping: try WorkMark.of([child], from: period.starts, to: period.ends, today: today, in: tx).filter { !$0.isHomework },
             by: \.subject)

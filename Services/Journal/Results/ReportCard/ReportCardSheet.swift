@@ -20,7 +20,7 @@ enum ReportCardSheet {
     private static func facts(_ card: ReportCard, _ visit: Visit) -> [(String, Spreadsheet.Cell)] {
         [
             (visit.tr("Pupil"), .text(card.child.name?.full ?? card.child.pupilCode)),
-            (visit.tr("Class"), .text(card.child.className?.description ?? "")), (visit.tr("Period"), .text(card.period.title(visit))),
+            (visit.tr("Class"), .text(card.className?.description ?? "")), (visit.tr("Period"), .text(card.period.title(visit))),
             (visit.tr("As of"), .day(visit.today)),
         ]
     }

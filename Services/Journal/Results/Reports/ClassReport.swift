@@ -47,12 +47,10 @@ struct ClassReport: Sendable {
         self.part = part
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: grade).all.map { (year: year, part: $0) } }
         let days = parts.days(of: part)
-        let before = Set(try Directory.members(of: schoolClass, on: days.firstDay, in: tx).map(\.id))
-        let pupils = try Directory.members(of: schoolClass, on: min(days.lastDay, max(today, days.firstDay)), in: tx)
-        let after = Set(pupils.map(\.id))
-        atStart = before.count
-        arrived = after.subtracting(before).count
-        left = before.subtracting(after).count
+        let (roll, end) = (try Roll(ofClass: schoolClass, in: tx), days.countingDay(today: today))
+        let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: end, to: end)), in: tx)
+        atStart = roll.pupils(from: days.firstDay, to: days.firstDay).count
+        (arrived, left) = roll.movement(after: days.firstDay, through: end)
         let results = Dictionary(
             grouping: try SubjectResult.of(pupils.map(\.id), years: [chosenYear], in: tx).filter {
                 $0.part == part && $0.subject != Behaviour.subject

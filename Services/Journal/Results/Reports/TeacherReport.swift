@@ -56,7 +56,7 @@ struct TeacherReport: Sendable {
         // The oldest have the half-year that ends with the period.
         let part: ResultPart? = period.isYear ? .year : own.all.first { !$0.isYear && $0.ends == period.ends }.map { .period($0.number) }
         let until = min(period.ends, visit.today)
-        let pupils = try Directory.members(of: schoolClass.id, on: max(until, period.starts), in: tx).map(\.id)
+        let pupils = try Directory.members(of: schoolClass.id, on: period.countingDay(today: visit.today), in: tx).map(\.id)
         let results = Dictionary(
             grouping: try SubjectResult.of(pupils, years: [period.year], in: tx).filter { $0.part == part }, by: \.subject)
         let held = Dictionary(

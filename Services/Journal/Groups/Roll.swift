@@ -1,0 +1,106 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Everybody who ever learned in a class or a part of it, with his days there. Lessons, registers and reports list pupils by it.
+struct Roll: Sendable {
+    private typealias Stay = GroupPeople.Learner
+
+    /// By pupil, oldest first.
+    private let stays: [UUID: [Stay]]
+
+    /// The roll of a whole class.
+    init(ofClass id: UUID, in transaction: borrowing Transaction) throws {
+        self.init(try Self.stays(inClasses: [id], in: transaction))
+    }
+
+    /// The roll of a group that takes its pupils from classes. Nobody is in it while he is in none of those classes.
+    init(of group: GroupRecord, today: Day, in transaction: borrowing Transaction) throws {
+        let inClasses = try Self.stays(inClasses: group.classIDs, in: transaction)
+        guard !group.kind.takesWholeClasses else {
+            self.init(inClasses)
+            return
+        }
+        let byPupil = Dictionary(grouping: inClasses, by: \.personID)
+        self.init(
+            try Self.memberships(group, today: today, in: transaction).flatMap { member in
+                (byPupil[member.personID] ?? []).map { stay in
+                    Stay(
+                        groupID: group.id, personID: member.personID, from: [member.from, stay.from].compactMap(\.self).max(),
+                        until: [member.until, stay.until].compactMap(\.self).min())
+                }
+            })
+    }
+
+    /// Drops empty stays and joins those that follow each other without a gap.
+    private init(_ all: [Stay]) {
+        let real = all.filter { stay in stay.until.map { stay.isThere(on: $0) } ?? true }
+        stays = Dictionary(grouping: real, by: \.personID).mapValues { own in
+            let ordered = own.sorted { one, other in one.until.map { $0 < (other.until ?? $0 + 1) } ?? false }
+            return ordered.reduce(into: []) { joined, stay in
+                guard let last = joined.last, let until = last.until, stay.from == until + 1 else { return joined.append(stay) }
+                joined[joined.count - 1] = Stay(groupID: stay.groupID, personID: stay.personID, from: last.from, until: stay.until)
+            }
+        }
+    }
+
+    private static func stays(inClasses classes: [UUID], in transaction: borrowing Transaction) throws -> [Stay] {
+        try Directory.stays(inClasses: classes, in: transaction).map {
+            Stay(groupID: $0.classID, personID: $0.personID, from: $0.from, until: $0.until)
+        }
+    }
+
+    /// Schools place pupils after lessons have begun, so a pupil's first group for a subject also has his lessons before that day.
+    private static func memberships(_ group: GroupRecord, today: Day, in transaction: borrowing Transaction) throws -> [Stay] {
+        try transaction.records(
+            """
+            select m.group_id, m.person_id, m.until_on, case when m.from_on > \(today) or exists (
+                select from study_group_member e join study_group g on g.id = e.group_id
+                where e.person_id = m.person_id and e.until_on < m.from_on and g.subject = \(group.subject)
+                    and g.class_ids && \(group.classIDs)) then m.from_on end as from_on
+            from study_group_member m where m.group_id = \(group.id)
+            """, as: Stay.self)
+    }
+
+    /// Who was there on at least one of some days.
+    func pupils(from first: Day, to last: Day) -> Set<UUID> {
+        Set(stays.filter { $0.value.contains { ($0.from ?? last) <= last && first <= ($0.until ?? first) } }.keys)
+    }
+
+    /// A pupil's last day; nil while he stays, and for somebody who is not on the roll.
+    func lastDay(of pupil: UUID) -> Day? { stays[pupil]?.last?.until }
+
+    /// Whether a pupil had left for good before a day, or never was here. What he did from then on is not shown to those who teach here.
+    func hasGone(_ pupil: UUID, by day: Day) -> Bool { lastDay(of: pupil).map { $0 < day } ?? (stays[pupil] == nil) }
+
+    /// How many came and how many left after one day, up to another. With those of the first day they add up to those of the last.
+    func movement(after first: Day, through last: Day) -> (arrived: Int, left: Int) {
+        let all = stays.values.joined()
+        func isWithin(_ day: Day?) -> Bool { day.map { first < $0 && $0 <= last } ?? false }
+        return (all.count { isWithin($0.from) }, all.count { isWithin($0.until.map { $0 + 1 }) })
+    }
+
+    /// `выбыл 26.12`; nil for a pupil who is still there.
+    func departure(of pupil: ChildRecord, _ visit: Visit) -> String? {
+        guard stays[pupil.id] != nil else { return visit.tr("does not learn here") }
+        return lastDay(of: pupil.id).flatMap { words(about: pupil, from: $0 + 1, to: min($0 + 1, visit.today), visit) }
+    }
+
+    /// `прибыл 12.11, выбыл 26.12`: how a pupil came and went after the first of some days, up to the last; nil where he did neither.
+    func words(about pupil: ChildRecord, from first: Day, to last: Day, _ visit: Visit) -> String? {
+        let isGirl = pupil.gender == .female
+        var words: [String] = []
+        for stay in stays[pupil.id] ?? [] {
+            if let day = stay.from, first < day, day <= last {
+                words.append(isGirl ? visit.tr("she came on %@", day.short) : visit.tr("he came on %@", day.short))
+            }
+            if let day = stay.until.map({ $0 + 1 }), first <= day, day <= last {
+                words.append(isGirl ? visit.tr("she left on %@", day.short) : visit.tr("he left on %@", day.short))
+            }
+        }
+        return words.isEmpty ? nil : words.joined(separator: ", ")
+    }
+}

@@ -1,0 +1,65 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// A pupil's school years, each cut into the periods of the grade and school in which he spent it.
+struct PupilYears: Sendable {
+    let periods: StudyPeriods
+    /// His classes of past years, where they are known.
+    private let classes: [Int: ClassName]
+    private let present: ClassName?
+    private let pastYears: Set<Int>
+
+    /// - Parameter calendar: of his present school.
+    init(of child: ChildRecord, _ calendar: SchoolCalendar, today: Day, in tx: borrowing Transaction) throws {
+        let now = StudyPeriods(calendar, grade: child.className?.grade, today: today)
+        let stays = try Directory.stays(ofPupils: [child.id], in: tx)
+        var calendars = [child.schoolID: calendar]
+        for school in Set(stays.map(\.schoolID)) where calendars[school] == nil {
+            calendars[school] = try SchoolCalendar.of(school: school, in: tx)
+        }
+        let named = now.all + calendars.values.flatMap { StudyPeriods($0, grade: nil, today: today).all }
+        let running = now.all.filter { $0.isYear && $0.lastDay >= today }.map(\.year) + [StudyPeriods.year(of: today)]
+        let past = Set(named.map(\.year)).filter { year in running.allSatisfy { year < $0 } }
+        (present, pastYears) = (child.className, past)
+        guard !past.isEmpty else {
+            (periods, classes) = (now, [:])
+            return
+        }
+        let names = Dictionary(try Directory.classes(stays.map(\.classID), in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
+        let graded = Dictionary(
+            try tx.rows(
+                "select year, max(grade) from result where person_id = \(child.id) and not ended group by year", as: Int.self, Int.self),
+            uniquingKeysWith: { $1 })
+        var (all, classes) = ([StudyPeriods.Period](), [Int: ClassName]())
+        for year in past.sorted() {
+            let stay = Self.stay(in: year, among: stays)
+            let name = stay.flatMap { names[$0.classID] }
+            let yearsBack = max(0, (stay.map { Self.firstKnownYear(of: $0, today: today) } ?? year) - year)
+            let grade = graded[year] ?? name.map { max(1, $0.grade - yearsBack) }
+            if name?.grade == grade { classes[year] = name }
+            let cuts = [stay.flatMap { calendars[$0.schoolID] } ?? calendar, calendar].map { calendar in
+                StudyPeriods(calendar, grade: grade, today: today).all.filter { $0.year == year }
+            }
+            all += cuts.first { !$0.isEmpty } ?? []
+        }
+        all += now.all.filter { !past.contains($0.year) }
+        periods = all.isEmpty ? now : StudyPeriods(joining: all)
+        self.classes = classes
+    }
+
+    /// His class in a year; nil for a year that he spent before the school's records began.
+    func className(in year: Int) -> ClassName? { pastYears.contains(year) ? classes[year] : present }
+
+    /// Where he was in May of a school year, or else the nearest place after that.
+    private static func stay(in year: Int, among stays: [ClassStay]) -> ClassStay? {
+        guard let may = Day(year: year + 1, month: 5, day: 1) else { return stays.last }
+        return stays.first { ($0.until ?? may) >= may } ?? stays.last
+    }
+
+    /// The earliest school year in which he certainly was in that class. A stay that ends in July or August belongs to the year before.
+    private static func firstKnownYear(of stay: ClassStay, today: Day) -> Int {
+        StudyPeriods.year(of: stay.from ?? stay.until.map { $0 - 62 } ?? today)
+    }
+}
