@@ -64,7 +64,7 @@ enum AccountKey {
     case children([UUID])
     /// The personal account number (ID-31) or the ИДН (ID-33).
     case code(String)
-    /// The same as a person types it: the number's digits may stand in groups.
+    /// The same as a person types it: the number's digits may stand in groups, and the ИДН may be in either case or keyboard layout.
     case typed(String)
     /// In the order of ids, for republishing: after this one, so many.
     case page(after: UUID?, limit: Int)
@@ -78,7 +78,7 @@ extension Transaction {
             switch key {
             case .children(let children): "m.person_id = any(\(children))"
             case .code(let code): "m.number = \(code) or m.pupil_code = \(code)"
-            case .typed(let text): "m.number = \(text.groupedDigits ?? text) or m.pupil_code = \(text)"
+            case .typed(let text): "m.number = \(text.groupedDigits ?? text) or m.pupil_code = any(\(RussianTyping.latinSpellings(of: text)))"
             case .page(let after, _): "\(after)::uuid is null or m.id > \(after)"
             }
         let most = if case .page(_, let limit) = key { limit } else { 10_000 }

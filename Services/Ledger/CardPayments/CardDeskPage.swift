@@ -62,8 +62,8 @@ extension Transaction {
             case .disputed: "p.state = 'disputed'"
             case .code(let code):
                 """
-                (m.number = \(code.groupedDigits ?? code) or m.pupil_code = \(code) or p.id::text = \(code.lowercased())
-                    or p.acquirer_id = \(code))
+                (m.number = \(code.groupedDigits ?? code) or m.pupil_code = any(\(RussianTyping.latinSpellings(of: code)))
+                    or p.id::text = \(code.lowercased()) or p.acquirer_id = \(code))
                 """
             case .id(let id): "p.id = \(id)"
             }
