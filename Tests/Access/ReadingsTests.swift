@@ -65,6 +65,16 @@ import Testing
         #expect(try await database.rows("select count(*) from raw_reading", as: Int.self)[0] == messages.count * 2 + 10)
     }
 
+    @Test("BY-09: a double touch is one passage also when it arrives after a later exit", arguments: [[[0, 2, 5]], [[0], [2, 5]], [[5], [0], [2]]])
+    func lateDoubleTouch(batches: [[Int]]) async throws {
+        _ = try await prepare(1)
+        let start = Date().addingTimeInterval(-1000)
+        try await react([message(1, 100, number(0), at: start + 900, way: "out")])
+        for batch in batches { try await react(batch.map { message(1, $0, number(0), at: start + Double($0), way: "in") }) }
+        #expect(try await database.rows("select direction from passage order by occurred_at", as: String.self) == ["entered", "left"])
+        #expect(try await database.rows("select is_inside from presence", as: Bool.self) == [false])
+    }
+
     @Test("unknown cards, unknown devices and nonsense are kept and hold up nobody") func unknown() async throws {
         _ = try await prepare(1)
         let now = Date()

@@ -55,6 +55,11 @@ struct RecordReadings {
         // In the order in which things happened, for a batch may bring them in any.
         let order = dated.indices.sorted { dated[$0].occurredAt < dated[$1].occurredAt }
         outcomes = Array(repeating: "unknownCard", count: dated.count)
+        let lateDays = zip(people, dated).compactMap { person, one -> (person: UUID, day: Day)? in
+            guard let person, let newest = before[person]?.readingAt, one.occurredAt < newest else { return nil }
+            return (person, (zones[one.device.schoolID] ?? .moscow).day(of: one.occurredAt))
+        }
+        var late = try LateTouches(lateDays, in: transaction)
         for index in order {
             let one = dated[index]
             guard let person = people[index] else {
@@ -63,10 +68,16 @@ struct RecordReadings {
             }
             let zone = zones[one.device.schoolID] ?? .moscow
             let day = zone.day(of: one.occurredAt)
-            switch WayThrough.outcome(
-                at: one.occurredAt, day: day, device: one.device.id, sent: one.reading.direction,
-                fixed: one.device.direction, desk: EnterByHand.desk(of: one.device.schoolID), last: &last[person])
-            {
+            func judge(_ known: inout LastSeen?) -> WayThrough.Outcome {
+                WayThrough.outcome(
+                    at: one.occurredAt, day: day, device: one.device.id, sent: one.reading.direction,
+                    fixed: one.device.direction, desk: EnterByHand.desk(of: one.device.schoolID), last: &known)
+            }
+            var outcome = judge(&last[person])
+            if outcome != .doubleTouch, let newest = before[person]?.readingAt, one.occurredAt < newest {
+                outcome = late.outcome(of: person, at: one.occurredAt, judge: judge)
+            }
+            switch outcome {
             case .doubleTouch:
                 outcomes[index] = "doubleTouch"
                 result.doubleTouches += 1
