@@ -60,6 +60,7 @@ def test_a_book_is_lent_by_card_prolonged_at_home_and_comes_back(visitor, family
     with page.expect_navigation():
         page.keyboard.press("Enter")
     expect(page.get_by_role("status").filter(has_text="Принято")).to_contain_text(title)
+    expect(page.get_by_label("Инвентарный номер")).to_be_focused()
     mother.goto("/access/library")
     expect(mother.get_by_text(title)).to_have_count(0)
 

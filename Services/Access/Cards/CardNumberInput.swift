@@ -10,12 +10,17 @@ struct CardNumberInput: ReadableInput, Inputs {
             .checked(.tr("This number is for paying and is not kept here. Hold the bank card to the reader.")) { text, _ in
                 !Self.isForPaying(text)
             }
+            .checked(.tr("Russian letters make this number ambiguous. Switch the keyboard to English and enter it again.")) { text, _ in
+                CardNumber.readings(of: text).count < 2
+            }
     }
 
     func value(in reader: FormReader, noting errors: inout FieldErrors) -> (number: CardNumber, written: String)? {
         guard let written = reader.read(line, noting: &errors) else { return nil }
         do throws(CardNumberRefused) {
-            return (try CardNumber(written), written)
+            let number = try CardNumber(written)
+            // What a reader types in the Russian layout is printed on no card.
+            return (number, written.contains { $0.isLetter && !$0.isASCII } ? number.text : written)
         } catch {
             errors[line] = reader.visit.tr(error.english)
             return nil

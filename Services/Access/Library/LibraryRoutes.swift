@@ -83,6 +83,7 @@ struct LibraryRoutes {
             again: { try await CounterPage(for: $0, database, errors: $1) }
         ) { try await form.takeBack($0) }
         book.post("/access/library-loans/{loan}/return", .keepLibrary, about: ofLoan) { try await form.takeBackOne($0) }
+        book.post("/access/library-loans/{loan}/loss", .keepLibrary, about: ofLoan) { try await form.recordLoss($0) }
         book.post("/access/library-loans/{loan}/extension", .keepLibrary, about: ofLoan) { try await form.extend($0) }
         book.page("/access/schools/{school}/library/overdue", .keepLibrary, about: school) {
             try await OverduePage(forSchool: $0, database)

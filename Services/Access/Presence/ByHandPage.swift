@@ -59,7 +59,7 @@ extension ByHandPage {
         }
         let people: [Reader] =
             switch read.found {
-            case .reader(let one): [one]
+            case .reader(let one), .stoppedCard(let one, _): [one]
             case .several(let all), .schoolClass(_, let all): all
             case .nobody, nil: []
             }
@@ -71,7 +71,9 @@ extension ByHandPage {
         self.school = school.text
         inside = Routes.address("/access/schools/{school}/inside", school)
         done = Self.done(visit, read.last)
-        who = search.field(nothingFound: here.isEmpty && !asked.isEmpty ? visit.tr("Nobody at the school is called so.") : nil)
+        var refusal = here.isEmpty && !asked.isEmpty ? visit.tr("Nobody at the school is called so.") : nil
+        if case .stoppedCard(let holder, let status) = read.found { refusal = visit.refusal(ofCard: status, of: holder) }
+        who = search.field(nothingFound: refusal)
         time = FormRenderer(for: visit, typed: visit.queryReader.form, errors: errors).field(Self.query.at)
         at = earlier?.iso
         let (into, out) = (Way(value: "entered", title: visit.tr("Let in")), Way(value: "left", title: visit.tr("Goes out")))

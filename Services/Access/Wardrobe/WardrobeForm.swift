@@ -21,6 +21,7 @@ struct WardrobeForm {
             switch try Reader.find(typed, at: school, in: tx) {
             case .reader(let reader): return (reader.id, try wardrobe.touch(reader.id, at: now, in: tx))
             case .several: throw several
+            case .stoppedCard(let holder, let status): throw FieldErrors(Self.who, visit.refusal(ofCard: status, of: holder))
             case .schoolClass, .nobody:
                 // Whoever has left the school takes his coat along.
                 guard let gone = UUID(uuidString: typed), try wardrobe.coats(in: tx).contains(where: { $0.person == gone })

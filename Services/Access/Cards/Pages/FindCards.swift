@@ -42,14 +42,7 @@ struct FindCards {
     /// Those of them who are meant by what was typed or held to a reader, and one of the staff whose card it is.
     func find(_ typed: String, among pupils: [Holder], in tx: borrowing Transaction) throws -> [Holder] {
         let typed = typed.trimmingCharacters(in: .whitespacesAndNewlines)
-        var holders: Set<UUID> = []
-        if let number = try? CardNumber(typed) {
-            holders = Set(try Card.alike(number, in: tx).map(\.personID))
-            // One whose days are over is still with whoever had it.
-            if let spare = try SpareCard.alike(number, in: tx), let person = try SpareCard.spare(spare, in: tx)?.personID {
-                holders.insert(person)
-            }
-        }
+        let holders = Set(try CardNumber.lookUp(typed) { try Self.holders(of: $0, in: tx) })
         let words = typed.foldedWords
         guard !words.isEmpty else { return [] }
         let className = ClassName(typed)
@@ -67,5 +60,14 @@ struct FindCards {
                 Holder(
                     id: one.id, name: one.name?.listed ?? "", className: nil, rosterNumber: nil, isPupil: false, cards: cards[one.id] ?? [])
             }
+    }
+
+    private static func holders(of number: CardNumber, in tx: borrowing Transaction) throws -> [UUID] {
+        var holders = try Card.alike(number, in: tx).map(\.personID)
+        // A temporary card whose days are over is still with whoever had it.
+        if let spare = try SpareCard.alike(number, in: tx), let person = try SpareCard.spare(spare, in: tx)?.personID {
+            holders.append(person)
+        }
+        return holders
     }
 }

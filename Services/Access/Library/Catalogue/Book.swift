@@ -30,22 +30,44 @@ struct Book: Sendable, Equatable {
         return try found("where b.id = any(\(ids)) order by b.title, b.id", in: tx)
     }
 
+    /// The books that a search of the catalogue means: by inventory number, by ISBN, or else by words.
+    static func find(_ text: String, at school: UUID, limit: Int, in tx: borrowing Transaction) throws -> [Book] {
+        guard !text.foldedWords.isEmpty else { return try search(text, at: school, limit: limit, in: tx) }
+        if let copy = try NumberedCopy.named(text, at: school, in: tx) {
+            return try these([copy.bookID] + titled(text, at: school, in: tx).map(\.id), in: tx)
+        }
+        let editions = try books(isbn: text, at: school, in: tx)
+        return editions.isEmpty ? try search(text, at: school, limit: limit, in: tx) : editions
+    }
+
+    /// The books whose whole title is this text, such as «1984».
+    static func titled(_ text: String, at school: UUID, in tx: borrowing Transaction) throws -> [Book] {
+        let title = BookFacts.plain(text)
+        return try found("where b.school_id = \(school) and normalize(b.words) like \(title + "%") order by b.title, b.id", in: tx)
+            .filter { BookFacts.plain($0.facts.title) == title }
+    }
+
     /// What has all words of a search in its title, author, subject or ISBN; everything, by title, when nothing is asked for.
+    ///
+    /// A word may be part of a longer one, but a number is never part of a longer number.
     static func search(
         _ text: String, at school: UUID, kind: BookFacts.Kind? = nil, limit: Int = 60, in tx: borrowing Transaction
     ) throws -> [Book] {
         let patterns = text.foldedWords.map { "%\($0)%" }
+        let numbers = text.matches(of: /[0-9]+/).map { "(^|[^0-9])\($0.output)([^0-9]|$)" }
         return try found(
             """
-            where b.school_id = \(school) and normalize(b.words) like all(\(patterns))
+            where b.school_id = \(school) and normalize(b.words) like all(\(patterns)) and b.words ~ all(\(numbers))
                 and (\(kind?.rawValue as String?)::text is null or b.kind = \(kind?.rawValue as String?))
             order by b.title, b.author, b.id limit \(limit)
             """, in: tx)
     }
 
-    /// What somebody means who scans or types an ISBN.
+    /// The books with this ISBN, in whichever of its forms they are catalogued; none if the text is no ISBN.
     static func books(isbn: String, at school: UUID, in tx: borrowing Transaction) throws -> [Book] {
-        try found("where b.school_id = \(school) and b.isbn = \(isbn) order by b.title, b.id", in: tx)
+        let forms = ISBN.forms(of: isbn)
+        guard !forms.isEmpty else { return [] }
+        return try found("where b.school_id = \(school) and b.isbn = any(\(forms)) order by b.title, b.id", in: tx)
     }
 
     /// The textbooks of one year, by subject.

@@ -53,6 +53,8 @@ struct BookFacts: Sendable, Equatable {
 
     /// `978-5-09-102534-7` as a scanner reads it; nil for what is no such number.
     static func isbn(_ written: String) -> String? {
+        if let signs = ISBN.signs(of: written) { return signs }
+        // A catalogue may have words beside it: «978-5-09-102534-7 (в пер.)».
         let signs = written.uppercased().replacing("Х", with: "X").filter { $0.isNumber || $0 == "X" }
         let isWhole = signs.count == 13 && signs.allSatisfy(\.isNumber) || signs.count == 10 && signs.dropLast().allSatisfy(\.isNumber)
         return isWhole ? signs : nil

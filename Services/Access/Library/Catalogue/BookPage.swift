@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -23,6 +24,7 @@ struct BookPage: Page {
     let copies: [Row]
     let hasCopies: Bool
     let more: String?
+    let lost: [LostBookRow]
     let address: String
     let fields: [Field]
     let numbersField: Field
@@ -41,12 +43,13 @@ extension BookPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let id = try visit.uuid("book")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let read = try await database.read { tx -> (Book, [Copy], [UUID: Reader])? in
+        let read = try await database.read { tx -> (Book, [Copy], [Loan], [UUID: Reader])? in
             guard let book = try Book.book(id, in: tx) else { return nil }
             let copies = try Copy.all(of: id, in: tx)
-            return (book, copies, try Reader.these(copies.compactMap(\.reader), at: book.schoolID, in: tx))
+            let lost = try Loan.lost(at: book.schoolID, book: id, in: tx)
+            return (book, copies, lost, try Reader.these(copies.compactMap(\.reader) + lost.map(\.personID), at: book.schoolID, in: tx))
         }
-        guard let (book, copies, readers) = read else { throw Problem.notFound }
+        guard let (book, copies, lost, readers) = read else { throw Problem.notFound }
         title = book.facts.title
         author = [book.facts.author, visit.detail(of: book.facts)].filter { !$0.isEmpty }.joined(separator: ", ")
         counts = visit.tr("%@ of %@ are free", book.free, book.copies)
@@ -71,6 +74,7 @@ extension BookPage {
                         sentence: visit.tr("It is lent to nobody any more, and its number stays used."),
                         action: Routes.address("/access/library-copies/{copy}/end", copy.id), decision: visit.tr("Write off")) : nil)
         }
+        self.lost = lost.map { LostBookRow($0, name: readers[$0.personID].map(visit.name) ?? visit.tr("without a name"), visit) }
         hasCopies = !copies.isEmpty
         more = copies.count > Self.maximumRows ? visit.tr("These are the first %@ of %@.", Self.maximumRows, copies.count) : nil
         address = Routes.address("/access/library-books/{book}", id)
@@ -84,5 +88,12 @@ extension Visit {
     func name(_ reader: Reader) -> String {
         let place = reader.hasLeft ? tr("has left") : reader.isPupil ? reader.className?.description : tr("staff")
         return [place, reader.name?.listed].compactMap(\.self).joined(separator: ", ")
+    }
+
+    /// Says that a card does not work, why, and whose it is.
+    func refusal(ofCard status: CardStatus, of reader: Reader) -> String {
+        status == .suspended
+            ? tr("The card is suspended while its holder has a temporary one: %@.", name(reader))
+            : tr("The card is blocked: %@.", name(reader))
     }
 }

@@ -54,7 +54,7 @@ extension CataloguePage {
         let search = Search(Self.query.search, for: visit)
         let (books, mayKeep) = try await database.read { tx in
             (
-                try search.text.map { try Book.search($0, at: school, limit: Self.maximumRows + 1, in: tx) } ?? [],
+                try search.text.map { try Book.find($0, at: school, limit: Self.maximumRows + 1, in: tx) } ?? [],
                 try Directory.decide(visit.viewer, .keepLibrary, about: .school(school), on: visit.today, in: tx) == .allowed
             )
         }

@@ -80,18 +80,24 @@ struct KeepCopies {
     @discardableResult
     func add(numbers: [String], in tx: borrowing Transaction) throws -> (added: Int, taken: [String]) {
         guard !numbers.isEmpty else { return (0, []) }
+        // «б-9001» is the copy «Б-9001», not a second one.
+        let known = Dictionary(grouping: try NumberedCopy.sharingDigits(with: numbers, at: school, in: tx)) { NumberedCopy.key($0.number) }
+        var (fresh, taken, seen): ([String], [String], Set<[String]>) = ([], [], [])
+        for number in numbers {
+            let key = NumberedCopy.key(number)
+            if let copy = known[key]?.first(where: { $0.number == number }) ?? known[key]?.first {
+                if copy.bookID != book || copy.isWrittenOff { taken.append(copy.number) }
+            } else if seen.insert(key).inserted {
+                fresh.append(number)
+            }
+        }
         let added = try tx.execute(
             """
             insert into library_copy (id, book_id, school_id, number)
-            select t.id, \(book), \(school), t.number from unnest(\(numbers.map { _ in UUID.v7() }), \(numbers)) as t (id, number)
+            select t.id, \(book), \(school), t.number from unnest(\(fresh.map { _ in UUID.v7() }), \(fresh)) as t (id, number)
             on conflict (school_id, number) where number is not null do nothing
             """)
-        let taken = try tx.rows(
-            """
-            select number from library_copy
-            where school_id = \(school) and number = any(\(numbers)) and (book_id <> \(book) or ended_on is not null) order by number
-            """, as: String.self)
-        return (added, taken)
+        return (added, taken.sorted())
     }
 
     func add(count: Int, in tx: borrowing Transaction) throws {

@@ -14,12 +14,13 @@ struct CounterForm {
     }
 
     static let inputs = Fields()
-    static let copy = Input.lookup("copy", .tr("Inventory number"))
+    static let copy = Input.lookup("copy", .tr("Inventory number"), hint: .tr("A reader's card here opens his books."))
     let database: Database
     let outbox: Outbox
 
     private enum Outcome {
-        case lent(Loan)
+        case done(Loan)
+        /// Another reader has come to the counter.
         case next(UUID)
     }
 
@@ -40,15 +41,16 @@ struct CounterForm {
         let outcome = try await database.transaction { tx -> Outcome in
             guard let reader = try Reader.reader(person, at: school, in: tx), !reader.hasLeft else { throw Problem.notFound }
             _ = try sent.read(Self.inputs.book)
-            if let known = try Loan.loan(id, in: tx) { return .lent(known) }
+            if let known = try Loan.loan(id, in: tx) { return .done(known) }
             switch try WantedBook.find(typed, at: school, in: tx) {
             case .nothing:
                 // The next one in the row has held his card to the reader.
-                if case .reader(let next) = try Reader.find(typed, at: school, in: tx) { return .next(next.id) }
-                throw nothing
+                guard let next = try Self.next(Reader.find(typed, at: school, in: tx), Self.inputs.book, visit) else { throw nothing }
+                return next
+            case .writtenOff: throw FieldErrors(Self.inputs.book, visit.tr("This copy is written off."))
             case .several: throw several
             case .one(let wanted):
-                do { return .lent(try counter.lend(wanted, to: person, id: id, in: tx)) } catch LibraryCounter.Refused.noneFree {
+                do { return .done(try counter.lend(wanted, to: person, id: id, in: tx)) } catch LibraryCounter.Refused.noneFree {
                     throw noneFree
                 } catch LibraryCounter.Refused.lent(let holder) {
                     let name = try Reader.these([holder], at: school, in: tx)[holder]?.name?.listed
@@ -56,28 +58,59 @@ struct CounterForm {
                 }
             }
         }
-        return switch outcome {
-        case .lent(let loan): there(loan, .lent)
+        return answer(outcome, .lent, at: school)
+    }
+
+    /// - Throws: `FieldErrors` for a card that is blocked or suspended.
+    private static func next(_ found: Reader.Found?, _ field: Input<String>, _ visit: Visit) throws -> Outcome? {
+        switch found {
+        case .reader(let reader): .next(reader.id)
+        case .stoppedCard(let reader, let status): throw FieldErrors(field, visit.refusal(ofCard: status, of: reader))
+        default: nil
+        }
+    }
+
+    private func answer(_ outcome: Outcome, _ done: CounterPage.Done, at school: UUID) -> Answer {
+        switch outcome {
+        case .done(let loan): there(loan, done)
         case .next(let person): .seeOther(Routes.address("/access/schools/{school}/library", school, query: ["reader": person]))
         }
     }
 
-    /// By the number on the book alone, whoever brings it.
+    /// Takes a book back by its inventory number, whoever brings it, or by its ISBN if only one copy is out.
     func takeBack(_ visit: Visit) async throws -> Answer {
         let (school, sent) = (try visit.uuid("school"), try await visit.formReader())
         _ = try sent.read(Self.copy)
         let (typed, counter) = (sent.spelling(of: Self.copy).trimmingCharacters(in: .whitespacesAndNewlines), counter(school, visit))
         let nobody = FieldErrors(Self.copy, visit.tr("Nobody has a book with this number."))
-        let loan = try await database.transaction { tx -> Loan in
-            guard let loan = try Loan.open(number: typed, at: school, in: tx) else { throw nobody }
-            try counter.takeBack([loan.id], in: tx)
-            return loan
+        let several = FieldErrors(
+            Self.copy, visit.tr("Several copies of this book are lent: type the inventory number, or find the reader."))
+        let outcome = try await database.transaction { tx -> Outcome in
+            let loans = try Self.loans(of: typed, at: school, in: tx)
+            guard let loan = loans.first else {
+                guard let next = try Self.next(Reader.find(card: typed, at: school, in: tx), Self.copy, visit) else { throw nobody }
+                return next
+            }
+            guard loans.count == 1 else { throw several }
+            try counter.receive(loan.id, in: tx)
+            return .done(loan)
         }
-        return there(loan, .back)
+        return answer(outcome, .back, at: school)
+    }
+
+    /// The loans that a returned book may end.
+    private static func loans(of typed: String, at school: UUID, in tx: borrowing Transaction) throws -> [Loan] {
+        if let loan = try Loan.open(number: typed, at: school, in: tx) { return [loan] }
+        if let copy = try NumberedCopy.named(typed, at: school, in: tx) { return try Loan.lost(at: school, copy: copy.id, in: tx) }
+        return try Loan.open(ofBooks: Book.books(isbn: typed, at: school, in: tx).map(\.id), at: school, in: tx)
     }
 
     func takeBackOne(_ visit: Visit) async throws -> Answer {
-        try await change(visit, .back) { counter, loan, tx in try counter.takeBack([loan], in: tx) }
+        try await change(visit, .back) { counter, loan, tx in try counter.receive(loan, in: tx) }
+    }
+
+    func recordLoss(_ visit: Visit) async throws -> Answer {
+        try await change(visit, .lost) { counter, loan, tx in try counter.recordLoss(loan, in: tx) }
     }
 
     func extend(_ visit: Visit) async throws -> Answer {

@@ -20,6 +20,7 @@ struct CounterPage: Page {
         let book: Field
         let loans: [LoanRow]
         let hasLoans: Bool
+        let lost: [LostBookRow]
     }
 
     static let template = "library/counter"
@@ -35,6 +36,8 @@ struct CounterPage: Page {
     let found: [Somebody]
     let hasFound: Bool
     let copy: Field
+    /// Whether the next scanned book is taken back rather than lent: so it is after a return, also a refused one.
+    let isReturning: Bool
     let catalogue: String
     let overdue: String
     let rules: String
@@ -43,7 +46,7 @@ struct CounterPage: Page {
 
 extension CounterPage {
     enum Done: String, CaseIterable {
-        case lent, back, extended
+        case lent, back, extended, lost
     }
 
     struct Query: Inputs {
@@ -59,6 +62,7 @@ extension CounterPage {
     private struct Read {
         let found: Reader.Found?
         var loans: [Loan] = []
+        var lost: [Loan] = []
         var books: [Book] = []
         var last: Loan?
         var leavers: [Reader] = []
@@ -75,9 +79,12 @@ extension CounterPage {
         let wanted = form.reader?[inputs.book] ?? ""
         let last = visit.query(Self.query.loan)
         let read = try await database.read { tx -> Read in
-            let found = asked.isEmpty ? nil : try Reader.find(asked, at: school, in: tx)
+            let found = asked.isEmpty ? nil : try Reader.find(asked, at: school, byBook: true, in: tx)
             var read = Read(found: found, classes: try Directory.classes(ofSchool: school, in: tx))
-            if case .reader(let reader) = found { read.loans = try Loan.open(of: [reader.id], at: school, in: tx) }
+            if case .reader(let reader) = found {
+                read.loans = try Loan.open(of: [reader.id], at: school, in: tx)
+                read.lost = try Loan.lost(at: school, by: reader.id, in: tx)
+            }
             if case .several(let books) = try WantedBook.find(wanted, at: school, in: tx) { read.books = books }
             read.last = try last.flatMap { try Loan.loan($0, in: tx) }.flatMap { $0.schoolID == school ? $0 : nil }
             read.leavers = try Leavers.going(from: school, in: tx)
@@ -102,14 +109,19 @@ extension CounterPage {
                     Somebody(
                         name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
                 }
+        case .stoppedCard(let holder, let status):
+            errors[search] = visit.refusal(ofCard: status, of: holder)
+            let address = Routes.address("/access/schools/{school}/library", school, query: ["reader": holder.id])
+            found = [Somebody(name: visit.name(holder), address: address)]
         // Whoever has left and has just brought his last book is no reader any more.
         case .nobody: errors[search] = read.last == nil ? visit.tr("Nobody here has this card, name or book.") : nil
         }
         if let reader, reader.isPupil { visit.looks(at: reader.id) }
-        let isRefusedReturn = errors[CounterForm.copy] != nil
+        let isReturning = form.errors[CounterForm.copy] != nil || visit.query(Self.query.done) == .back
+        self.isReturning = isReturning
         readerField = FormRenderer(for: visit, typed: reader == nil && read.last == nil ? searched.form : nil, errors: errors)
-            .field(search, isFocused: reader == nil && !isRefusedReturn)
-        self.reader = reader.map { ReaderPart($0, read.loans, read.books, form) }
+            .field(search, isFocused: reader == nil && !isReturning)
+        self.reader = reader.map { ReaderPart($0, read.loans, lost: read.lost, read.books, form, isFocused: !isReturning) }
         self.found = found
         hasFound = !found.isEmpty
         done = Self.done(visit, read.last)
@@ -117,7 +129,7 @@ extension CounterPage {
             Somebody(name: visit.name($0), address: Routes.address("/access/schools/{school}/library", school, query: ["reader": $0.id]))
         }
         hasLeavers = !leavers.isEmpty
-        copy = form.field(CounterForm.copy, isFocused: isRefusedReturn)
+        copy = form.field(CounterForm.copy, isFocused: isReturning)
         catalogue = Routes.address("/access/schools/{school}/books", school)
         overdue = Routes.address("/access/schools/{school}/library/overdue", school)
         rules = Routes.address("/access/schools/{school}/library/rules", school)
@@ -131,21 +143,24 @@ extension CounterPage {
         case .lent: visit.tr("Given out: «%@», until %@.", loan.title, day)
         case .back: visit.tr("Taken back: «%@».", loan.title)
         case .extended: visit.tr("More time for «%@»: until %@.", loan.title, day)
+        // Another counter may have taken it back first.
+        case .lost: loan.isLost ? visit.tr("Recorded as lost: «%@».", loan.title) : visit.tr("Taken back: «%@».", loan.title)
         case nil: nil
         }
     }
 }
 
 extension CounterPage.ReaderPart {
-    fileprivate init(_ reader: Reader, _ loans: [Loan], _ books: [Book], _ form: FormRenderer) {
+    fileprivate init(_ reader: Reader, _ loans: [Loan], lost: [Loan], _ books: [Book], _ form: FormRenderer, isFocused: Bool) {
         let (visit, input) = (form.visit, CounterForm.inputs.book)
         id = reader.id.text
         name = visit.name(reader)
         accent = reader.accent?.rawValue
         mayBorrow = !reader.hasLeft
         let meant = books.map { (value: $0.id.text, title: "\($0.named) (\(visit.tr("%@ of %@ are free", $0.free, $0.copies)))") }
-        book = books.isEmpty ? form.field(input, isFocused: true) : form.field(input, among: meant, label: visit.tr("Which one?"))
+        book = books.isEmpty ? form.field(input, isFocused: isFocused) : form.field(input, among: meant, label: visit.tr("Which one?"))
         self.loans = loans.map { LoanRow($0, for: .librarian, visit) }
         hasLoans = !loans.isEmpty
+        self.lost = lost.map { LostBookRow($0, name: $0.title, visit) }
     }
 }

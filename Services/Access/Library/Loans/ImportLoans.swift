@@ -61,10 +61,10 @@ struct ImportLoans {
             report.unchanged += 1
             return nil
         }
-        let copy = try tx.first(
-            "select id from library_copy where school_id = \(counter.school) and number = \(number) and ended_on is null", as: UUID.self)
-        guard let copy else { return Sentence("There is no book %@ in the catalogue.", number) }
-        _ = try counter.lend(.copy(copy), to: person, lentOn: Day(row["lent_on"]), until: Day(row["due_on"]), in: tx)
+        guard let copy = try NumberedCopy.named(number, at: counter.school, in: tx), !copy.isWrittenOff else {
+            return Sentence("There is no book %@ in the catalogue.", number)
+        }
+        _ = try counter.lend(.copy(copy.id), to: person, lentOn: Day(row["lent_on"]), until: Day(row["due_on"]), in: tx)
         report.lent += 1
         return nil
     }

@@ -97,6 +97,31 @@ struct LibraryCounter: Sendable {
         return back.count
     }
 
+    /// Ends a loan as lost and writes its copy off. A loan that has ended stays as it is.
+    func recordLoss(_ loan: UUID, in tx: borrowing Transaction) throws {
+        _ = try LoanRules.lock(school, in: tx)
+        let copy = try tx.first(
+            """
+            update library_loan set returned_on = \(today), taken_by = \(librarian), is_lost = true, version = version + 1
+            where id = \(loan) and school_id = \(school) and returned_on is null returning copy_id
+            """, as: UUID.self)
+        guard let copy else { return }
+        try KeepCopies.end(copy, on: today, in: tx)
+        try outbox.publish(try Loan.these([loan], in: tx).map(\.changed), in: tx)
+    }
+
+    /// Takes one book back. If it was recorded as lost, its copy is in the catalogue again.
+    func receive(_ loan: UUID, in tx: borrowing Transaction) throws {
+        try takeBack([loan], in: tx)
+        try tx.execute(
+            """
+            with turned_up as (
+                update library_loan set is_lost = false, returned_on = \(today), taken_by = \(librarian)
+                where id = \(loan) and school_id = \(school) and is_lost returning copy_id)
+            update library_copy set ended_on = null where id in (select copy_id from turned_up)
+            """)
+    }
+
     /// The librarian gives more time, as often as he likes.
     func extend(_ loan: UUID, in tx: borrowing Transaction) throws {
         let rules = try LoanRules.lock(school, in: tx)

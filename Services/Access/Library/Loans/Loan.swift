@@ -20,7 +20,9 @@ struct Loan: Sendable, Equatable {
     let reminder: LoanReminder?
     let toldAt: Date
     let toldOn: Day
+    /// When the loan ended: the book came back, or was recorded as lost.
     let returnedOn: Day?
+    let isLost: Bool
     let version: Int64
 
     /// Whether the family may prolong it: once, and no textbook, which is needed until the year is over.
@@ -79,7 +81,25 @@ struct Loan: Sendable, Equatable {
 
     /// Who has the copy with an inventory number; nil when nobody has it.
     static func open(number: String, at school: UUID, in tx: borrowing Transaction) throws -> Loan? {
-        try found("where c.school_id = \(school) and c.number = \(number) and l.returned_on is null", in: tx).first
+        guard let copy = try NumberedCopy.named(number, at: school, in: tx) else { return nil }
+        return try found("where l.copy_id = \(copy.id) and l.returned_on is null", in: tx).first
+    }
+
+    /// The open loans of these books.
+    static func open(ofBooks books: [UUID], at school: UUID, in tx: borrowing Transaction) throws -> [Loan] {
+        try found("where l.school_id = \(school) and l.book_id = any(\(books)) and l.returned_on is null order by l.id", in: tx)
+    }
+
+    /// The loans of a school whose books were lost and have not turned up, oldest first: all of them, or one reader's, book's or copy's.
+    static func lost(
+        at school: UUID, by reader: UUID? = nil, book: UUID? = nil, copy: UUID? = nil, in tx: borrowing Transaction
+    ) throws -> [Loan] {
+        try found(
+            """
+            where l.school_id = \(school) and l.is_lost and (\(reader)::uuid is null or l.person_id = \(reader)::uuid)
+                and (\(book)::uuid is null or l.book_id = \(book)::uuid) and (\(copy)::uuid is null or l.copy_id = \(copy)::uuid)
+            order by l.returned_on, l.id
+            """, in: tx)
     }
 
     /// Who has books of a school.
@@ -96,7 +116,7 @@ struct Loan: Sendable, Equatable {
         try tx.records(
             """
             select l.id, l.book_id, l.school_id, l.person_id, b.kind, b.title, b.author, c.number, l.lent_on, l.due_on, l.is_prolonged,
-                l.reminder, l.told_at, l.told_on, l.returned_on, l.version
+                l.reminder, l.told_at, l.told_on, l.returned_on, l.is_lost, l.version
             from library_loan l join library_book b on b.id = l.book_id join library_copy c on c.id = l.copy_id \(condition)
             """, as: Loan.self)
     }
@@ -109,6 +129,6 @@ extension Loan: Record {
             kind: BookFacts.Kind(rawValue: row["kind"]) ?? .other, title: row["title"], author: row["author"], number: row["number"],
             lentOn: row["lent_on"], dueOn: row["due_on"], isProlonged: row["is_prolonged"],
             reminder: row["reminder", as: String?.self].flatMap(LoanReminder.init(rawValue:)), toldAt: row["told_at"],
-            toldOn: row["told_on"], returnedOn: row["returned_on"], version: row["version"])
+            toldOn: row["told_on"], returnedOn: row["returned_on"], isLost: row["is_lost"], version: row["version"])
     }
 }

@@ -16,6 +16,8 @@ struct LoanRow: Encodable, Sendable, Equatable {
     let prolongAddress: String?
     /// Why the reader cannot prolong it by himself.
     let note: String?
+    /// Records the book as lost; nil for everybody but the librarian.
+    let loss: Confirmation?
 
     /// Who reads it: a reader sees his own books, a family those of its children.
     enum For { case librarian, teacher, family, reader }
@@ -36,5 +38,12 @@ struct LoanRow: Encodable, Sendable, Equatable {
             : Routes.address("/access/library-loans/{loan}/prolongation", loan.id)
         prolongAddress = isAtHome && loan.mayFamilyProlong ? prolongation : nil
         note = isAtHome && loan.isProlonged ? visit.tr("prolonged") : nil
+        loss =
+            side == .librarian
+            ? Confirmation(
+                id: "loss-\(loan.id.text)", button: visit.tr("Lost"),
+                heading: [loan.title, loan.number].compactMap(\.self).joined(separator: ", "),
+                sentence: visit.tr("The copy is written off as lost by this reader. If it turns up, take it back as usual."),
+                action: Routes.address("/access/library-loans/{loan}/loss", loan.id), decision: visit.tr("Record as lost")) : nil
     }
 }

@@ -63,27 +63,34 @@ struct Reader: Sendable, Equatable {
         case several([Reader])
         /// A class, with everybody in it.
         case schoolClass(UUID, [Reader])
+        /// The holder of a card that is blocked or suspended.
+        case stoppedCard(Reader, CardStatus)
         case nobody
     }
 
     /// So many people of one name are shown.
     private static let maximumMatches = 30
 
-    /// Finds a reader by card, class, the inventory number of a book that he has, or name.
-    static func find(_ typed: String, at school: UUID, in tx: borrowing Transaction) throws -> Found {
+    /// The holder of the card that a text names; nil if it names no card of this school's readers, or the cards of two people.
+    static func find(card typed: String, at school: UUID, in tx: borrowing Transaction) throws -> Found? {
+        let cards = try CardNumber.lookUp(typed) { try Card.alike($0, in: tx) }
+        guard let card = cards.first, cards.allSatisfy({ $0.personID == card.personID }),
+            let reader = try reader(card.personID, at: school, in: tx)
+        else { return nil }
+        return cards.contains { $0.status == .active } ? .reader(reader) : .stoppedCard(reader, card.status)
+    }
+
+    /// Finds a reader by card, class or name.
+    ///
+    /// - Parameter byBook: whether the inventory number of a book also finds whoever has it. Only the library asks so.
+    static func find(_ typed: String, at school: UUID, byBook: Bool = false, in tx: borrowing Transaction) throws -> Found {
         let typed = typed.trimmingCharacters(in: .whitespacesAndNewlines)
         if let id = UUID(uuidString: typed) { return try reader(id, at: school, in: tx).map(Found.reader) ?? .nobody }
-        if let number = try? CardNumber(typed),
-            let holder = Card.holder(
-                of: number, among: try Card.candidates(for: [number], in: tx)[number.low16] ?? [], at: Date()),
-            let reader = try reader(holder, at: school, in: tx)
-        {
-            return .reader(reader)
-        }
+        if let holder = try find(card: typed, at: school, in: tx) { return holder }
         if let name = ClassName(typed), let found = try Directory.schoolClass(name, school: school, in: tx) {
             return .schoolClass(found.id, try Directory.pupils(of: found.id, in: tx).map { Reader($0, at: school) })
         }
-        if let loan = try Loan.open(number: typed, at: school, in: tx), let reader = try reader(loan.personID, at: school, in: tx) {
+        if byBook, let loan = try Loan.open(number: typed, at: school, in: tx), let reader = try reader(loan.personID, at: school, in: tx) {
             return .reader(reader)
         }
         // Held against every name of the school; nobody has a longer one.
@@ -105,17 +112,23 @@ struct Reader: Sendable, Equatable {
 enum WantedBook: Sendable, Equatable {
     case one(LibraryCounter.Wanted)
     case several([Book])
+    /// The number of a copy that is written off.
+    case writtenOff
     case nothing
 
     static func find(_ typed: String, at school: UUID, in tx: borrowing Transaction) throws -> WantedBook {
         let typed = typed.trimmingCharacters(in: .whitespacesAndNewlines)
         guard !typed.isEmpty else { return .nothing }
         if let id = UUID(uuidString: typed) { return try Book.book(id, in: tx)?.schoolID == school ? .one(.book(id)) : .nothing }
-        let copy = try tx.first(
-            "select id from library_copy where school_id = \(school) and number = \(typed) and ended_on is null", as: UUID.self)
-        if let copy { return .one(.copy(copy)) }
-        var books = try BookFacts.isbn(typed).map { try Book.books(isbn: $0, at: school, in: tx) } ?? []
-        if books.isEmpty, !typed.foldedWords.isEmpty { books = try Book.search(typed, at: school, limit: 30, in: tx) }
+        if let copy = try NumberedCopy.named(typed, at: school, in: tx) { return copy.isWrittenOff ? .writtenOff : .one(.copy(copy.id)) }
+        let words = typed.foldedWords
+        guard !words.isEmpty else { return .nothing }
+        var books = try Book.books(isbn: typed, at: school, in: tx)
+        if books.isEmpty {
+            // An unknown «5» or «Б-5» is a mistyped number, and must not lend «Биология 5».
+            let isNumber = typed.contains(where: \.isNumber) && words.allSatisfy { $0.count(where: \.isLetter) < 3 }
+            books = try isNumber ? Book.titled(typed, at: school, in: tx) : Book.search(typed, at: school, limit: 30, in: tx)
+        }
         let free = books.filter { $0.free > 0 }
         let meant = free.isEmpty ? books : free
         return meant.count == 1 ? .one(.book(meant[0].id)) : meant.isEmpty ? .nothing : .several(meant)
