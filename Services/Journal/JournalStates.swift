@@ -28,7 +28,7 @@ enum JournalStates {
             try tx.records(
                 """
                 select mark.id, mark.version, person_id, class_id, mark.lesson_id, day, number, subject, value,
-                    \(LessonWork.joinedTenths) as tenths, \(LessonWork.joinedTitle) as work, comment, previous,
+                    \(LessonWork.joinedTenths) as tenths, \(LessonWork.joinedTitle) as work, comment, shown, previous, previous_shown,
                     given_by_name, given_at, ended, mark.place, attempt
                 from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
                 where \(after)::uuid is null or mark.id > \(after)::uuid order by mark.id limit \(limit)
@@ -36,7 +36,8 @@ enum JournalStates {
             ) { row in
                 let mark = try GivenMark(
                     id: row["id"], version: row["version"], person: row["person_id"], place: row["place"], attempt: row["attempt"],
-                    value: row["value"], comment: row["comment"], previous: row["previous"], by: row["given_by_name"],
+                    value: CellMarks.shown(row["value"], row["shown"]), comment: row["comment"],
+                    previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]), by: row["given_by_name"],
                     at: row["given_at"], ended: row["ended"])
                 return try LessonFacts(
                     key: LessonKey(classID: row["class_id"], day: row["day"], number: row["number"]), id: row["lesson_id"],

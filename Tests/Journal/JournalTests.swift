@@ -38,7 +38,7 @@ private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().a
         for (typed, meant) in [("H", "н"), ("h", "н"), ("Н", "н"), ("y", "н"), ("y,", "у/п"), ("У/П", "у/п"), (",", "б"), ("б", "б"), ("н/п", "н/п"), ("op 10 З", "оп 10 3"), ("З за доску", "3 за доску")] {
             #expect(try CellEntry(typed).text == meant, "\(typed)")
         }
-        for bad in ["57", "6", "1", "пять", "оп 200", "4-"] { #expect(throws: CellEntry.Refused.self) { try CellEntry(bad) } }
+        for bad in ["57", "6", "1", "пять", "оп 200", "6-"] { #expect(throws: CellEntry.Refused.self) { try CellEntry(bad) } }
     }
 
     @Test("a day follows its weekday, a moved day another, a holiday none") func calendar() throws {

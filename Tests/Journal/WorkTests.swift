@@ -25,7 +25,7 @@ import Web
             #expect(try CellEntry(typed, on: Self.lesson).text == meant, "\(typed)")
         }
         #expect(try CellEntry(". 9.1", on: Self.lesson).owed?.due == Day(year: 2027, month: 1, day: 9), "the next one")
-        for wrong in ["4/", "/4", "4-", "2-3-4-5", "4/3/2/5", "4/6", ". 31.02", ". скоро", "5/8", "21/20", "+ 5"] {
+        for wrong in ["4/", "/4", "4--", "2-3-4-5", "4/3/2/5", "4/6", ". 31.02", ". скоро", "5/8", "21/20", "+ 5"] {
             #expect(throws: CellEntry.Refused.self, "\(wrong)") { try CellEntry(wrong, on: Self.lesson) }
         }
     }

@@ -21,7 +21,10 @@ struct GradebookPage: Page {
     }
 
     struct Cell: Encodable, Sendable, Equatable {
+        /// Without a plus or a minus after its marks.
         let text: String
+        /// As the teacher typed it: `5-`.
+        let shown: String
         let isBad: Bool
         let isAbsence: Bool
         let note: String?
@@ -282,8 +285,9 @@ extension GradebookPage {
         let released = isReleased && place == LessonWork.first && given == nil ? Release.sign : nil
         let sign = attendance.flatMap { RegisterSign.text($0.state, $0.reason) } ?? released
         let words = attendance?.state == .late && given != nil ? [given] : [sign, given]
+        let shown = words.compactMap(\.self).joined(separator: " ")
         return Cell(
-            text: words.compactMap(\.self).joined(separator: " "), isBad: mark.map { MarkValue.hasFailing($0.value) } ?? false,
+            text: MarkValue.plain(shown), shown: shown, isBad: mark.map { MarkValue.hasFailing($0.value) } ?? false,
             isAbsence: mark == nil && words.contains { $0 != nil }, note: mark?.comment ?? owed?.due?.short)
     }
 

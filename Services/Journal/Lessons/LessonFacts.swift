@@ -12,6 +12,7 @@ struct GivenMark: Sendable {
     let place: Int
     /// From 2 on he has tried again.
     let attempt: Int
+    /// As it was typed, with its sign.
     let value: String
     let comment: String?
     let previous: String?
@@ -27,27 +28,34 @@ struct GivenMark: Sendable {
         try transaction.records(
             """
             with written as (
-                \(change) returning id, version, person_id, place, attempt, value, comment, previous, given_by, given_by_name, given_at, ended
+                \(change) returning id, version, person_id, place, attempt, value, shown, comment, previous, previous_shown, given_by,
+                    given_by_name, given_at, ended
             ), noted as (
-                insert into mark_change (mark_id, person_id, value, previous, reason, ended, changed_by, changed_by_name, changed_at)
-                select id, person_id, value, previous, \(reason), ended, given_by, given_by_name, given_at from written
-                where previous is not null or ended
+                insert into mark_change
+                    (mark_id, person_id, value, shown, previous, previous_shown, reason, ended, changed_by, changed_by_name, changed_at)
+                select id, person_id, value, shown, previous, previous_shown, \(reason), ended, given_by, given_by_name, given_at from written
+                where previous is not null or ended or \(reason != nil)
                 -- A list gives what it corrects the moment that it had.
                 on conflict (mark_id, changed_at) do update set value = excluded.value, previous = excluded.previous,
-                    reason = excluded.reason, ended = excluded.ended
-                where (mark_change.value, mark_change.ended) is distinct from (excluded.value, excluded.ended)
+                    shown = excluded.shown, previous_shown = excluded.previous_shown, reason = excluded.reason, ended = excluded.ended
+                where (mark_change.value, mark_change.shown, mark_change.ended)
+                    is distinct from (excluded.value, excluded.shown, excluded.ended)
             ), replaced as (
-                insert into mark_change (mark_id, person_id, value, previous, reason, ended, changed_by, changed_by_name, changed_at)
-                select mark.id, mark.person_id, mark.value, mark.previous, null, mark.ended, mark.given_by, mark.given_by_name, mark.given_at
+                insert into mark_change
+                    (mark_id, person_id, value, shown, previous, previous_shown, reason, ended, changed_by, changed_by_name, changed_at)
+                select mark.id, mark.person_id, mark.value, mark.shown, mark.previous, mark.previous_shown, null, mark.ended,
+                    mark.given_by, mark.given_by_name, mark.given_at
                 from written join mark on mark.id = written.id
                 where written.version > 1 and mark.given_at <> written.given_at on conflict do nothing
             )
-            select id, version, person_id, place, attempt, value, comment, previous, given_by_name, given_at, ended from written
+            select id, version, person_id, place, attempt, value, shown, comment, previous, previous_shown, given_by_name, given_at, ended
+            from written
             """
         ) { row in
             try GivenMark(
                 id: row["id"], version: row["version"], person: row["person_id"], place: row["place"], attempt: row["attempt"],
-                value: row["value"], comment: row["comment"], previous: row["previous"], by: row["given_by_name"], at: row["given_at"],
+                value: CellMarks.shown(row["value"], row["shown"]), comment: row["comment"],
+                previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]), by: row["given_by_name"], at: row["given_at"],
                 ended: row["ended"])
         }
     }
@@ -90,8 +98,9 @@ struct LessonFacts: Sendable {
         let work = mark.attempt == 1 ? given.title : [given.title, "пересдача"].compactMap(\.self).joined(separator: ", ")
         return MarkChanged(
             markID: mark.id, version: mark.version, personID: mark.person, classID: key.classID, lessonID: id, day: key.day,
-            lessonNumber: key.number, subject: subject, value: mark.value, weight: given.weight, work: work, comment: mark.comment,
-            previous: mark.previous, by: mark.by, at: mark.at, ended: mark.ended)
+            lessonNumber: key.number, subject: subject, value: MarkValue.plain(mark.value), shown: CellMarks.signed(mark.value),
+            weight: given.weight, work: work, comment: mark.comment, previous: mark.previous.map(MarkValue.plain),
+            previousShown: mark.previous.flatMap(CellMarks.signed), by: mark.by, at: mark.at, ended: mark.ended)
     }
 
     func changed(_ attendance: NotedAttendance) -> AttendanceChanged {

@@ -179,17 +179,20 @@ struct WriteLessons {
         var lessonOf = Dictionary(cells.map { ($0.id, $0.lesson.id) }, uniquingKeysWith: { first, _ in first })
         let told = try GivenMark.rows(
             """
-            insert into mark as known (id, lesson_id, person_id, place, value, comment, given_by, given_by_name, given_at)
-            select * from unnest(\(cells.map(\.id)), \(cells.map(\.lesson.id)), \(cells.map(\.person)), \(cells.map(\.place)), \(cells.map(\.value.value)),
+            insert into mark as known (id, lesson_id, person_id, place, value, shown, comment, given_by, given_by_name, given_at)
+            select * from unnest(\(cells.map(\.id)), \(cells.map(\.lesson.id)), \(cells.map(\.person)), \(cells.map(\.place)),
+                \(cells.map { MarkValue.plain($0.value.value) }), \(cells.map { CellMarks.signed($0.value.value) }),
                 \(cells.map(\.value.comment)), \(cells.map(\.lesson.teacher)), \(cells.map(\.lesson.teacherName)),
                 \(cells.map { time.of($0.lesson.key.number, on: $0.lesson.key.day) }))
-            on conflict (id) do update set value = excluded.value,
+            on conflict (id) do update set value = excluded.value, shown = excluded.shown,
                 comment = case when known.ended then excluded.comment else coalesce(excluded.comment, known.comment) end,
                 previous = case when known.ended then null when known.value = excluded.value then known.previous else known.value end,
+                previous_shown = case when known.ended then null when known.value = excluded.value then known.previous_shown
+                    else known.shown end,
                 given_by = excluded.given_by, given_by_name = excluded.given_by_name, given_at = excluded.given_at,
                 version = known.version + 1, ended = false
             where known.ended or known.value <> excluded.value or known.comment <> excluded.comment
-                or (known.comment is null and excluded.comment is not null)
+                or known.shown is distinct from excluded.shown or (known.comment is null and excluded.comment is not null)
             """, in: transaction)
         try transaction.execute(
             """

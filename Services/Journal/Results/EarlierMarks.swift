@@ -21,14 +21,16 @@ struct EarlierMarks: Sendable, Equatable {
     ) throws -> [EarlierMarks] {
         try transaction.records(
             """
-            select person_id, subject, day, school, marks, noted_by_name, noted_at from earlier_mark
+            select person_id, subject, day, school, marks, shown, noted_by_name, noted_at from earlier_mark
             where person_id = any(\(people)) and day between \(from) and \(to) and (\(subject)::text is null or subject = \(subject))
             order by subject, day
             """
         ) { row in
-            try EarlierMarks(
-                personID: row["person_id"], subject: row["subject"], day: row["day"], school: row["school"], marks: row["marks"],
-                by: row["noted_by_name"], at: row["noted_at"])
+            let (marks, shown) = try (row["marks", as: [String].self], row["shown", as: [String]?.self] ?? [])
+            // An older version changes `marks` alone.
+            return try EarlierMarks(
+                personID: row["person_id"], subject: row["subject"], day: row["day"], school: row["school"],
+                marks: shown.map(MarkValue.plain) == marks ? shown : marks, by: row["noted_by_name"], at: row["noted_at"])
         }
     }
 
@@ -38,7 +40,7 @@ struct EarlierMarks: Sendable, Equatable {
     /// What somebody has typed, with whatever signs between the marks; nil where one of them is none.
     static func read(_ text: String, by rules: AssessmentRules) -> [String]? {
         let words = text.split { $0.isWhitespace || ",;/".contains($0) }.map(String.init).map { word in
-            word == "1" && rules.givesOnes ? word : MarkValue(given: word)?.text
+            CellMarks.value(word).flatMap { MarkValue($0)?.scale == .five && rules.gives($0) ? $0 : nil }
         }
         let marks = words.compactMap(\.self)
         return marks.count == words.count && marks.count <= maximumCount ? marks : nil

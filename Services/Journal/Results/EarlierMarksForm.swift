@@ -49,9 +49,10 @@ struct EarlierMarksForm {
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
             try tx.execute(
                 """
-                insert into earlier_mark (person_id, subject, day, school, marks, noted_by, noted_by_name, noted_at)
-                values (\(child), \(subject), \(day), \(school), \(marks), \(visit.viewer.personID), \(name), \(visit.now))
-                on conflict (person_id, subject, day) do update set school = excluded.school, marks = excluded.marks,
+                insert into earlier_mark (person_id, subject, day, school, marks, shown, noted_by, noted_by_name, noted_at)
+                values (\(child), \(subject), \(day), \(school), \(marks.map(MarkValue.plain)), \(marks), \(visit.viewer.personID),
+                    \(name), \(visit.now))
+                on conflict (person_id, subject, day) do update set school = excluded.school, marks = excluded.marks, shown = excluded.shown,
                     noted_by = excluded.noted_by, noted_by_name = excluded.noted_by_name, noted_at = excluded.noted_at
                 """)
         }

@@ -12,6 +12,7 @@ struct WorkMark: Sendable, Equatable {
     /// Which lesson of its day.
     let number: Int
     let subject: String
+    /// As it was typed, with its sign.
     let value: String
     /// How much it weighs, in tenths.
     let tenths: Int
@@ -99,7 +100,7 @@ struct WorkMark: Sendable, Equatable {
             """
             select mark.person_id, mark.lesson_id, day, number, subject, mark.value, \(LessonWork.joinedTenths) as tenths,
                 \(LessonWork.joinedTitle) as work, comment, mark.previous, change.reason, given_by_name, given_at, mark.place, mark.part,
-                mark.attempt, \(isReplaced) as is_replaced, lesson.school_id, \(sharers) as sharers
+                mark.attempt, mark.shown, mark.previous_shown, \(isReplaced) as is_replaced, lesson.school_id, \(sharers) as sharers
             from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
             left join assessment_rule on assessment_rule.school_id = lesson.school_id
             left join mark_change change on change.mark_id = mark.id and changed_at = given_at
@@ -111,7 +112,8 @@ struct WorkMark: Sendable, Equatable {
             let (person, school) = try (row["person_id", as: UUID.self], row["school_id", as: UUID.self])
             return try WorkMark(
                 personID: person, lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
-                value: row["value"], tenths: row["tenths"], work: row["work"], comment: row["comment"], previous: row["previous"],
+                value: CellMarks.shown(row["value"], row["shown"]), tenths: row["tenths"], work: row["work"], comment: row["comment"],
+                previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]),
                 reason: row["reason"], by: row["given_by_name"], at: row["given_at"], place: row["place"], part: row["part"],
                 attempt: row["attempt"], isReplaced: row["is_replaced"], sharers: row["sharers"],
                 isFromElsewhere: (schools[person] ?? school) != school)

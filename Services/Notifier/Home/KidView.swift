@@ -10,7 +10,10 @@ struct KidView: Encodable, Sendable {
     struct Row: Encodable, Sendable {
         let time: String
         let line: String
+        /// Without a plus or a minus.
         let mark: String?
+        /// As the teacher typed it: `5-`.
+        let shownMark: String?
         let markNote: Bool
         let isTwo: Bool
         let sum: String?
@@ -107,7 +110,7 @@ struct KidView: Encodable, Sendable {
             let sum = notice.kind == .purchase ? amount.map { format.money(-$0) } : notice.kind == .topUp ? amount.map { format.signed($0) } : nil
             return Row(
                 time: format.time(notice.at), line: words.line(notice, isWoman: isWoman, showsMoney: day.showsAmounts),
-                mark: mark?.value, markNote: mark?.comment != nil,
+                mark: mark.map { MarkValue.plain($0.value) }, shownMark: mark?.value, markNote: mark?.comment != nil,
                 isTwo: mark.map { MarkValue.hasFailing($0.value) } == true, sum: sum, isPlus: notice.kind == .topUp,
                 isRemark: notice.kind == .remark, link: Self.link(notice, of: day, words))
         }

@@ -73,6 +73,7 @@ extension Notice {
         let subject: String
         /// Nil for the result of a period.
         var lessonNumber: Int?
+        /// As the teacher typed it, with its plus or minus.
         let value: String
         /// The value before a correction.
         var previousValue: String?

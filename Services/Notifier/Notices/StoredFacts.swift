@@ -17,6 +17,9 @@ struct StoredFacts: Codable, Sendable {
     private var lessonNumber: Int?
     private var value: String?
     private var previous: String?
+    /// A mark and its previous value with their signs, where they have one; `value` and `previous` stay plain.
+    private var shown: String?
+    private var previousShown: String?
     private var work: String?
     private var text: String?
     private var by: String?
@@ -43,8 +46,10 @@ struct StoredFacts: Codable, Sendable {
         switch facts {
         case .entered(let gate), .left(let gate): place = gate
         case .mark(let mark):
-            (subject, lessonNumber, value) = (mark.subject, mark.lessonNumber, mark.value)
-            (previous, work, text) = (mark.previousValue, mark.work, mark.comment)
+            (subject, lessonNumber, value) = (mark.subject, mark.lessonNumber, MarkValue.plain(mark.value))
+            (previous, work, text) = (mark.previousValue.map(MarkValue.plain), mark.work, mark.comment)
+            shown = value == mark.value ? nil : mark.value
+            previousShown = previous == mark.previousValue ? nil : mark.previousValue
         case .attendance(let attendance):
             (subject, lessonNumber, value) = (attendance.subject, attendance.lessonNumber, attendance.state.rawValue)
             (text, minutes) = (attendance.lessonTopic, attendance.minutesLate)
@@ -102,8 +107,8 @@ struct StoredFacts: Codable, Sendable {
         case .mark:
             try .mark(
                 Notice.Mark(
-                    subject: required(subject), lessonNumber: lessonNumber, value: required(value), previousValue: previous, work: work,
-                    comment: text))
+                    subject: required(subject), lessonNumber: lessonNumber, value: required(shown ?? value),
+                    previousValue: previousShown ?? previous, work: work, comment: text))
         case .absence where saved != nil: try .mealsCancelled(inTime: required(saved), tooLate: required(late))
         case .absence where lessonNumber == nil:
             try .discrepancy(state(), lessonNumbers: lessonNumbers(), passedGateAt: by.map { try required(TimeOfDay($0)) })

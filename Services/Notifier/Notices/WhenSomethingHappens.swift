@@ -23,8 +23,8 @@ enum WhenSomethingHappens {
             audience: .family, topic: .diary,
             facts: .mark(
                 Notice.Mark(
-                    subject: mark.subject, lessonNumber: mark.lessonNumber, value: mark.value, previousValue: mark.previous,
-                    work: mark.work, comment: mark.comment)),
+                    subject: mark.subject, lessonNumber: mark.lessonNumber, value: mark.shown ?? mark.value,
+                    previousValue: mark.previousShown ?? mark.previous, work: mark.work, comment: mark.comment)),
             version: version, isEnded: mark.ended)
     }
 

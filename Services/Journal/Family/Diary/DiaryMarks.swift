@@ -28,7 +28,8 @@ extension DiaryPage.Mark {
             : given.map { [$0.value, $0.words].filter { !$0.isEmpty }.joined(separator: ": ") }.joined(separator: "; ")
         return given.map { mark in
             DiaryPage.Mark(
-                value: mark.value, previous: mark.previous, isTwo: MarkValue.hasFailing(mark.value), note: note.isEmpty ? nil : note,
+                value: MarkValue.plain(mark.value), shown: mark.value, previous: mark.previous.map(MarkValue.plain),
+                previousShown: mark.previous, isTwo: MarkValue.hasFailing(mark.value), note: note.isEmpty ? nil : note,
                 noteID: id, history: mark.isGiven ? history : nil)
         }
     }

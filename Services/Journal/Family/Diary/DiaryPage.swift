@@ -10,8 +10,12 @@ import Web
 /// alone (JR-15), comments (JR-16).
 struct DiaryPage: Page {
     struct Mark: Encodable, Sendable, Equatable {
+        /// Without a plus or a minus.
         let value: String
+        /// As the teacher typed it: `5-`.
+        let shown: String
         let previous: String?
+        let previousShown: String?
         let isTwo: Bool
         let note: String?
         let noteID: String

@@ -33,7 +33,7 @@ struct AssessmentRules: Sendable, Equatable {
     static let notAssessed = "н/а"
 
     /// Whether a mark is one that the school gives; what was given before it thought otherwise stays.
-    func gives(_ mark: String) -> Bool { givesOnes || mark != "1" }
+    func gives(_ mark: String) -> Bool { givesOnes || MarkValue.plain(mark) != "1" }
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> AssessmentRules {
         try transaction.record(

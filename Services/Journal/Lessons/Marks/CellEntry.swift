@@ -3,7 +3,8 @@ import Kernel
 
 /// What a teacher types into one cell of the gradebook: marks, an absence, a comment; nothing else and quickly.
 ///
-/// `5` · `4 за доску` (a mark with a comment) · `4/3` a work of two parts · `2→4` a second attempt · `•` or `• 10.10` a mark that must come ·
+/// `5` · `5-` · `4 за доску` (a mark with a comment) · `4/3` a work of two parts · `2→4` a second attempt ·
+/// `•` or `• 10.10` a mark that must come ·
 /// `н` absent · `б` ill · `у/п` (or `нб`) absent with a good reason · `н/п` without one · `оп` late · `оп 10` late by ten minutes ·
 /// `зач` passed · `17/20` points, which make a mark · `+` `±` `−` homework without a mark (MK-8) ·
 /// `н 4` was not there and wrote it later (MK-3). A word typed with the wrong keyboard or in Latin letters that look the same is understood

@@ -2,6 +2,7 @@ import Kernel
 import Web
 
 /// The marks of one pupil for one work: `4`, `4/3` for its two parts (MK-2), `2→4` where he has tried again (MK-6), and `4/2→4`.
+/// Each mark of five may have a plus or a minus: `4+/3-`.
 struct CellMarks: Sendable, Equatable {
     /// The marks by part, of each part its attempts from the first to the last.
     let parts: [[String]]
@@ -10,7 +11,9 @@ struct CellMarks: Sendable, Equatable {
     static let maximumAttempts = 3
 
     /// What people type between two attempts, the longest first.
-    private static let arrows = ["->", "→", ">", "–", "—", "-"]
+    private static let arrows = ["->", "→", ">"]
+    /// Before another mark a dash is an arrow (`2-4`); anywhere else it is a minus (`5-`).
+    private static let dashes: Set<Character> = ["-", "–", "—", "−"]
     /// What people type between two parts: where `/` is on the one keyboard, `.` or `\` is on the other.
     private static let slashes: Set<Character> = ["/", "\\", "."]
 
@@ -18,15 +21,32 @@ struct CellMarks: Sendable, Equatable {
 
     init(parts: [[String]]) { self.parts = parts }
 
-    /// One mark as a teacher types it: `5` to `2`, or `зач` and `незач` for a work that is passed or not. Whether the school gives the
-    /// mark `1`, its rules say.
+    /// Reads one mark as a teacher types it: `5` to `1` with an optional plus or minus, `зач` or `незач`. The caller checks whether
+    /// the school gives a `1`.
     static func value(_ text: String) -> String? {
-        text == "1" ? text : MarkValue(given: text)?.text ?? RussianTyping.read(text, where: { passes[$0] != nil }).flatMap { passes[$0] }
+        func number(_ text: String) -> String? { text == "1" ? text : MarkValue(given: text)?.text }
+        if let last = text.last, last == "+" || dashes.contains(last) {
+            return number(String(text.dropLast())).map { $0 + (last == "+" ? "+" : "-") }
+        }
+        return number(text) ?? RussianTyping.read(text, where: { passes[$0] != nil }).flatMap { passes[$0] }
     }
+
+    /// What is stored in a column `shown`: the mark if it has a sign, or else nil.
+    static func signed(_ mark: String) -> String? { MarkValue.plain(mark) == mark ? nil : mark }
+
+    /// A stored mark as it was typed. An older version changes the value alone, so a sign that belongs to another value is ignored.
+    static func shown(_ value: String, _ signed: String?) -> String { signed.flatMap { MarkValue.plain($0) == value ? $0 : nil } ?? value }
+
+    /// The same for the value before a correction, which may be absent.
+    static func shown(previous: String?, _ signed: String?) -> String? { previous.map { shown($0, signed) } }
 
     /// Nil for what is no mark of a lesson.
     init?(_ word: String) {
-        let plain = Self.arrows.reduce(word) { $0.replacing($1, with: "→") }
+        var letters = Array(Self.arrows.reduce(word) { $0.replacing($1, with: "→") })
+        for index in letters.indices.dropLast() where Self.dashes.contains(letters[index]) {
+            if letters[index + 1].isLetter || letters[index + 1].isNumber { letters[index] = "→" }
+        }
+        let plain = String(letters)
         let parts = plain.split(omittingEmptySubsequences: false) { Self.slashes.contains($0) }.map { part in
             part.split(separator: "→", omittingEmptySubsequences: false).map { Self.value(String($0)) }
         }
@@ -44,7 +64,9 @@ struct CellMarks: Sendable, Equatable {
     static func take(from words: inout [String]) -> CellMarks? {
         guard let first = words.first, var marks = CellMarks(first) else { return nil }
         words.removeFirst()
-        while words.count > 1, ["→", "->", ">", "/"].contains(words[0]), let longer = CellMarks(marks.text + words[0] + words[1]) {
+        while words.count > 1, arrows.contains(words[0]) || words[0] == "/",
+            let longer = CellMarks(marks.text + (words[0] == "/" ? "/" : "→") + words[1])
+        {
             marks = longer
             words.removeFirst(2)
         }

@@ -81,12 +81,13 @@ struct LessonCells: Sendable, Equatable {
         var cells: [UUID: [UUID: LessonCells]] = [:]
         let marks = try transaction.records(
             """
-            select lesson_id, person_id, place, part, attempt, value, comment, previous from mark
+            select lesson_id, person_id, place, part, attempt, value, shown, comment, previous, previous_shown from mark
             where lesson_id = any(\(lessons)) and not ended order by part, attempt
             """
         ) { row in
             let given = try Given(
-                part: row["part"], attempt: row["attempt"], value: row["value"], comment: row["comment"], previous: row["previous"])
+                part: row["part"], attempt: row["attempt"], value: CellMarks.shown(row["value"], row["shown"]), comment: row["comment"],
+                previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]))
             return try (owner: Owner(row: row), place: row["place", as: Int.self], given: given)
         }
         for (owner, place, given) in marks {

@@ -37,13 +37,17 @@ struct SaveMarks {
         // A mark that is taken away keeps its value, and a new one in its place is newer still.
         return try GivenMark.rows(
             """
-            insert into mark as known (id, lesson_id, person_id, place, part, attempt, value, comment, ended, given_by, given_by_name, given_at)
-            select id, \(lesson), person, \(place), part, attempt, value, comment, ended, \(by), \(byName), \(now)
+            insert into mark as known
+                (id, lesson_id, person_id, place, part, attempt, value, shown, comment, ended, given_by, given_by_name, given_at)
+            select id, \(lesson), person, \(place), part, attempt, value, shown, comment, ended, \(by), \(byName), \(now)
             from unnest(\(changes.map { Self.id(lesson, $0.person, place: place, part: $0.part, attempt: $0.attempt) }),
-                \(changes.map(\.person)), \(changes.map(\.part)), \(changes.map(\.attempt)), \(changes.map(\.value)),
-                \(changes.map(\.comment)), \(changes.map(\.ended))) as typed (id, person, part, attempt, value, comment, ended)
-            on conflict (id) do update set value = excluded.value, comment = excluded.comment, ended = excluded.ended,
+                \(changes.map(\.person)), \(changes.map(\.part)), \(changes.map(\.attempt)), \(changes.map { MarkValue.plain($0.value) }),
+                \(changes.map { CellMarks.signed($0.value) }), \(changes.map(\.comment)), \(changes.map(\.ended)))
+                as typed (id, person, part, attempt, value, shown, comment, ended)
+            on conflict (id) do update set value = excluded.value, shown = excluded.shown, comment = excluded.comment, ended = excluded.ended,
                 previous = case when known.ended then null when known.value = excluded.value then known.previous else known.value end,
+                previous_shown = case when known.ended then null when known.value = excluded.value then known.previous_shown
+                    else known.shown end,
                 given_by = excluded.given_by, given_by_name = excluded.given_by_name, given_at = excluded.given_at,
                 version = known.version + 1
             """, reason: reason, in: transaction)

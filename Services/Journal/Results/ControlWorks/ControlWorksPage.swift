@@ -71,7 +71,7 @@ extension ControlWorksPage {
             return Work(
                 day: work.day, date: "\(visit.format.weekday(work.day)), \(visit.format.date(work.day))", subject: work.subject,
                 title: work.title,
-                mark: cells.count == 1 ? cells[0] : cells.isEmpty ? nil : MarkCell(cells.map(\.value).joined(separator: "/")))
+                mark: cells.count == 1 ? cells[0] : cells.isEmpty ? nil : MarkCell(cells.map(\.shown).joined(separator: "/")))
         }
         weeks = Self.weeks(works.filter { $0.day >= today }, shown, visit)
         past = works.filter { $0.day < today }.reversed().map(shown)

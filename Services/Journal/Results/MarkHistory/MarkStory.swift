@@ -46,22 +46,24 @@ struct MarkStory: Sendable, Equatable {
         let rows = try transaction.records(
             """
             select mark.id, mark.lesson_id, class_id, group_id, day, subject, \(LessonWork.joinedTitle) as work, mark.attempt,
-                step.value, step.previous, step.ended, step.reason, step.by_name, step.noted_at
+                step.value, step.shown, step.previous, step.previous_shown, step.ended, step.reason, step.by_name, step.noted_at
             from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
             cross join lateral (
-                select value, previous, ended, reason, changed_by_name, changed_at from mark_change where mark_id = mark.id
+                select value, shown, previous, previous_shown, ended, reason, changed_by_name, changed_at
+                from mark_change where mark_id = mark.id
                 union all
-                select mark.value, mark.previous, mark.ended, null, mark.given_by_name, mark.given_at
+                select mark.value, mark.shown, mark.previous, mark.previous_shown, mark.ended, null, mark.given_by_name, mark.given_at
                 where not exists (select from mark_change where mark_id = mark.id and changed_at = mark.given_at)
-            ) as step (value, previous, ended, reason, by_name, noted_at)
+            ) as step (value, shown, previous, previous_shown, ended, reason, by_name, noted_at)
             where mark.person_id = \(person) and number <> \(ClubLessons.number) and day between \(from) and \(to)
                 and (\(subject)::text is null or subject = \(subject)) and (mark.ended or not \(onlyGone))
             order by day desc, number desc, mark.place, mark.part, mark.attempt, mark.id, step.noted_at
             """
         ) { row in
             let step = try MarkStep(
-                value: row["value"], previous: row["previous"], ended: row["ended"], reason: row["reason"], by: row["by_name"],
-                at: row["noted_at"])
+                value: CellMarks.shown(row["value"], row["shown"]),
+                previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]), ended: row["ended"], reason: row["reason"],
+                by: row["by_name"], at: row["noted_at"])
             return try MarkStory(
                 id: row["id"], lessonID: row["lesson_id"], classID: row["class_id"], groupID: row["group_id"], day: row["day"],
                 subject: row["subject"], work: row["work"], attempt: row["attempt"], steps: [step])
