@@ -29,6 +29,7 @@ struct LessonEntries {
                     switch error {
                     case .absentWithWords: visit.tr("Behind an absence only a mark can stand, as in «н 4».")
                     case .commentTooLong: visit.tr("The comment is too long.")
+                    case .column: visit.tr("Several marks in one cell. Give each pupil his own; two marks for one work are written as 4/3.")
                     case .notUnderstood:
                         rules.givesOnes
                             ? visit.tr("A mark from 1 to 5, н, б, у/п or оп.") : visit.tr("A mark from 2 to 5, н, б, у/п or оп.")

@@ -273,6 +273,19 @@ for (const book of document.querySelectorAll("[data-grid]")) {
       if (cell) setTimeout(() => book.scrollIntoView({ block: "nearest" }));
     }, { once: true });
   }
+  // Cells copied from a spreadsheet fill the table downward and to the right. An empty one leaves what stands there.
+  book.addEventListener("paste", (event) => {
+    const top = rows.findIndex((row) => row.includes(event.target));
+    const lines = (event.clipboardData?.getData("text/plain") || "").trimEnd().split(/\r\n?|\n/).map((line) => line.split("\t"));
+    if (top < 0 || lines.flat().length < 2) return;
+    event.preventDefault();
+    const left = rows[top].indexOf(event.target);
+    const pasted = lines.flatMap((line, down) => line.map((text, right) => [rows[top + down]?.[left + right], text.trim()])).filter(([, text]) => text);
+    // A heading or a column of names was copied along: every mark would go to the wrong cell.
+    if (pasted.some(([cell]) => !cell)) return alert(book.dataset.misfit);
+    for (const [cell, text] of pasted) cell.value = text;
+    go(pasted.pop()?.[0]);
+  });
   form.addEventListener("keydown", (event) => {
     if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) { event.preventDefault(); return form.requestSubmit(save); }
     const at = cells.indexOf(event.target);

@@ -28,6 +28,8 @@ struct CellEntry: Sendable, Equatable {
         /// Behind an absence may stand a mark, and no mere words.
         case absentWithWords
         case commentTooLong
+        /// A column of a spreadsheet, which a browser without scripts pastes into one cell: `5 4 н 3`.
+        case column
     }
 
     /// The longest comment beside a mark, in characters.
@@ -70,6 +72,9 @@ struct CellEntry: Sendable, Equatable {
         if let points { words[0] = points.mark }
         if let marks = CellMarks.take(from: &words) {
             guard marks.parts.joined().allSatisfy(rules.gives) else { throw .notUnderstood(text) }
+            guard words.isEmpty || !words.allSatisfy({ CellMarks($0) != nil || RegisterSign.typed[$0.lowercased()] != nil }) else {
+                throw .column
+            }
             let comment = [points?.text ?? "", words.joined(separator: " ")].filter { !$0.isEmpty }.joined(separator: ", ")
             guard comment.count <= Self.longestComment else { throw .commentTooLong }
             self.init(

@@ -34,10 +34,12 @@ struct ResultEntry: Sendable, Equatable {
         }
         let reason = words.dropFirst().joined(separator: " ")
         guard reason.count <= Self.longestReason else { throw NotUnderstood() }
-        let value =
-            (first == "1" && rules.givesOnes ? first : nil) ?? MarkValue(given: first)?.text
-            ?? RussianTyping.read(first, where: { Self.words[$0] != nil }).flatMap { Self.words[$0] }
-        guard let value else { throw NotUnderstood() }
+        func read(_ word: String) -> String? {
+            (word == "1" && rules.givesOnes ? word : nil) ?? MarkValue(given: word)?.text
+                ?? RussianTyping.read(word, where: { Self.words[$0] != nil }).flatMap { Self.words[$0] }
+        }
+        // Nothing but marks is a column that was pasted into one cell, not a mark with its reason.
+        guard let value = read(first), words.count == 1 || words.contains(where: { read($0) == nil }) else { throw NotUnderstood() }
         self.init(value: value, reason: reason.isEmpty ? nil : reason)
     }
 
