@@ -139,6 +139,12 @@ def submit(page, name, within="main"):
         page.locator(within).get_by_role("button", name=name, exact=True).first.click()
 
 
+def mean_it(page):
+    """Confirms marks if the gradebook asks: at the hour of the test the lesson may not have begun."""
+    if page.locator("button[name=ahead]").count():
+        submit(page, "Да, сохранить за этот урок")
+
+
 def reloaded(page, seconds=30):
     """The page again and again, until whoever looks at it finds what he waits for; the others hear of everything a moment later."""
     end = time.time() + seconds

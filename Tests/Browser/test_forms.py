@@ -3,7 +3,7 @@ import re
 import uuid
 from typing import Any
 
-from conftest import DESK, PHONE, press, submit
+from conftest import DESK, PHONE, mean_it, press, submit
 from playwright.sync_api import Page, expect
 
 CELLS = "main table input:not([type=hidden])"
@@ -56,6 +56,7 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
     expect(cells.nth(3)).to_be_focused()
     page.keyboard.type("H")
     press(page, "ControlOrMeta+Enter")
+    mean_it(page)
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
     expect(cells.nth(3)).to_have_value("н")
     expect(cells.nth(0)).to_have_value("5")
@@ -73,9 +74,11 @@ def test_two_people_in_one_lesson_see_both_marks(visitor: Any) -> None:
     other.locator(cell).fill(theirs)
     other.get_by_label("Тема").fill("Тема завуча")
     submit(other, "Сохранить урок")
+    mean_it(other)
     page.locator(cell).fill(mine)
     page.get_by_label("Тема").fill("Тема учителя")
     submit(page, "Сохранить урок")
+    mean_it(page)
     expect(page.get_by_role("alert").filter(has_text="писали ещё")).to_be_visible()
     page.get_by_role("group", name="Тема").get_by_label("Оставить «Тема завуча»").check()
     page.locator(f"fieldset:has([name='take-{name}'])").get_by_label(f"Записать «{mine}»").check()

@@ -1,7 +1,7 @@
 """From a mark to the report card, as a mother, a teacher and the deputy head see it."""
 import re
 
-from conftest import PHONE, press, submit
+from conftest import PHONE, mean_it, press, submit
 from playwright.sync_api import expect
 
 
@@ -82,6 +82,7 @@ def test_a_test_beside_the_classwork_is_entered_with_a_thumb(visitor):
     page.keyboard.press("ArrowDown")
     page.keyboard.type(".")
     press(page, "ControlOrMeta+Enter")
+    mean_it(page)
     for cell, text in zip(cells, ["4/3", "2→5", "•"], strict=False):
         expect(cell).to_have_value(text)
         assert cell.bounding_box()["width"] >= 44

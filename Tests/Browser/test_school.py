@@ -3,7 +3,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, LISTS, PASSWORD, PHONE, body, give_login, letter_to, press, rows, sign_in
+from conftest import DESK, LISTS, PASSWORD, PHONE, body, give_login, letter_to, mean_it, press, rows, sign_in
 from playwright.sync_api import expect
 
 
@@ -36,6 +36,7 @@ def test_a_lesson_is_written_by_keyboard_and_rings_at_home(visitor, demo, family
     page.keyboard.type("н")
     page.get_by_role("button", name=re.compile("Сохранить")).first.focus()
     press(page, "Enter")
+    mean_it(page)
     expect(page.locator(f"main table input[name='cell-{child['id']}']")).to_have_value(re.compile(f"^{mark}"))
     assert cells.count() > 20
     expect(card.locator("li", has_text=re.compile(rf"{mark}\s*$")).first).to_be_visible()

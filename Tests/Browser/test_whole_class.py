@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 import pytest
-from conftest import DESK, PHONE, press
+from conftest import DESK, PHONE, mean_it, press
 from playwright.sync_api import Locator, Page, expect
 
 #: Of the lesson's first work: the demo school's have another one.
@@ -38,6 +38,7 @@ def replace(page: Page, text: str) -> None:
 
 
 def is_saved(page: Page) -> None:
+    mean_it(page)
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
 
 
@@ -82,6 +83,35 @@ def test_a_whole_class_is_written_down_without_a_mouse(visitor: Any, family: Any
     card = visitor("guardian").go(f"/journal/children/{family[0]['id']}/results?period={school_year(day)}")
     subject = card.locator("main details", has_text="Окружающий мир").first
     expect(subject).to_contain_text("исправлено с 3 на 4")
+
+
+def test_a_column_from_a_spreadsheet_fills_the_cells_downward(visitor: Any) -> None:
+    """An empty cell of the spreadsheet changes nothing, and a column that is too long is not pasted at all."""
+    page: Page = visitor("class-teacher").go("/journal/gradebook")
+    cells = open_book(page, "Музыка")
+
+    def paste(place: int, text: str) -> None:
+        cells.nth(place).evaluate(
+            """(cell, text) => {
+                const clipboardData = new DataTransfer();
+                clipboardData.setData("text/plain", text);
+                cell.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+            }""", text)
+
+    cells.nth(22).fill("н")
+    paste(20, "5-\r\n4\r\n\r\n3 за доску\r\n")
+    for place, text in enumerate(["5-", "4", "н", "3 за доску"], 20):
+        expect(cells.nth(place)).to_have_value(text)
+    said = []
+
+    def read(dialog: Any) -> None:
+        said.append(dialog.message)
+        dialog.accept()
+
+    page.once("dialog", read)
+    paste(20, "2\n" * 9)
+    assert "Ничего не вставлено" in said[0]
+    expect(cells.nth(20)).to_have_value("5-")
 
 
 def test_a_whole_class_is_written_down_with_a_thumb(visitor: Any) -> None:

@@ -11,6 +11,7 @@ struct ClubJournalForm {
     struct Fields: Inputs {
         let topic = GradebookForm.inputs.topic
         let cells = GradebookForm.inputs.cells
+        let early = EarlyMarks.inputs
     }
 
     static let inputs = Fields()
@@ -29,6 +30,12 @@ struct ClubJournalForm {
             return .page(try await ClubJournalPage(for: visit, database, errors: errors), .unprocessableContent)
         }
         let key = ClubLessons.key(id, day)
+        if day > visit.today {
+            let known = try await database.read { try LessonCells.of(key.lessonID, in: $0) }
+            if let question = EarlyMarks.question(reader, entries, known: known, when: visit.format.longDate(day)) {
+                return .page(try await ClubJournalPage(for: visit, database, errors: question), .unprocessableContent)
+            }
+        }
         try await database.transaction { [outbox] tx in
             let record = try ClubLessons.group(id, in: tx)
             try key.lock(in: tx)

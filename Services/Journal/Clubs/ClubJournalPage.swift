@@ -25,6 +25,7 @@ struct ClubJournalPage: Page {
     let saving: String
     let saved: String?
     let alarm: String?
+    let early: EarlyMarks
 }
 
 extension ClubJournalPage {
@@ -74,7 +75,9 @@ extension ClubJournalPage {
         before = GradebookPage.Before(name: inputs.cells.was(inputs.topic.name).name, value: open?.topic ?? "")
         choosing = form.ifSent(false).field(Self.openDay, day)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        early = EarlyMarks(form.reader, errors)
         alarm =
-            errors.messages.isEmpty ? nil : visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
+            errors.messages.isEmpty || early.question != nil
+            ? nil : visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
     }
 }

@@ -53,6 +53,11 @@ struct GradebookForm {
             let written = try WrittenLesson.find(key.lessonID, in: tx)
             let known = try LessonCells.of(key.lessonID, in: tx)
             let pupils = try learners.at(key, in: tx).pupils
+            let begins = visit.zone.date(day, timetable.bell(number, of: learners.classID, on: day)?.starts ?? .midnight)
+            if begins > visit.now {
+                let when = day == visit.today ? visit.tr("today at %@", visit.format.time(begins)) : visit.format.longDate(day)
+                if let question = EarlyMarks.question(reader, typed, known: known, when: when) { return .refused(question) }
+            }
             var merge = LessonMerge(reader)
             let topic = merge.value(of: inputs.topic, now: written?.topic)
             let homework = merge.value(of: inputs.homework, now: written?.homework)
@@ -77,7 +82,6 @@ struct GradebookForm {
                 teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form)
             ).run(at: visit.now, in: tx, outbox: outbox)
             // Whoever writes in it after it has begun knows who is not there.
-            let begins = visit.zone.date(day, timetable.bell(number, of: learners.classID, on: day)?.starts ?? .midnight)
             if begins <= visit.now {
                 try tx.execute("update lesson set called_at = \(visit.now) where id = \(key.lessonID) and called_at is null")
             }

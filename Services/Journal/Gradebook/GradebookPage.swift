@@ -111,6 +111,7 @@ struct GradebookPage: Page {
     let standing: LessonStanding.Shown
     /// Whether «Все были» is offered: saving the lesson without absences records it.
     let asksRoll: Bool
+    let early: EarlyMarks
 }
 
 extension GradebookPage {
@@ -231,9 +232,10 @@ extension GradebookPage {
         self.address = read.learners.address(read.key.day, read.slot.number)
         hasRemarks = read.learners.only == nil
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        early = EarlyMarks(reader, errors)
         alarm =
             errors["lesson"]
-            ?? (!errors.messages.isEmpty
+            ?? (!errors.messages.isEmpty && early.question == nil
                 ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
                 : hasDisagreements ? visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.") : nil)
     }

@@ -70,6 +70,7 @@ struct LessonInputs: Inputs {
     let due = Input.day("due", .tr("Due on")).explained(dueError).optional
     let works = LessonWork.places.map { Work(place: $0) }
     let cells = Cells()
+    let early = EarlyMarks.inputs
     /// Where he chooses between what he typed and what another wrote; the row is the field's name.
     let choice = Input.choice("take-{row}", among: [("mine", true, nil), ("theirs", false, nil)]).many
 
