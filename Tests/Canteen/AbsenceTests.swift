@@ -82,6 +82,29 @@ extension CanteenOfTests {
         #expect(try await canteen.places(canteen.today).filter(\.isOrdered).isEmpty)
     }
 
+    @Test("BY-06: withdrawn after the hour, a note gives back the meal that was cooked, and says that the other one was not")
+    func withdrawnLate() async throws {
+        try await canteen.open()
+        try await canteen.serve()
+        let (today, morning) = (canteen.today, canteen.morning)
+        try await canteen.order(today, at: morning)
+        func lunch() async throws -> Place? { try await canteen.places(today).first { $0.meal == .lunch } }
+        let late = canteen.note(at: canteen.now)
+        try await canteen.hear(late)
+        try await canteen.hear(canteen.note(late.noteID, version: 2, at: canteen.now, ended: true))
+        #expect(try await lunch()?.isExpected == true)
+        #expect(try await canteen.cancelled().last?.ended == true)
+
+        // Both parents wrote in time: the second note takes the day over from the first.
+        let (first, second) = (canteen.note(at: morning), canteen.note(at: morning + 60))
+        for note in [first, second, canteen.note(first.noteID, version: 2, at: canteen.now, ended: true)] { try await canteen.hear(note) }
+        let told = try await canteen.cancelled()
+        #expect(told.last { $0.noteID == first.noteID }?.ended == true && told.last { $0.noteID == second.noteID }?.saved.count == 1)
+        #expect(try await lunch()?.absence?.isTakenBack == false)
+        try await canteen.hear(canteen.note(second.noteID, version: 2, at: canteen.now, ended: true))
+        #expect(try await lunch().map { !$0.isOrdered && $0.absence?.isTakenBack == true } == true)
+    }
+
     @Test("Where the school says so, what was cooked and not cancelled is paid; what was cancelled in time never is")
     func uneaten() async throws {
         try await canteen.open()

@@ -11,11 +11,17 @@ struct Absence: Sendable, Equatable {
     /// The part of the day; nil at an end that is open.
     let from: TimeOfDay?
     let until: TimeOfDay?
+    /// The note was withdrawn or changed after ordering had closed: he comes, and nothing was cooked for him.
+    var isTakenBack = false
 
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Absence] {
         let rows = try transaction.records(
             """
-            select n.person_id, n.reason, a.is_in_time, n.away_from, n.away_until
+            select n.person_id, n.reason, a.is_in_time, n.away_from, n.away_until,
+                a.day is not null and not exists (
+                    select from absence_note o
+                    where o.person_id = n.person_id and o.is_whole and not o.ended and a.day between o.from_on and o.until_on
+                ) as is_taken_back
             from absence_note n left join absence a on a.person_id = n.person_id and a.day = \(day) and a.note_id = n.id
             where n.person_id = any(\(children)) and (a.day is not null
                 or not n.ended and not n.is_whole and \(day) between n.from_on and n.until_on)
@@ -24,7 +30,7 @@ struct Absence: Sendable, Equatable {
         ) { row in
             let absence = try Absence(
                 reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, isInTime: row["is_in_time"], from: row["away_from"],
-                until: row["away_until"])
+                until: row["away_until"], isTakenBack: row["is_taken_back"])
             return (try row["person_id", as: UUID.self], absence)
         }
         return Dictionary(rows, uniquingKeysWith: { first, _ in first })

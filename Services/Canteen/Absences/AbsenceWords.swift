@@ -5,6 +5,7 @@ import Web
 extension Absence {
     /// What the class's teacher and the tutor read beside a name.
     func tag(_ visit: Visit) -> Tag {
+        if isTakenBack, isInTime == true { return .wait(visit.tr("the note was taken back, no meal was ordered")) }
         let why =
             switch reason {
             case .illness: visit.tr("ill")

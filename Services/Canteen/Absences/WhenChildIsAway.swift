@@ -21,15 +21,25 @@ enum WhenChildIsAway {
         guard try remember(note, heard.version, in: transaction) else { return }
         let zone = try Directory.zone(of: note.schoolID, in: transaction)
         let rules = try OrderRules.of(note.schoolID, in: transaction)
-        let stored: [Day] = try transaction.rows(
-            "select day from absence where person_id = \(note.personID) order by day for update", as: Day.self)
-        let known = Set(stored)
+        let stored = try transaction.records(
+            "select day, note_id, is_in_time from absence where person_id = \(note.personID) order by day for update"
+        ) { try (day: $0["day", as: Day.self], note: $0["note_id", as: UUID.self], isInTime: $0["is_in_time", as: Bool.self]) }
+        let known = Set(stored.map(\.day))
         let away = try days(of: note.personID, in: transaction)
-        // He comes after all: he eats again on the days for which nobody has cooked yet.
-        let back = known.filter { !away.keys.contains($0) && rules.isOpen($0, at: now, in: zone) }
+        // He comes after all: he eats wherever his meal was cooked anyway, or can still be ordered.
+        let back = stored.filter { away[$0.day] == nil && (!$0.isInTime || rules.isOpen($0.day, at: now, in: zone)) }.map(\.day)
         let new = away.filter { !known.contains($0.key) }.sorted { $0.key < $1.key }
-        guard !back.isEmpty || !new.isEmpty else { return }
-        try transaction.execute("delete from absence where person_id = \(note.personID) and day = any(\(Array(back)))")
+        // Days that the note has given up pass to another note that covers them.
+        let passed = stored.compactMap { row -> (day: Day, note: UUID)? in
+            let isOwn = !note.ended && note.isWholeDays && note.from <= row.day && row.day <= note.until
+            guard row.note == note.noteID, !isOwn, let other = away[row.day] else { return nil }
+            return (row.day, other)
+        }
+        guard !back.isEmpty || !new.isEmpty || !passed.isEmpty else { return }
+        for (day, other) in passed {
+            try transaction.execute("update absence set note_id = \(other) where person_id = \(note.personID) and day = \(day)")
+        }
+        try transaction.execute("delete from absence where person_id = \(note.personID) and day = any(\(back))")
         try transaction.execute(
             """
             insert into absence (person_id, day, note_id, is_in_time)
@@ -37,7 +47,13 @@ enum WhenChildIsAway {
                 \(new.map { rules.isOpen($0.key, at: note.at, in: zone) }))
             on conflict (person_id, day) do nothing
             """)
-        try outbox.publish(told(note, heard.version, in: zone, transaction), in: transaction)
+        // Also the notes that took over days, or that had kept a day cancelled which is free now.
+        let changed = [note.noteID] + passed.map(\.note) + stored.filter { back.contains($0.day) }.map(\.note)
+        for (id, version, at) in try transaction.rows(
+            "select id, version, told_at from absence_note where id = any(\(changed)) order by id", as: UUID.self, Int64.self, Date.self)
+        {
+            try outbox.publish(told(id, version, at: at, about: note, in: zone, transaction), in: transaction)
+        }
         CanteenService.ordersChanged.note([note.schoolID])
     }
 
@@ -68,16 +84,18 @@ enum WhenChildIsAway {
             uniquingKeysWith: { first, _ in first })
     }
 
-    /// What the note has saved and what came too late, of the days whose menu is known.
+    /// What a note has saved and what came too late, of the days whose menu is known.
+    ///
+    /// - Parameter note: names the child and his school.
     private static func told(
-        _ note: AbsenceNoteChanged, _ version: Int64, in zone: SchoolZone, _ transaction: borrowing Transaction
+        _ id: UUID, _ version: Int64, at: Date, about note: AbsenceNoteChanged, in zone: SchoolZone, _ transaction: borrowing Transaction
     ) throws -> MealsCancelled {
         var (saved, late): ([CancelledMeal], [CancelledMeal]) = ([], [])
         if let child = try Directory.child(note.personID, in: transaction) {
             let days = try transaction.rows(
                 """
                 select a.day, a.is_in_time from absence a join menu m on m.day = a.day and m.school_id = \(note.schoolID)
-                where a.person_id = \(note.personID) and a.note_id = \(note.noteID) order by a.day
+                where a.person_id = \(note.personID) and a.note_id = \(id) order by a.day
                 """, as: Day.self, Bool.self)
             for (day, isInTime) in days {
                 let meals = try Places(of: [child], school: note.schoolID, on: day, in: transaction).all.filter(\.order.isWanted).map {
@@ -87,8 +105,7 @@ enum WhenChildIsAway {
             }
         }
         return MealsCancelled(
-            noteID: note.noteID, version: version, personID: note.personID, schoolID: note.schoolID, at: note.at,
-            day: zone.day(of: note.at),
+            noteID: id, version: version, personID: note.personID, schoolID: note.schoolID, at: at, day: zone.day(of: at),
             saved: saved, late: late, ended: saved.isEmpty && late.isEmpty)
     }
 }

@@ -19,6 +19,8 @@ extension Place {
         let isCancelled = hidesAbsence && absence?.isInTime == true
         guard order.isWanted, !isCancelled else { return day < visit.today ? nil : visit.tr("Not ordered.") }
         switch hidesAbsence ? nil : absence?.isInTime {
+        case true? where absence?.isTakenBack == true:
+            return visit.tr("Not ordered: the note of absence was taken back after ordering had closed.")
         case true?:
             return visit.tr("Cancelled, because the child does not come: %@ stay on the account.", visit.format.money(served.meal.price))
         case false?:
