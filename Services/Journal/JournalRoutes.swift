@@ -89,7 +89,7 @@ struct JournalRoutes {
         SubstitutionRoutes.add(to: &book, database, outbox)
         for door in ListDoor.ofYear { door.add(to: &book, database, outbox, pages) }
         ResultRoutes.add(to: &book, database, outbox)
-        AbsenceRoutes.add(to: &book, database, outbox)
+        AbsenceRoutes.add(to: &book, database, outbox, pages)
         AttendanceRoutes.add(to: &book, database, outbox)
         ReleaseForms.add(to: &book, database)
         StatisticsRoutes.add(to: &book, database, pages)

@@ -22,7 +22,7 @@ import Web
 
     static func hearings(_ parts: Parts) -> [Hearing] { [
         DirectoryParts.hearing(queue: "journal.directory", placed: WhenPlacesChange.react), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
-        WhenSomebodyPasses.hearing, MealCutOff.hearing, CalendarLink.hearing,
+        WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
     ] }
 
     /// Lines of lists wait for their pupil: here he comes.

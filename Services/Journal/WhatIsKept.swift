@@ -26,12 +26,14 @@ enum WhatIsKept {
                 where t.person_id = \(reading.person)
                 """
             }, .deleted),
-        KeptTable("attendance", about: ["person_id"], .kept(classJournal)),
+        KeptTable("attendance", about: ["person_id"], hides: ["note_id"], .kept(classJournal)),
         // JR-15, D-10: remarks are for parents.
         KeptTable("remark", about: ["person_id"], signed: ["written_by"], isForGuardians: true, where: standing, .deleted),
         KeptTable("comment", about: ["person_id"], signed: ["written_by"], where: standing, .deleted),
-        // Written by parents for the class teacher.
-        KeptTable("absence_note", about: ["person_id"], merely: ["written_by", "confirmed_by"], isForGuardians: true, .deleted),
+        // Written by parents for the class teacher. Meals are another topic, and Canteen exports them.
+        KeptTable(
+            "absence_note", about: ["person_id"], merely: ["written_by", "confirmed_by"],
+            hides: ["meals_cancelled_on", "meals_cooked_on", "meals_version"], isForGuardians: true, .deleted),
         KeptTable("lesson_release", about: ["person_id"], merely: ["given_by"], .kept(classJournal)),
         // Certificates on notes: they go with the note, too.
         KeptTable("attached_file", about: ["added_by"], shown: { reading, _ in files(for: reading) }, .deleted),

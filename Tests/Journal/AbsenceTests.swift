@@ -80,7 +80,7 @@ private func day(_ text: String) -> Day { Day(text)! }
         }
     }
 
-    @Test("until it begins a note is corrected and taken back; then only its last day changes, and nothing that was typed is lost")
+    @Test("a note is corrected and taken back; once its first day is over only its last day changes, and nothing that was typed is lost")
     func correcting() async throws {
         try await school.story { [school] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
@@ -108,12 +108,13 @@ private func day(_ text: String) -> Day { Day(text)! }
             #expect(withdrawn.map(\.ended) == [false, false, true] && withdrawn.last?.state == .withdrawn)
             #expect(try await mother.post(own, ["from": "2026-11-25"]).status == .notFound)
 
-            // Today's lessons have begun at 10:30.
-            #expect(try await mother.post(page, ["reason": "illness", "from": "2026-11-20", "until": "2026-11-27"]).status == .seeOther)
+            // Sent on Wednesday, its first day.
+            #expect(try await mother.post(page, ["reason": "illness", "from": "2026-11-18", "until": "2026-11-27"]).status == .seeOther)
+            try await school.database.execute("update absence_note set sent_at = sent_at - interval '2 days'")
             let running = try #require(try await told().last)
             let path = "\(page)/\(running.noteID.text)"
             #expect(try await mother.post("\(path)/withdrawal").location?.hasSuffix("done=begun") == true)
-            #expect(try await mother.post(path, ["note": running.noteID.text, "until": "2026-11-19"]).status == .unprocessableContent)
+            #expect(try await mother.post(path, ["note": running.noteID.text, "until": "2026-11-18"]).status == .unprocessableContent)
             #expect(
                 try await mother.post(path, ["note": running.noteID.text, "reason": "family", "until": "2026-11-25"]).status == .seeOther)
             let shorter = try #require(try await told().last)

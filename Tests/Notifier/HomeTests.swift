@@ -52,6 +52,36 @@ import Web
         }
     }
 
+    @Test("JR-17: the home page shows the day's note to the parents, and one for other lessons explains nothing") func noted() async throws {
+        try await school.open()
+        let (school, id) = (school, UUID.v7())
+        try await school.withClient { client in
+            func home(_ version: Int64, from lesson: Int?, ended: Bool = false) async throws -> String {
+                let note = AbsenceNoteChanged(
+                    noteID: id, version: version, personID: school.masha, schoolID: school.school, classID: school.schoolClass,
+                    from: school.day, until: school.day, firstLesson: lesson, reason: .illness, state: ended ? .withdrawn : .sent,
+                    at: school.at(8), ended: ended)
+                try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
+                return try await school.get(client, "/notifier/home", school.mother).1
+            }
+            let (fragment, excused) = ("/journal/children/\(school.masha.text)/absence-in-short", "Маша отсутствует по записке.")
+            let whole = try await home(1, from: nil)
+            #expect(whole.contains(fragment) && whole.contains(excused))
+            let own = try await school.get(client, "/notifier/home", school.masha).1
+            #expect(!own.contains(fragment) && !own.contains("по записке"))
+            let part = try await home(2, from: 9)
+            #expect(part.contains(fragment) && !part.contains(excused))
+            #expect(try await !home(3, from: nil, ended: true).contains(fragment))
+
+            let later = AbsenceNoteChanged(
+                noteID: .v7(), version: 1, personID: school.egor, schoolID: school.school, classID: school.schoolClass, from: school.day,
+                until: school.day, firstLesson: 5, reason: .doctor, state: .sent, at: school.at(8))
+            try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(later)], in: $0) }
+            try await miss(of: .v7())
+            #expect(try await school.get(client, "/notifier/home", school.mother).1.contains("Егор: в школе не знают"))
+        }
+    }
+
     @Test("SC-03: without the wallet no balance, without the canteen no meals: neither at home, nor in alerts and the choice of them")
     func modules() async throws {
         try await school.open()

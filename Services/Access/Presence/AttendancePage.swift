@@ -80,6 +80,8 @@ struct AttendancePage: Page {
         let today: ChildToday
         let days: [DayRow]
         let hasDays: Bool
+        /// Where Journal shows the week's notes of absence; nil for the pupil, who does not read them.
+        let notesPath: String?
     }
 
     static let template = "attendance/show"
@@ -135,7 +137,9 @@ extension AttendancePage {
                     inside: minutes == 0 ? "" : visit.tr("%@ h %@ min", minutes / 60, minutes % 60))
             }
             return Kid(
-                today: ChildToday(child, own.filter { $0.day == today }, for: visit), days: days.reversed(), hasDays: !days.isEmpty)
+                today: ChildToday(child, own.filter { $0.day == today }, for: visit), days: days.reversed(), hasDays: !days.isEmpty,
+                notesPath: visit.viewer.isPupil
+                    ? nil : Routes.address("/journal/children/{child}/absence-in-short", child.id, query: ["week": monday]))
         }
         isEmpty = records.isEmpty
         isPresentWeek = monday == today.monday

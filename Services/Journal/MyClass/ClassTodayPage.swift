@@ -53,6 +53,8 @@ struct ClassTodayPage: Page {
     /// How many of how many are here; nil while nobody can tell.
     let here: String?
     let all: String
+    /// How many are absent, as the list of classes says it too; nil for none.
+    let absent: String?
     let notes: [Note]
     let hasNotes: Bool
     /// Where all of them are confirmed at once.
@@ -132,6 +134,7 @@ extension ClassTodayPage {
         let present = placed.count { if case .here = $0.place { true } else { false } }
         here = placed.allSatisfy { $0.place == .unknown || $0.place == .excused } ? nil : "\(present)"
         all = visit.trn(placed.count, "of %d pupil", "of %d pupils")
+        absent = AbsenceWords.count(today, visit)
         reason =
             mayReason
             ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.pupils.map(\.child), form) : nil

@@ -125,6 +125,8 @@ struct ChildDay: Sendable {
     /// What his school has connected (SC-03).
     let modules: ConnectedModules
     let notices: [Notice]
+    /// What the parents' notes cover of the day; empty for the pupil, and without the topic of attendance.
+    let absences: [WhenAbsenceIsTold.Lessons]
     let lessons: [LessonSlot]
     let termName: String?
     /// Counts from 1; nil where the school says no terms.
@@ -158,6 +160,7 @@ struct ChildDay: Sendable {
         let modules = material.modules(of: child.schoolID)
         self.modules = modules
         notices = material.notices(of: child.id).filter { sharing.shows($0) && modules.tells($0) }.map(sharing.told)
+        absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
         let days = material.days(of: child.classID)
         let today = days.first { $0.day == day }
         lessons = material.own(today?.lessons ?? [], of: child.id).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
@@ -208,6 +211,11 @@ struct ChildDay: Sendable {
         let entries = notices.reversed().drop { $0.kind != .entered }
         let lastExit = notices.first { $0.kind == .left }?.at
         return .inside(entries.first { $0.kind == .entered && $0.at > (lastExit ?? .distantPast) }?.at ?? last.at)
+    }
+
+    /// Whether notes cover all his lessons of the day, and the gate has not seen him.
+    var isExcused: Bool {
+        presence == .unknown && !lessons.isEmpty && lessons.allSatisfy { lesson in absences.contains { $0.contains(lesson.number) } }
     }
 
     /// The lesson that runs now.

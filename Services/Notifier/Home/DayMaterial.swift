@@ -35,6 +35,7 @@ struct DayMaterial: Sendable {
     private let tasks: [Task]
     /// The groups of each child beside his class, with what is learned there.
     private let groups: [UUID: [UUID: String]]
+    private let absences: [UUID: [WhenAbsenceIsTold.Lessons]]
     private let accounts: [UUID: Account]
     private let meals: [UUID: Money]
     private let zones: [UUID: SchoolZone]
@@ -45,6 +46,7 @@ struct DayMaterial: Sendable {
         let classes = Array(Set(children.compactMap(\.classID)))
         self.day = day
         notices = Dictionary(grouping: try Notice.of(ids, on: day, in: tx), by: \.childID)
+        absences = try WhenAbsenceIsTold.noted(ids, on: day, in: tx)
         let classDays = try tx.records(
             """
             select k.class_id, k.day, k.lessons, k.term_name, k.term_starts
@@ -131,6 +133,7 @@ struct DayMaterial: Sendable {
     }
 
     func notices(of child: UUID) -> [Notice] { notices[child] ?? [] }
+    func absences(of child: UUID) -> [WhenAbsenceIsTold.Lessons] { absences[child] ?? [] }
     func days(of schoolClass: UUID?) -> [ClassDay] { schoolClass.flatMap { days[$0] } ?? [] }
     /// What his class writes in the next days, as far as he learns there.
     func works(of child: ChildRecord) -> [(day: Day, lesson: LessonSlot)] {

@@ -20,6 +20,7 @@ extension Words {
         return switch day.presence {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
+        case .unknown where day.isExcused: tr("absent with a note")
         case .unknown: day.lessons.isEmpty ? tr("no lessons today") : tr("no passage yet")
         }
     }
@@ -40,6 +41,7 @@ extension Words {
             return tr("%@ is in lesson %@, %@.", name, lesson.number, lesson.subject)
         case .unknown:
             guard let first = day.lessons.first else { return tr("%@ has no lessons today.", name) }
+            if day.isExcused { return tr("%@ is absent with a note.", name) }
             let isAwaited = day.sharing.attendance && hasBegun(first, day)
             return isAwaited ? tr("%@: no passage today.", name) : tr("%@: lessons from %@.", name, first.startsAt.text)
         }

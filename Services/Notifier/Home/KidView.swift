@@ -28,6 +28,11 @@ struct KidView: Encodable, Sendable {
         let path: String
     }
 
+    struct Note: Encodable, Sendable {
+        let path: String
+        let fragment: String
+    }
+
     let id: String
     let childName: String
     let className: String?
@@ -54,6 +59,8 @@ struct KidView: Encodable, Sendable {
     let diaryPath: String
     /// Where a parent tells the school that the child will not come.
     let absencePath: String?
+    /// The day's note of absence, which Journal shows in full; nil without one.
+    let note: Note?
     /// Where remarks are read by whom the diary is closed to.
     let remarksPath: String?
     let livePath: String
@@ -103,7 +110,7 @@ struct KidView: Encodable, Sendable {
             (nextTitle, nextWord, nextNote) = (nil, "", "")
         }
 
-        mealsPath = day.isToday && day.sharing.meals && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
+        mealsPath = day.isToday && day.sharing.meals && !day.isExcused && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
         log = day.notices.map { notice in
             let mark = notice.mark
             let amount = day.showsAmounts || notice.kind == .topUp ? notice.listedAmount : nil
@@ -116,12 +123,16 @@ struct KidView: Encodable, Sendable {
         }
         isQuiet = log.isEmpty
         quiet = day.lessons.isEmpty ? words.tr("A free day: nothing is expected.")
-            : day.sharing.attendance ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
+            : day.sharing.attendance && !day.isExcused ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
             : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary
         more = day.homework.isEmpty ? words.tr("The whole day and homework") : words.trn(day.homework.count, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
         diaryPath = day.sharing.isPupil ? "/journal/diary" : Routes.address("/journal/diary", query: ["child": day.child.id])
         absencePath = day.sharing.tellsAbsence == true ? Routes.address("/journal/children/{child}/absence", day.child.id) : nil
+        note = day.absences.isEmpty || day.lessons.isEmpty ? nil
+            : Note(
+                path: Routes.address("/journal/children/{child}/absence", day.child.id, fragment: "notes"),
+                fragment: Routes.address("/journal/children/{child}/absence-in-short", day.child.id, query: ["day": day.day]))
         remarksPath = day.sharing.remarks && !day.sharing.diary ? Routes.address("/journal/children/{child}/results/remarks", day.child.id) : nil
         livePath = Routes.address("/notifier/children/{child}/live", day.child.id)
         statisticsPath =
@@ -182,8 +193,6 @@ extension HomePage {
         let days: [ChildDay]
         let news: [HomeNews]
         var missing: [MissingConsent] = []
-        /// Of whom the school knows why they are away.
-        var noted: Set<UUID> = []
         var stopped: ReturnedAddresses.Stopped?
         /// What the guardians wanted to be told of, where the account has fallen below it.
         var low: [UUID: Money] = [:]
@@ -214,7 +223,6 @@ extension HomePage {
             }
             return Read(
                 days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
-                noted: try WhenAbsenceIsTold.noted(children.map(\.id), on: visit.today, in: tx),
                 stopped: try ReturnedAddresses.stopped([reader.personID], in: tx)[reader.personID],
                 low: try Notice.lowBalances(of: children.map(\.id), since: visit.today - 14, in: tx),
                 work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
@@ -224,7 +232,7 @@ extension HomePage {
         let words = visit.words(catalogue, zone: days.first?.zone)
         let day = days.first?.day ?? visit.today
         let menu = visit.menuSections
-        let waits = WaitsForReader.all(of: zip(days, kids), noted: read.noted, low: read.low, read.stopped, visit) + read.work
+        let waits = WaitsForReader.all(of: zip(days, kids), low: read.low, read.stopped, visit) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty,

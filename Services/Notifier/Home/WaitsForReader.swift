@@ -14,16 +14,14 @@ struct WaitsForReader: Encodable, Sendable, Equatable {
 extension WaitsForReader {
     /// What cannot wait first: a child that the school misses, then money that does not reach for tomorrow.
     ///
-    /// - Parameters:
-    ///   - noted: of whom the school has been told.
-    ///   - low: the sums below which the guardians wanted to be told, where an account has fallen below one lately.
+    /// - Parameter low: the sums below which the guardians wanted to be told, where an account has fallen below one lately.
     static func all(
-        of children: some Sequence<(ChildDay, KidView)>, noted: Set<UUID>, low: [UUID: Money], _ stopped: ReturnedAddresses.Stopped?,
+        of children: some Sequence<(ChildDay, KidView)>, low: [UUID: Money], _ stopped: ReturnedAddresses.Stopped?,
         _ visit: Visit
     ) -> [WaitsForReader] {
         let kids = Array(children)
         let missed = kids.compactMap { day, kid -> WaitsForReader? in
-            guard let address = kid.absencePath, day.isToday, day.isMissed, !noted.contains(day.child.id) else { return nil }
+            guard let address = kid.absencePath, day.isToday, day.isMissed else { return nil }
             return WaitsForReader(
                 text: visit.tr("%@: the school does not know why the child is not there.", kid.childName),
                 action: visit.tr("Tell the school"),
@@ -49,10 +47,10 @@ extension WaitsForReader {
 }
 
 extension ChildDay {
-    /// Whether the latest lesson with an entry in the register was missed without a reason, and the child is not in the building.
+    /// Whether the latest lesson with an entry in the register was missed without a reason or note, and the child is not in the building.
     fileprivate var isMissed: Bool {
         guard let last = notices.compactMap(\.attendance).max(by: { $0.lessonNumber < $1.lessonNumber }) else { return false }
         if case .inside = presence { return false }
-        return last.state == .absent
+        return last.state == .absent && !absences.contains { $0.contains(last.lessonNumber) }
     }
 }

@@ -4,8 +4,8 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A parent has told the school that a child will not be there (JR-17): the home page does not ask him why it is missing, and the class
-/// teacher is asked to confirm it (JR-18).
+/// A parent has told the school that a child will not be there (JR-17): the home page shows the note instead of asking why, and the
+/// class teacher is asked to confirm it (JR-18).
 enum WhenAbsenceIsTold {
     static func remember(_ received: [Received<AbsenceNoteChanged>], in tx: borrowing Transaction) throws {
         // In an order that is the same in every copy, so that copies never wait in a ring.
@@ -13,23 +13,37 @@ enum WhenAbsenceIsTold {
             let note = one.event
             try tx.execute(
                 """
-                insert into absence_note as known (id, child_id, from_on, until_on, ended, is_confirmed, version)
+                insert into absence_note as known (id, child_id, from_on, until_on, ended, is_confirmed, first_lesson, last_lesson, version)
                 values (\(note.noteID), \(note.personID), \(note.from), \(note.until), \(note.ended), \(note.state == .confirmed),
-                    \(one.version))
+                    \(note.firstLesson), \(note.lastLesson), \(one.version))
                 on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, ended = excluded.ended,
-                    is_confirmed = excluded.is_confirmed, version = excluded.version
+                    is_confirmed = excluded.is_confirmed, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
+                    version = excluded.version
                 where excluded.version > known.version or excluded.version = known.version and known.is_confirmed is null
                 """)
         }
         LiveFeed.touch(received.map(\.event.personID))
     }
 
-    /// Of whom the school knows why they are away on a day.
-    static func noted(_ children: [UUID], on day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
-        Set(
-            try tx.rows(
-                "select child_id from absence_note where child_id = any(\(children)) and not ended and \(day) between from_on and until_on",
-                as: UUID.self))
+    /// The lessons of a day that a note covers; nil at an end that is open.
+    struct Lessons: Sendable {
+        let first: Int?
+        let last: Int?
+
+        func contains(_ number: Int) -> Bool { (first ?? .min) <= number && number <= (last ?? .max) }
+    }
+
+    /// By child, what each note for a day covers.
+    static func noted(_ children: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [Lessons]] {
+        try tx.rows(
+            """
+            select child_id, first_lesson, last_lesson from absence_note
+            where child_id = any(\(children)) and not ended and \(day) between from_on and until_on
+            """, as: UUID.self, Int?.self, Int?.self
+        ).reduce(into: [:]) { noted, row in
+            let (child, first, last) = row
+            noted[child, default: []].append(Lessons(first: first, last: last))
+        }
     }
 
     /// So far ahead the class's page shows notes, in days.

@@ -75,6 +75,15 @@ import Testing
                             try Directory.apply([Told(SchoolChanged.example)], in: tx)
                             try Directory.apply([Told(ClassChanged.example)], in: tx)
                         }
+                        if hearing.queue == "journal.meals" {
+                            let note = AbsenceNoteChanged.example
+                            try tx.execute(
+                                """
+                                insert into absence_note (id, school_id, class_id, person_id, from_on, until_on, reason, written_by, written_at)
+                                values (\(note.noteID), \(note.schoolID), \(note.classID), \(note.personID), \(note.from), \(note.until), 'other',
+                                    \(note.personID), \(note.at))
+                                """)
+                        }
                         var snapshots = [try Snapshot(without: ["outbox"], in: tx)]
                         for body in bodies {
                             try subscription.deliver(body, in: tx, parts.outbox)

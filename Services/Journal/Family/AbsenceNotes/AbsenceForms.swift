@@ -24,24 +24,25 @@ struct AbsenceForms {
             case .corrected: "The note is corrected."
             case .withdrawn: "The note is taken back."
             case .attached: "The file is there; the class teacher can read it."
-            case .begun: "The absence has begun: only its last day can be changed now."
+            case .begun: "The absence began before today: only its last day can be changed now."
             }
         }
     }
 
     /// What can still be done with a note.
     enum Stage: Sendable, Equatable {
-        /// It has not begun: everything.
-        case ahead
-        /// Its last day.
+        /// It can be corrected whole and taken back: until its first school day is over, and on the day on which it was sent.
+        case open
+        /// Only its last day can be changed.
         case running
         /// Nothing: it has passed or was taken back.
         case over
 
         static func of(_ note: AbsenceNote, _ timetable: SchoolTimetable, _ visit: Visit) -> Stage {
-            if note.isWithdrawn || note.term.until < visit.today { return .over }
-            if visit.now < note.term.begins(timetable, note.classID, visit.zone) { return .ahead }
-            return note.term.isWholeDays ? .running : .over
+            guard !note.isWithdrawn else { return .over }
+            let firstDay = note.term.firstSchoolDay(timetable, note.classID) ?? note.term.from
+            if visit.today <= firstDay || note.sentAt.map(visit.zone.day(of:)) == visit.today { return .open }
+            return note.term.until < visit.today ? .over : .running
         }
     }
 
@@ -79,8 +80,10 @@ struct AbsenceForms {
                 let text: AbsenceText
                 switch Stage.of(note, timetable, visit) {
                 case .over: throw Problem.notFound
-                case .ahead: text = try Self.text(reader, note.classID, timetable)
-                case .running:
+                // A form with the last day alone changes only that.
+                case .open where reader.has(Self.inputs.days.first) || !note.term.isWholeDays:
+                    text = try Self.text(reader, note.classID, timetable)
+                case .open, .running:
                     text = AbsenceText(
                         term: AbsenceTerm(from: note.term.from, until: try Self.lastDay(reader, of: note)), reason: note.reason,
                         words: note.words)
@@ -96,7 +99,7 @@ struct AbsenceForms {
             child,
             try await change(visit, of: child) { note, timetable, tx, outbox in
                 // Pressed a second time it stays taken back.
-                guard note.isWithdrawn || Stage.of(note, timetable, visit) == .ahead else { return .begun }
+                guard note.isWithdrawn || Stage.of(note, timetable, visit) == .open else { return .begun }
                 try note.withdraw(by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox)
                 return .withdrawn
             })

@@ -22,6 +22,8 @@ struct AbsencePage: Page {
         let files: [AttachedLink]
         let hasFiles: Bool
         let attaching: Attaching?
+        /// What it did to the meals; empty for a reader who does not see them.
+        let meals: [String]
     }
 
     /// The form for a certificate, which comes when the illness is over.
@@ -44,6 +46,8 @@ struct AbsencePage: Page {
     let alarm: String?
     /// Nil for whoever reads only, and for a child without a class.
     let form: AbsenceFields?
+    /// Until when a note still cancels meals; nil where no menu is known.
+    let mealsHint: String?
     let notes: [Row]
     let hasNotes: Bool
 }
@@ -71,9 +75,10 @@ extension AbsencePage {
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let notes = try AbsenceNote.of(child, since: visit.today - Self.shown, in: tx)
             let seesFiles = try Directory.decide(viewer, .seeAbsenceFiles, about: .child(child), on: visit.today, in: tx) == .allowed
+            let seesMeals = try Directory.decide(viewer, .seeMeals, about: .child(child), on: visit.today, in: tx) == .allowed
             return Reading(
                 child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
-                sent: sent,
+                sent: sent, meals: seesMeals ? try NoteMeals(of: record, notes, today: visit.today, in: tx) : nil,
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
                 timetable: try SchoolTimetable.of(school: record.schoolID, only: record.classID, in: tx),
                 maySend: try Directory.decide(viewer, .sendAbsenceNotes, about: .child(child), on: visit.today, in: tx) == .allowed,
@@ -95,6 +100,7 @@ extension AbsencePage {
         } else {
             form = nil
         }
+        mealsHint = form == nil ? nil : read.meals?.hint(visit)
         notes = read.notes.map { read.row($0, visit) }
         hasNotes = !notes.isEmpty
     }
@@ -106,6 +112,7 @@ extension AbsencePage {
         /// The note on which a file was to be hung.
         let attached: UUID?
         let sent: FormRenderer
+        let meals: NoteMeals?
         let people: [UUID: PersonRecord]
         let timetable: SchoolTimetable
         let maySend: Bool
@@ -117,28 +124,24 @@ extension AbsencePage {
             let stage = stage(note, visit)
             let when = visit.format.moment(note.confirmedAt ?? note.writtenAt, now: visit.now)
             let who = people[note.confirmedBy ?? note.writtenBy]?.name.initials
-            let state: Tag =
-                switch note.state {
-                case .sent: .wait(visit.tr("sent"))
-                case .confirmed: .plain(visit.tr("confirmed"))
-                case .withdrawn: .plain(visit.tr("taken back"))
-                }
+            let state = AbsenceWords.tag(note.state, visit)
             return Row(
                 when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
                 detail: [who, when].compactMap(\.self).joined(separator: ", "),
                 correction: maySend && stage != .over
                     ? Routes.address("/journal/children/{child}/absence", child.id, query: ["correct": note.id]) : nil,
-                withdrawal: maySend && stage == .ahead
+                withdrawal: maySend && stage == .open
                     ? Confirmation(
                         id: "withdraw-\(note.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take the note back?"),
-                        sentence: visit.tr("The school then expects the child as always."),
+                        sentence: [visit.tr("The school then expects the child as always."), meals?.ifWithdrawn(note, visit)]
+                            .compactMap(\.self).joined(separator: " "),
                         action: Routes.address("/journal/children/{child}/absence/{note}/withdrawal", child.id, note.id),
                         decision: visit.tr("Take back"))
                     : nil,
                 files: (files[note.id] ?? []).map {
                     $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", child.id, note.id), for: visit)
                 }, hasFiles: files[note.id] != nil,
-                attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil)
+                attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil, meals: meals?.sentences(of: note, visit) ?? [])
         }
 
         private func attaching(_ note: AbsenceNote, _ visit: Visit) -> Attaching {
@@ -162,7 +165,7 @@ struct AbsenceFields: Encodable, Sendable, Equatable {
     /// The note that is being corrected.
     let note: String?
     let reasons: [Pick]
-    /// Of a note that has begun only the last day can still be changed.
+    /// Of a note that began before today only the last day can still be changed.
     let isRunning: Bool
     let from: Field
     let until: Field

@@ -6,7 +6,7 @@ import Web
 
 /// Where parents tell the school of an absence.
 enum AbsenceRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
         let forms = AbsenceForms(database: database, outbox: outbox)
         let child = RouteSubject.child(parameter: "child")
         book.get("/journal/absence", .seeAbsenceNotes, about: .oneself, inputs: OwnChild.query) {
@@ -14,6 +14,9 @@ enum AbsenceRoutes {
         }
         book.page("/journal/children/{child}/absence", .seeAbsenceNotes, about: child, inputs: AbsencePage.query) {
             try await AbsencePage(for: $0, database)
+        }
+        book.get("/journal/children/{child}/absence-in-short", .seeAbsenceNotes, about: child, inputs: NotesInShort.query) {
+            try await NotesInShort.answer($0, database, pages)
         }
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await AbsencePage(for: visit, database, errors: errors) }
         let (most, inputs, files) = (AttachedFile.mostOfForm, AbsenceForms.inputs, AbsenceInputs.files)

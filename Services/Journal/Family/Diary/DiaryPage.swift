@@ -55,6 +55,7 @@ struct DiaryPage: Page {
         let comments: [Said]
         /// Homework for a day on which its subject is not taught.
         let due: [Task]
+        let absenceNotes: [NotesInShort.Line]
     }
 
     /// What is due on the next school day, at one look.
@@ -141,7 +142,8 @@ extension DiaryPage {
                 siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx), due: due,
                 groups: groups, next: next,
                 hasClubs: try Directory.groups(of: child, on: today, in: tx).contains { ClubLessons.kinds.contains($0.kind) },
-                releases: try Releases(of: [child], from: monday, to: saturday, in: tx), powers: powers)
+                releases: try Releases(of: [child], from: monday, to: saturday, in: tx), powers: powers,
+                notes: try NotesInShort(of: record, monday...saturday, powers, today: today, in: tx))
         }
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
@@ -162,7 +164,8 @@ extension DiaryPage {
             return DayPart(
                 title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
                 hasLessons: !rows.isEmpty, short: read.short(on: day, in: classID, visit), remarks: said(true),
-                comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day))
+                comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day),
+                absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit))
         }
         let half = (days.count + 1) / 2
         title = visit.tr("Diary")
@@ -211,6 +214,7 @@ extension DiaryPage {
         let hasClubs: Bool
         let releases: Releases
         let powers: Powers
+        var notes = NotesInShort()
 
         /// What his class of that day had: as it was written down, where the timetable has changed since.
         func slots(on day: Day) -> [SchoolTimetable.Slot] {

@@ -21,6 +21,8 @@ struct AbsenceNote: Sendable, Equatable {
     var confirmedAt: Date?
     var isWithdrawn = false
     var version: Int64 = 1
+    /// When it was first sent; nil if that was not kept.
+    var sentAt: Date?
 
     /// The longest words, in characters.
     static let longest = 500
@@ -51,12 +53,12 @@ extension AbsenceNote: Record {
             id: row["id"], schoolID: row["school_id"], classID: row["class_id"], personID: row["person_id"], term: term,
             reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
-            version: row["version"])
+            version: row["version"], sentAt: row["sent_at"])
     }
 
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-            confirmed_by, confirmed_at, ended, version
+            confirmed_by, confirmed_at, ended, version, sent_at
         from absence_note
         """
 
@@ -100,9 +102,10 @@ extension AbsenceNote {
             """
             insert into absence_note
                 (id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-                confirmed_by, confirmed_at, ended, version)
+                confirmed_by, confirmed_at, ended, version, sent_at)
             values (\(id), \(schoolID), \(classID), \(personID), \(term.from), \(term.until), \(term.firstLesson), \(term.lastLesson),
-                \(reason.rawValue), \(words), \(writtenBy), \(writtenAt), \(confirmedBy), \(confirmedAt), \(isWithdrawn), \(version))
+                \(reason.rawValue), \(words), \(writtenBy), \(writtenAt), \(confirmedBy), \(confirmedAt), \(isWithdrawn), \(version),
+                \(sentAt))
             on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, first_lesson = excluded.first_lesson,
                 last_lesson = excluded.last_lesson, reason = excluded.reason, words = excluded.words, written_by = excluded.written_by,
                 written_at = excluded.written_at, confirmed_by = excluded.confirmed_by, confirmed_at = excluded.confirmed_at,
@@ -142,14 +145,14 @@ struct SendAbsenceNote {
         try AbsenceNote(
             id: id, schoolID: timetable.school, classID: schoolClass, personID: child, term: text.term, reason: text.reason,
             words: text.words,
-            writtenBy: by, writtenAt: now, confirmedBy: isConfirmed ? by : nil, confirmedAt: isConfirmed ? now : nil
+            writtenBy: by, writtenAt: now, confirmedBy: isConfirmed ? by : nil, confirmedAt: isConfirmed ? now : nil, sentAt: now
         ).save(timetable, in: transaction, outbox: outbox)
         return true
     }
 }
 
 extension AbsenceNote {
-    /// The parents say it anew. Who comes back earlier than was said needs nobody's consent; anything else the class teacher reads again.
+    /// Corrects the note. A shorter absence stays confirmed; another reason or further lessons wait for the class teacher again.
     func change(
         to text: AbsenceText, by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
@@ -160,6 +163,7 @@ extension AbsenceNote {
         if text.reason != reason || !term.takesIn(text.term) { (changed.confirmedBy, changed.confirmedAt) = (nil, nil) }
         changed.version += 1
         try changed.save(timetable, in: transaction, outbox: outbox)
+        try GiveReason.takeBack(of: self, in: transaction, outbox: outbox)
     }
 
     func withdraw(by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
@@ -168,6 +172,7 @@ extension AbsenceNote {
         (changed.writtenBy, changed.writtenAt, changed.isWithdrawn) = (by, now, true)
         changed.version += 1
         try changed.save(timetable, in: transaction, outbox: outbox)
+        try GiveReason.takeBack(of: self, in: transaction, outbox: outbox)
     }
 
     /// The class teacher agrees (JR-18): the register has the reason from now on, where a teacher has found the pupil missing already too.
@@ -177,6 +182,6 @@ extension AbsenceNote {
         (changed.confirmedBy, changed.confirmedAt) = (by, now)
         changed.version += 1
         try changed.save(timetable, in: transaction, outbox: outbox)
-        try GiveReason(person: personID, term: term, reason: registerReason, replaces: false).run(in: transaction, outbox: outbox)
+        try GiveReason(person: personID, term: term, reason: registerReason, replaces: false, note: id).run(in: transaction, outbox: outbox)
     }
 }

@@ -41,12 +41,4 @@ struct AbsenceTerm: Sendable, Hashable {
     func firstSchoolDay(_ timetable: SchoolTimetable, _ schoolClass: UUID) -> Day? {
         (from...until).first { !missed(timetable, schoolClass, on: $0).isEmpty }
     }
-
-    /// The moment when the first missed lesson begins: until then the parents may change everything.
-    func begins(_ timetable: SchoolTimetable, _ schoolClass: UUID, _ zone: SchoolZone) -> Date {
-        guard let day = firstSchoolDay(timetable, schoolClass) else { return zone.start(of: from) }
-        let bell = missed(timetable, schoolClass, on: day).lazy.compactMap { timetable.bell($0.number, of: schoolClass, on: day)?.starts }
-            .first
-        return zone.date(day, bell ?? .midnight)
-    }
 }

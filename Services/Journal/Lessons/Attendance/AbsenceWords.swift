@@ -33,9 +33,25 @@ enum AbsenceWords {
         }
     }
 
-    /// The same where a line begins with it.
+    /// The reason with a capital letter.
     static func title(_ reason: AbsenceNoteReason, _ visit: Visit) -> String {
         let words = Self.reason(reason, visit)
         return words.prefix(1).uppercased() + words.dropFirst()
+    }
+
+    /// «отсутствуют 3 ученика, причина неизвестна: 1»; nil if nobody is absent.
+    static func count(_ today: ClassToday, _ visit: Visit) -> String? {
+        let (all, unexplained) = today.absent(at: visit.zone.timeOfDay(of: visit.now))
+        guard all > 0 else { return nil }
+        let words = visit.trn(all, "%d pupil is absent", "%d pupils are absent")
+        return unexplained == 0 ? words : visit.tr("%@, reason unknown: %@", words, unexplained)
+    }
+
+    static func tag(_ state: AbsenceNoteState, _ visit: Visit) -> Tag {
+        switch state {
+        case .sent: .wait(visit.tr("sent"))
+        case .confirmed: .plain(visit.tr("confirmed"))
+        case .withdrawn: .plain(visit.tr("taken back"))
+        }
     }
 }

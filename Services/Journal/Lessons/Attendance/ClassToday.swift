@@ -14,8 +14,18 @@ struct ClassToday: Sendable {
     /// How far notes of coming days are shown, in days.
     private static let ahead = 180
 
-    static func of(_ record: ClassRecord, on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws -> ClassToday {
-        let timetable = try SchoolTimetable.of(school: record.schoolID, only: record.id, in: transaction)
+    /// How many pupils are not at school at a time by gate, register and notes, and of how many of them nobody has said why.
+    func absent(at time: TimeOfDay) -> (all: Int, unexplained: Int) {
+        let places = pupils.map { $0.day.place(at: time) }
+        let unexplained = places.count { $0 == .missing }
+        return (unexplained + places.count { $0 == .excused }, unexplained)
+    }
+
+    /// - Parameter known: the school's timetable, where it has been read already.
+    static func of(
+        _ record: ClassRecord, on day: Day, _ zone: SchoolZone, by known: SchoolTimetable? = nil, in transaction: borrowing Transaction
+    ) throws -> ClassToday {
+        let timetable = try known ?? SchoolTimetable.of(school: record.schoolID, only: record.id, in: transaction)
         let children = try Directory.pupils(of: record.id, in: transaction)
         let ids = children.map(\.id)
         let written = try WrittenLesson.of(record.id, from: day, to: day, in: transaction)

@@ -13,20 +13,54 @@ struct GiveReason {
     let reason: AbsenceReason
     /// Whether it also takes the place of another reason.
     let replaces: Bool
+    /// The confirmed note from which the reason comes.
+    var note: UUID?
 
     /// - Returns: how many lessons were changed.
     @discardableResult
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
-        let state = RegisterSign.state(for: reason)
-        let events = try transaction.records(
-            """
-            update attendance set state = \(state.rawValue), reason = \(reason.rawValue), version = attendance.version + 1
-            from lesson
-            where lesson.id = lesson_id and person_id = \(person) and lesson.day between \(term.from) and \(term.until)
+        let lessons: SQL = """
+            lesson.day between \(term.from) and \(term.until)
                 and (\(term.firstLesson)::bigint is null or lesson.number >= \(term.firstLesson))
                 and (\(term.lastLesson)::bigint is null or lesson.number <= \(term.lastLesson))
                 and (state = 'absent' and reason is null or \(replaces) and state in ('absent', 'excused')
                     and reason is distinct from \(reason.rawValue))
+            """
+        return try Self.set(reason, from: note, of: person, where: lessons, in: transaction, outbox: outbox)
+    }
+
+    /// Removes the reason of a corrected or withdrawn note from the lessons for which no note gives it any more. The pupil stays absent.
+    ///
+    /// A reason is the note's if confirming it wrote the reason, or if a teacher saved it after the note was sent: the gradebook fills it in.
+    /// - Parameter old: the note as it was before the change, which is already saved.
+    static func takeBack(of old: AbsenceNote, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        let (person, term, reason) = (old.personID, old.term, old.registerReason)
+        let standing = try AbsenceNote.standing(of: [person], from: term.from, to: term.until, in: transaction)
+            .filter { $0.registerReason == reason }
+        let stale = try transaction.rows(
+            """
+            select attendance.id, day, number from attendance join lesson on lesson.id = lesson_id
+            where person_id = \(person) and day between \(term.from) and \(term.until) and reason = \(reason.rawValue)
+                and (note_id = \(old.id) or noted_at >= \(old.sentAt ?? old.writtenAt))
+            """, as: UUID.self, Day.self, Int.self
+        ).filter { _, day, number in term.takesIn(number, on: day) && !standing.contains { $0.term.takesIn(number, on: day) } }
+        guard !stale.isEmpty else { return }
+        let lessons: SQL = "attendance.id = any(\(stale.map { id, _, _ in id })) and reason = \(reason.rawValue)"
+        _ = try set(nil, from: nil, of: person, where: lessons, in: transaction, outbox: outbox)
+    }
+
+    /// Writes a reason, or none, into a pupil's absences and publishes them.
+    private static func set(
+        _ reason: AbsenceReason?, from note: UUID?, of person: UUID, where condition: SQL, in transaction: borrowing Transaction,
+        outbox: Outbox
+    ) throws -> Int {
+        let state = reason.map { RegisterSign.state(for: $0) } ?? .absent
+        let events = try transaction.records(
+            """
+            update attendance set state = \(state.rawValue), reason = \(reason?.rawValue), note_id = \(note),
+                version = attendance.version + 1
+            from lesson
+            where lesson.id = lesson_id and person_id = \(person) and \(condition)
             returning attendance.id, attendance.version, noted_at, lesson.id as lesson_id, class_id, day, number, subject, topic
             """
         ) { row in

@@ -1,0 +1,76 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// What a child's notes of absence did to his meals, as Canteen has decided it (BY-06). Only for readers who see his meals.
+struct NoteMeals: Sendable {
+    /// By note, the days whose meals were cancelled, and those for which it came too late.
+    private let days: [UUID: (cancelled: [Day], cooked: [Day])]
+    /// From today on, in the order of their days.
+    private let cutOffs: [MealCutOff]
+
+    /// How many days ahead the hours at which ordering closes are read.
+    private static let ahead = 14
+
+    static let hearing = Hearing(queue: "journal.meals", [.each(MealsCancelled.self) { heard, tx, _ in try remember(heard, in: tx) }])
+
+    /// The same version comes again when the note takes over the days of another one.
+    static func remember(_ heard: Received<MealsCancelled>, in transaction: borrowing Transaction) throws {
+        let meals = heard.event
+        try transaction.execute(
+            """
+            update absence_note set meals_cancelled_on = \(Set(meals.saved.map(\.day)).sorted()),
+                meals_cooked_on = \(Set(meals.late.map(\.day)).sorted()), meals_version = \(heard.version)
+            where id = \(meals.noteID) and coalesce(meals_version, 0) <= \(heard.version)
+            """)
+    }
+
+    init(of child: ChildRecord, _ notes: [AbsenceNote], today: Day, in transaction: borrowing Transaction) throws {
+        let rows = try transaction.rows(
+            "select id, meals_cancelled_on, meals_cooked_on from absence_note where id = any(\(notes.map(\.id))) and meals_version is not null",
+            as: UUID.self, [Day].self, [Day].self)
+        days = Dictionary(rows.map { id, cancelled, cooked in (id, (cancelled: cancelled, cooked: cooked)) }, uniquingKeysWith: { $1 })
+        cutOffs = try MealCutOff.of(child.schoolID, from: today, through: today + Self.ahead, in: transaction)
+    }
+
+    /// - Parameter shown: the days of which to speak; nil for all.
+    func sentences(of note: AbsenceNote, within shown: ClosedRange<Day>? = nil, _ visit: Visit) -> [String] {
+        func isAway(_ day: Day) -> Bool { !note.isWithdrawn && note.term.isWholeDays && note.term.takesIn(day) }
+        func listed(_ days: [Day]?, where fits: (Day) -> Bool) -> String? {
+            let days = (days ?? []).filter { fits($0) && shown?.contains($0) != false }
+            guard let first = days.first, let last = days.last else { return nil }
+            return first == last ? visit.format.date(first) : visit.format.days(first, last)
+        }
+        let own = days[note.id]
+        let lost = listed(own?.cancelled) { !isAway($0) && isClosed($0, at: note.writtenAt) }
+        let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && cutOffs.contains { $0.day == note.term.from }
+        return [
+            listed(own?.cooked, where: isAway).map { visit.tr("Too late to cancel the meals of %@: the kitchen was cooking already.", $0) },
+            listed(own?.cancelled, where: isAway).map { visit.tr("The meals of %@ are cancelled and not charged.", $0) },
+            lost.map { visit.tr("The meals of %@ stay cancelled: ordering has closed.", $0) },
+            keepsMeals ? visit.tr("A part of a day does not cancel meals.") : nil,
+        ].compactMap(\.self)
+    }
+
+    /// What taking a note back would do to the meals; nil if it has cancelled none that are still to come.
+    func ifWithdrawn(_ note: AbsenceNote, _ visit: Visit) -> String? {
+        let cancelled = (days[note.id]?.cancelled ?? []).filter { $0 >= visit.today }
+        guard !cancelled.isEmpty else { return nil }
+        guard let closed = cancelled.last(where: { isClosed($0, at: visit.now) }) else { return visit.tr("The meals are ordered again.") }
+        return visit.tr("Up to %@ the meals stay cancelled: ordering has closed.", visit.format.date(closed))
+    }
+
+    /// The next hour until which a note cancels meals.
+    func hint(_ visit: Visit) -> String? {
+        cutOffs.first { visit.now < $0.until }.map { next in
+            let moment = "\(visit.format.date(visit.zone.day(of: next.until))), \(visit.format.time(next.until))"
+            return visit.tr("A note for whole days cancels ordered meals; for those of %@ send it by %@.", visit.format.date(next.day), moment)
+        }
+    }
+
+    private func isClosed(_ day: Day, at moment: Date) -> Bool { cutOffs.contains { $0.day == day && $0.until <= moment } }
+}

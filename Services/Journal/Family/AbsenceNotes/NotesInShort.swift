@@ -1,0 +1,66 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A child's notes of absence for some days, a line each and without the parents' words: in the diary, and as a fragment of the home page
+/// and of the page of attendance.
+struct NotesInShort: Sendable {
+    struct Line: Encodable, Sendable, Equatable {
+        let when: String
+        let why: String
+        let state: Tag
+        let meals: [String]
+        /// Where it is read whole, corrected and taken back.
+        let address: String
+    }
+
+    /// The days of the fragment; today unless they are given.
+    struct Query: Inputs {
+        let day = Input.day("day")
+        /// Any day of the week that is wanted whole.
+        let week = Input.day("week")
+    }
+
+    private struct Fragment: Encodable, Sendable {
+        let absenceNotes: [Line]
+    }
+
+    static let query = Query()
+
+    private var notes: [AbsenceNote] = []
+    private var meals: NoteMeals?
+
+    init() {}
+
+    /// Reads only what the reader's topics open: the notes with attendance, and what they did to meals with meals.
+    init(of child: ChildRecord, _ days: ClosedRange<Day>, _ powers: Powers, today: Day, in tx: borrowing Transaction) throws {
+        guard powers.may(.seeAbsenceNotes, child.id) else { return }
+        notes = try AbsenceNote.standing(of: [child.id], from: days.lowerBound, to: days.upperBound, in: tx)
+            .sorted { $0.term.from < $1.term.from }
+        if !notes.isEmpty, powers.may(.seeMeals, child.id) { meals = try NoteMeals(of: child, notes, today: today, in: tx) }
+    }
+
+    func lines(_ days: ClosedRange<Day>, _ visit: Visit) -> [Line] {
+        notes.filter { $0.term.from <= days.upperBound && days.lowerBound <= $0.term.until }.map { note in
+            Line(
+                when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit),
+                state: AbsenceWords.tag(note.state, visit), meals: meals?.sentences(of: note, within: days, visit) ?? [],
+                address: Routes.address("/journal/children/{child}/absence", note.personID, fragment: "notes"))
+        }
+    }
+
+    static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
+        let id = try visit.uuid("child")
+        let day = visit.query(query.day) ?? visit.today
+        let days = visit.query(query.week).map { $0.monday...($0.monday + 6) } ?? day...day
+        let notes = try await database.read { tx in
+            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            let powers = try Directory.powers(of: visit.viewer, about: [id], at: visit.now, on: visit.today, in: tx)
+            return try NotesInShort(of: child, days, powers, today: visit.today, in: tx)
+        }
+        let text = pages.render(Fragment(absenceNotes: notes.lines(days, visit)), template: "absence/short", language: visit.language)
+        return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
+    }
+}
