@@ -53,7 +53,7 @@ struct QuizQuestion: Sendable, Equatable {
         case .choice: return Set(answer.chosen) == Set(right.map(\.id)) ? points : 0
         case .typed:
             let typed = TypedAnswer(answer.words)
-            return options.contains { TypedAnswer($0.text) == typed } ? points : 0
+            return options.contains { TypedAnswer($0.text).accepts(typed) } ? points : 0
         case .essay: return nil
         }
     }
