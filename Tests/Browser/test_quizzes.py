@@ -52,6 +52,14 @@ def test_a_test_is_made_taken_and_marked(visitor, demo, size):
     expect(choice).to_be_checked()
     fits(page)
 
+    # The teacher's minutes reach the open page, which asks for them when it is looked at again.
+    for minutes, left in [("5", r"^[45]:"), ("20", r"^(19|20):")]:
+        teacher.get_by_label("Минут на попытку").fill(minutes)
+        teacher.get_by_label("Минут на попытку").press("Enter")
+        expect(teacher.locator("main")).to_contain_text(f"{minutes} минут")
+        page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+        expect(page.locator("[data-left]")).to_have_text(re.compile(left))
+
     # Without a connection the answer waits on the device, and goes by itself when there is one.
     child.context.set_offline(True)
     number = page.get_by_role("textbox")
@@ -80,7 +88,9 @@ def test_a_test_is_made_taken_and_marked(visitor, demo, size):
     teacher.locator("main form p.said").last.evaluate("answer => answer.append('я'.repeat(300))")
     fits(teacher)
     teacher.goto(results)
-    submit(teacher, "В журнал как контрольную работу")
+    submit(teacher, "Сохранить оценки")
+    expect(teacher.get_by_role("status").filter(has_text="Сохранено")).to_contain_text("в журнале её нет")
+    submit(teacher, "Выставить в журнал")
     expect(teacher.locator("main")).to_contain_text(re.compile("Оценки стоят в журнале"))
     marks = demo.ask(
         f"select value from journal.mark join journal.further_work using (lesson_id, place) where title like '%{title}' and not ended")

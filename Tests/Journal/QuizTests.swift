@@ -217,6 +217,49 @@ import Web
         }
     }
 
+    @Test("TS-03: other minutes reach a pupil who is writing, within the test's hours, and fewer never end his work at once")
+    func minutes() async throws {
+        try await school.story { [self] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let quiz = try await make(teacher)
+            #expect(try await teacher.post(quiz, ["title": "Листья", "minutes": "20"]).status == .seeOther)
+            let assigned = try await give(quiz, teacher)
+            for pupil in [school.masha, school.egor] {
+                _ = try await school.reader(pupil, client, isPupil: true).post("/journal/tests/\(assigned.text)/attempts")
+            }
+            try await school.database.execute("update quiz_attempt set handed_in_at = started_at where person_id = \(school.egor)")
+            for (minutes, end) in [("40", "13:27"), ("600", "18:00"), ("1", "12:52"), ("", "18:00")] {
+                #expect(try await teacher.post(quiz, ["title": "Листья", "minutes": minutes]).status == .seeOther)
+                let ends = try await school.database.rows(
+                    "select to_char(ends_at at time zone 'Europe/Moscow', 'HH24:MI') from quiz_attempt order by handed_in_at nulls first",
+                    as: String.self)
+                #expect(ends == [end, "13:07"], "\(minutes)")
+            }
+        }
+    }
+
+    @Test("TS-05: the page says where saved marks are, and they go into the gradebook as the kind of work that was chosen")
+    func kindOfWork() async throws {
+        try await school.story { [self] client in
+            let teacher = try await school.reader(school.biologist, client)
+            let results = "/journal/quiz-results/\(try await give(try await make(teacher), teacher).text)"
+            func page(after form: [String: String]) async throws -> String {
+                try await teacher.get(try #require(try await teacher.post("\(results)/marks", form).location)).body
+            }
+            let (mark, notThere) = ("mark-\(school.masha.text)", "в журнале её нет")
+            let saved = try await page(after: [mark: "5"])
+            #expect(saved.contains("Сохранено. 1 оценка") && saved.contains(notThere) && saved.contains("value=\"test\" selected"))
+            let form = [mark: "5", "to": "gradebook", "lesson": "2026-11-20/3", "kind": "homework"]
+            #expect(try await teacher.post("\(results)/marks", form.merging(["kind": "x"]) { $1 }).status == .unprocessableContent)
+            let written = try await page(after: form)
+            #expect(
+                written.contains("Сохранено. Оценки стоят в журнале") && !written.contains(notThere) && !written.contains("name=\"kind\""))
+            let works = try await school.database.rows("select title || ' ' || tenths from further_work", as: String.self)
+            #expect(works == ["Домашняя работа: Листья 10"])
+            #expect(try await page(after: [mark: "4"]).contains(notThere))
+        }
+    }
+
     /// Turns the right answers of all choices round, and puts other words for those that are typed.
     private func turnRound() async throws {
         let questions = try await school.database.read { tx in

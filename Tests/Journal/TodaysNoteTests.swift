@@ -28,7 +28,8 @@ import Web
 
     private func register() async throws -> [String] {
         try await school.database.rows(
-            "select state || coalesce(' ' || reason, '') from attendance join lesson on lesson.id = lesson_id order by day", as: String.self)
+            "select state || coalesce(' ' || reason, '') from attendance join lesson on lesson.id = lesson_id order by day", as: String.self
+        )
     }
 
     @Test("JR-17: it is corrected whole and withdrawn after lessons have begun, and the register follows it") func whole() async throws {
@@ -37,7 +38,8 @@ import Web
             let biologist = try await school.reader(school.biologist, client)
             let teacher = try await school.reader(school.classTeacher, client)
             // The school knew of Wednesday's illness by itself; on Friday she was missed before the note came.
-            #expect(try await biologist.post(school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2"), [cell: "б"]).status == .seeOther)
+            #expect(
+                try await biologist.post(school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2"), [cell: "б"]).status == .seeOther)
             #expect(try await biologist.post(school.lesson, [cell: "н"]).status == .seeOther)
             try await school.database.execute("update attendance set noted_at = noted_at - interval '1 hour'")
             let own = "\(page)/\(try await send(mother, ["from": "2026-11-18", "until": "2026-11-20"]).text)"
@@ -107,7 +109,8 @@ import Web
                 let aunt = try await school.reader(school.otherMother, client, kids: [school.masha])
                 for address in [school.diary, short, page] {
                     let seen = try await aunt.get(address).body
-                    #expect(seen.contains("болеет") == topics.contains(.attendance) && !seen.contains("не спишутся"), "\(topics) \(address)")
+                    #expect(
+                        seen.contains("болеет") == topics.contains(.attendance) && !seen.contains("не спишутся"), "\(topics) \(address)")
                 }
             }
 

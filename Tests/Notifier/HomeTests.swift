@@ -52,7 +52,8 @@ import Web
         }
     }
 
-    @Test("JR-17: the home page shows the day's note to the parents, and one for other lessons explains nothing") func noted() async throws {
+    @Test("JR-17: the home page shows the day's note to the parents, and one for other lessons explains nothing") func noted() async throws
+    {
         try await school.open()
         let (school, id) = (school, UUID.v7())
         try await school.withClient { client in

@@ -80,19 +80,44 @@
       say(state?.textContent);
     });
 
-    // How much time is left, by the school's clock; at its end the page shows what counts.
-    if (clock) {
-      const end = performance.now() + 1000 * Number(clock.dataset.left);
-      const tick = async () => {
-        const seconds = Math.max(0, Math.ceil((end - performance.now()) / 1000));
-        clock.textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
-        if (seconds === 10) send();
-        if (seconds) return;
-        clearInterval(ticking);
-        if (navigator.onLine) location.reload();
-      };
-      const ticking = setInterval(tick, 1000);
+    // How much time is left, by the school's clock. The teacher may change it, so the school is asked again now and then, and at the end.
+    let end = null, shown;
+    const tick = () => {
+      if (end === null) return;
+      const seconds = Math.max(0, Math.ceil((end - performance.now()) / 1000));
+      if (seconds === shown) return;
+      shown = seconds;
+      clock.textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+      if (seconds === 10) send();
+      if (!seconds) askTime();
+    };
+    const setLeft = (seconds) => {
+      end = seconds ? performance.now() + 1000 * seconds : null;
+      clock.parentElement.hidden = !seconds;
       tick();
+    };
+    async function askTime() {
+      if (isOver || !navigator.onLine) return;
+      const ask = () => fetch(form.getAttribute("action"), { headers: { accept: "application/json" }, cache: "no-store" });
+      try {
+        let answer = await ask();
+        if (answer.status === 401 && await renew(0)) answer = await ask();
+        if (!answer.ok) return;
+        const attempt = await answer.json();
+        if (attempt.isOpen) {
+          document.querySelector("[data-until]").textContent = attempt.until;
+          setLeft(attempt.left);
+        } else {
+          // The page then shows what counts.
+          isOver = true;
+          location.reload();
+        }
+      } catch { /* It is asked again. */ }
     }
+    setLeft(Number(clock.dataset.left));
+    setInterval(tick, 1000);
+    setInterval(askTime, 20000);
+    addEventListener("online", askTime);
+    document.addEventListener("visibilitychange", () => document.hidden || askTime());
   }
 }

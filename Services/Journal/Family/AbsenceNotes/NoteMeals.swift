@@ -68,7 +68,8 @@ struct NoteMeals: Sendable {
     func hint(_ visit: Visit) -> String? {
         cutOffs.first { visit.now < $0.until }.map { next in
             let moment = "\(visit.format.date(visit.zone.day(of: next.until))), \(visit.format.time(next.until))"
-            return visit.tr("A note for whole days cancels ordered meals; for those of %@ send it by %@.", visit.format.date(next.day), moment)
+            return visit.tr(
+                "A note for whole days cancels ordered meals; for those of %@ send it by %@.", visit.format.date(next.day), moment)
         }
     }
 

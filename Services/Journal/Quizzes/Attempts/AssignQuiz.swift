@@ -71,12 +71,7 @@ struct AssignQuiz {
             update assigned_quiz set opens_at = \(period.opens), closes_at = \(period.closes), shows_answers = \(period.showsAnswers)
             where id = \(id)
             """)
-        try tx.execute(
-            """
-            update quiz_attempt set ends_at = greatest(started_at, least(\(period.closes)::timestamptz,
-                started_at + coalesce(\(quiz.minutes)::integer * interval '1 minute', interval '10 years')))
-            where assigned_id = \(id) and handed_in_at is null and ends_at > \(now)
-            """)
+        try QuizAttempt.retime(of: quiz.id, at: now, in: tx)
     }
 
     func withdraw(_ visit: Visit) async throws -> Answer {

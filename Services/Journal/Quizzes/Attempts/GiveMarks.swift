@@ -6,13 +6,15 @@ import Messaging
 import Postgres
 import Web
 
-/// A teacher gives the marks for a test, and puts them into the gradebook as a control work: once, however often he presses (TS-04, TS-05).
+/// A teacher gives the marks for a test, and puts them into the gradebook as a work of any kind: once, however often he presses (TS-04, TS-05).
 struct GiveMarks {
     struct Fields: Inputs {
         /// By pupil; an empty one is no mark.
         let mark = Input.line("mark-{row}", maximumLength: 20).or("")
         let toGradebook = Input<Bool>.choice("to", among: [("gradebook", true, nil)]).or(false)
         let lesson = Input.dayAndNumber("lesson", .tr("In which lesson it was written"))
+        /// What the work is in the gradebook, which also gives its weight. A form without the field means a control work.
+        let kind = Input<WorkKind>.choice("kind", .tr("Kind of work"), among: WorkKind.allCases.map { ("\($0)", $0, nil) }).or(.control)
         /// Marks can be saved without it, as long as they stay out of the gradebook.
         let reason = LessonLock.correction.optional
     }
@@ -64,10 +66,11 @@ struct GiveMarks {
                     ? CellEntry.empty : CellEntry(mark: mark.value, comment: line.best?.text, attendance: .present, lateMinutes: nil)
             }
             guard !cells.isEmpty else { return assigned.id }
-            // A control work weighs what one does; whoever has changed that since in the gradebook is right.
+            // A name or weight that was changed in the gradebook since stays.
+            let kind = try reader.read(Self.inputs.kind)
             let work =
                 assigned.workPlace.flatMap { written?.works[$0] }
-                ?? LessonWork(title: "Контрольная работа: \(assigned.quiz.title)", tenths: ControlWork.weight * 10)
+                ?? LessonWork(title: "\(kind.title): \(assigned.quiz.title)", tenths: kind.tenths)
             try RecordLesson(
                 slot: key, school: assigned.schoolID, subject: assigned.subject, topic: written?.topic, homework: written?.homework,
                 due: written?.due,

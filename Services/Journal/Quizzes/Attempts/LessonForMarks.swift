@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The lessons in which a test may have been written: there its marks can stand as a control work (TS-05).
+/// The lessons in which a test may have been written: its marks go into one of them (TS-05).
 struct LessonForMarks: Sendable {
     let group: GroupRecord
     /// The class in whose journal the lessons stand.

@@ -53,6 +53,19 @@ struct QuizAttempt: Sendable, Equatable {
         return assigned.quiz.attempts + (extra ?? 0)
     }
 
+    /// Gives the open attempts at a test the end that its minutes and its closing hour now allow.
+    ///
+    /// Fewer minutes leave a pupil up to five more, so that a slip of the teacher's finger ends nobody's work.
+    static func retime(of quiz: UUID, at now: Date, in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            """
+            update quiz_attempt set ends_at = greatest(started_at, least(given.closes_at, greatest(
+                started_at + coalesce(quiz.minutes * interval '1 minute', interval '10 years'), least(ends_at, \(now + 300)::timestamptz))))
+            from assigned_quiz given join quiz on quiz.id = given.quiz_id
+            where given.id = assigned_id and quiz.id = \(quiz) and handed_in_at is null and ends_at > \(now)
+            """)
+    }
+
     /// What was answered, by attempt and question.
     static func answers(_ attempts: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [UUID: QuizAnswer]] {
         try transaction.records(

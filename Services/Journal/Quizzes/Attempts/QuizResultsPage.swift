@@ -52,11 +52,17 @@ struct QuizResultsPage: Page {
     let scale: String
     /// In which lesson the marks are to stand; nil once they do.
     let lessonField: Field?
+    /// As what kind of work; nil once the gradebook has the work.
+    let kindField: Field?
     /// Why marks of a closed period are corrected; nil while nobody has to say it.
     let reasonField: Field?
     let mayWrite: Bool
     /// `Отметки стоят в журнале: 20 ноября`.
     let written: String?
+    /// The lesson in which they stand.
+    let gradebook: String?
+    /// That saved marks are not in the gradebook; nil if there are none such.
+    let unwritten: String?
     let fields: [Field]
     let withdrawal: Confirmation?
     let saved: String?
@@ -115,6 +121,13 @@ extension QuizResultsPage {
         lessonField = assigned.lessonID != nil || choices.isEmpty ? nil : form.field(inputs.lesson, among: choices)
         mayWrite = assigned.lessonID != nil || !choices.isEmpty
         written = lesson.map { visit.tr("The marks stand in the gradebook on %@.", visit.format.date($0.day)) }
+        gradebook = lesson.flatMap { lesson in
+            places.map { TeacherAddress.gradebook($0.home.id, lesson.subject, lesson.day, lesson.number, group: lesson.groupID) }
+        }
+        let kinds = WorkKind.allCases.map { ($0, visit.tr("%@, weight %@", $0.title, LessonWork(tenths: $0.tenths).weightText)) }
+        kindField =
+            mayWrite && assigned.workPlace.flatMap({ lesson?.works[$0] }) == nil ? form.field(inputs.kind, .test, among: kinds) : nil
+        unwritten = Self.unwritten(results.lines.compactMap(\.mark), mayWrite: mayWrite, visit)
         fields = AssignForm.fields(form, assigned)
         withdrawal =
             results.lines.contains { !$0.attempts.isEmpty }
@@ -128,6 +141,19 @@ extension QuizResultsPage {
             rows.contains(where: \.isWrong)
             ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
             : lessonField == nil ? form.errors[inputs.lesson] : nil
+    }
+
+    private static func unwritten(_ marks: [QuizMark], mayWrite: Bool, _ visit: Visit) -> String? {
+        let count = marks.count { $0.value != $0.written ?? "" }
+        guard count > 0 else { return nil }
+        let place = visit.trn(
+            count, "%d mark is saved only here and in the pupil's «Tests», not in the gradebook.",
+            "%d marks are saved only here and in the pupils' «Tests», not in the gradebook.")
+        let way =
+            mayWrite
+            ? visit.tr("For the diary and the average press «Into the gradebook».")
+            : visit.tr("There is no lesson of a class to put them into: write them into the journal yourself.")
+        return "\(place) \(way)"
     }
 
     private static func cell(_ question: QuizQuestion, _ score: QuizScore?) -> Cell {

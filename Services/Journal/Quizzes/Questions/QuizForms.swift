@@ -36,6 +36,7 @@ struct QuizForms {
                 """
                 update quiz set title = \(title), asked = \(asked), attempts = \(attempts), minutes = \(minutes) where id = \(quiz.id)
                 """)
+            try QuizAttempt.retime(of: quiz.id, at: visit.now, in: tx)
             return quiz.id
         }
         return .seeOther(Routes.address("/journal/quizzes/{quiz}", quizID, query: ["saved": 1]))

@@ -8,8 +8,10 @@ struct QuizInputs: Inputs {
         hint: .tr("Empty: all of them. Otherwise each gets others.")
     ).optional
     let attempts = Input.whole("attempts", .tr("Attempts"), in: 1...10, hint: .tr("The best one counts.")).or(1)
-    let minutes = Input.whole("minutes", .tr("Minutes for an attempt"), in: 1...600, hint: .tr("Empty: as long as the test is open."))
-        .optional
+    let minutes = Input.whole(
+        "minutes", .tr("Minutes for an attempt"), in: 1...600,
+        hint: .tr("Empty: as long as the test is open. A change also holds for those who are writing now.")
+    ).optional
 }
 
 /// One question with its answers, a row for each.
