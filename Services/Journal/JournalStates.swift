@@ -11,6 +11,7 @@ enum JournalStates {
         .of(EnrolmentChanged.self) { tx, after, limit in try EnrolmentStates.page(after: after, limit: limit, in: tx) },
         .of(CourseSignUpChanged.self) { tx, after, limit in try SignUpStates.page(after: after, limit: limit, in: tx) },
         .of(SchoolHoursChanged.self) { tx, after, limit in try TellSchoolHours.page(after: after, limit: limit, in: tx) },
+        .of(SchoolDaysChanged.self) { tx, after, limit in try PublishSchoolDays.page(after: after, limit: limit, in: tx) },
         .of(ClassDayChanged.self) { tx, after, limit in
             try tx.records(
                 """

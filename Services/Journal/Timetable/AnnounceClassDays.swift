@@ -60,6 +60,7 @@ struct AnnounceClassDays {
         }
         try outbox.publish(changed, in: transaction)
         try TellSchoolHours(school: school).run(timetable.ringing, timetable.calendar, on: today, in: transaction, outbox: outbox)
+        try PublishSchoolDays(timetable: timetable).run(on: today, in: transaction, outbox: outbox)
         return changed.count
     }
 }

@@ -47,7 +47,7 @@ struct SchoolCalendar: Sendable, Equatable {
     func term(on day: Day, grade: Int? = nil) -> Term? { terms(of: grade).first { $0.starts <= day && day <= $0.ends } }
 
     /// The terms that say when there is school: everybody's; some grades' own only where there are no others.
-    private var general: [Term] {
+    var general: [Term] {
         let common = terms.filter(\.grades.isEmpty)
         return common.isEmpty ? terms : common
     }
