@@ -34,6 +34,8 @@ import Web
         return [
             DirectoryParts.hearing(queue: "access.directory") { placed, tx, outbox in
                 try WhenPupilsLeave.react(placed.pupils, in: tx, outbox: outbox)
+            } daysChanged: { schools, tx, outbox in
+                try WhenSchoolDaysChange.react(schools, at: Date(), in: tx, outbox: outbox)
             }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
             Hearing(
                 queue: "access.people",

@@ -63,7 +63,8 @@ extension ClassTextbooksPage {
         let pupils: [ChildRecord]
         let books: [Book]
         let loans: [Loan]
-        let rules: LoanRules
+        /// The usual day on which textbooks come back.
+        let due: Day
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
@@ -75,7 +76,8 @@ extension ClassTextbooksPage {
             return Read(
                 record: record, pupils: pupils, books: try Book.textbooks(forGrade: record.name.grade, at: record.schoolID, in: tx),
                 loans: try Loan.open(of: pupils.map(\.id), at: record.schoolID, .textbook, in: tx),
-                rules: try LoanRules.of(record.schoolID, in: tx))
+                due: try DueDays(school: record.schoolID, today: visit.today, in: tx)
+                    .due(LoanRules.of(record.schoolID, in: tx).due(.textbook, from: visit.today), .textbook, for: record.id))
         }
         guard let read else { throw Problem.notFound }
         let have = Dictionary(grouping: read.loans, by: \.bookID).mapValues { Set($0.map(\.personID)) }
@@ -98,7 +100,7 @@ extension ClassTextbooksPage {
                 link: catalogue,
                 linkTitle: visit.tr("Catalogue of the library"))
             : .empty(visit.tr("Everybody has all textbooks"), visit.tr("Nobody of the class needs one more."))
-        until = form.field(inputs.until, read.rules.due(.textbook, from: visit.today))
+        until = form.field(inputs.until, read.due)
         alarm = errors[inputs.books] ?? (hasOffers ? nil : errors[inputs.until])
         lendAddress = Routes.address("/access/classes/{class}/textbooks", id)
         returnAddress = Routes.address("/access/classes/{class}/textbooks/return", id)

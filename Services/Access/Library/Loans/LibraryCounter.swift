@@ -40,7 +40,7 @@ struct LibraryCounter: Sendable {
         let rules = try LoanRules.lock(school, in: tx)
         if let known = try Loan.loan(id, in: tx) { return known }
         let (copy, book, kind) = try copy(wanted, in: tx)
-        let due = until ?? rules.due(kind, from: today)
+        let due = try DueDays(school: school, today: today, in: tx).due(until ?? rules.due(kind, from: today), kind, reader: reader, in: tx)
         try insert([(id: id, copy: copy, reader: reader)], of: book, on: lentOn ?? today, until: due, in: tx)
         guard let loan = try Loan.loan(id, in: tx) else { throw Refused.noneFree }
         try outbox.publish(loan.changed, in: tx)
@@ -126,7 +126,9 @@ struct LibraryCounter: Sendable {
     func extend(_ loan: UUID, in tx: borrowing Transaction) throws {
         let rules = try LoanRules.lock(school, in: tx)
         guard let known = try Loan.loan(loan, in: tx), known.schoolID == school, known.returnedOn == nil else { return }
-        try Self.move(known, to: max(known.dueOn, rules.due(known.kind, from: today)), isByFamily: false, outbox, in: tx)
+        let due = try DueDays(school: school, today: today, in: tx)
+            .due(rules.due(known.kind, from: today), known.kind, reader: known.personID, in: tx)
+        try Self.move(known, to: max(known.dueOn, due), isByFamily: false, outbox, in: tx)
     }
 
     /// A family prolongs a book without going there, once.
@@ -137,7 +139,9 @@ struct LibraryCounter: Sendable {
         let rules = try LoanRules.lock(school, in: tx)
         guard let known = try Loan.loan(loan, in: tx), known.returnedOn == nil else { return false }
         guard known.mayFamilyProlong else { return known.isProlonged }
-        try move(known, to: max(known.dueOn, today) + rules.days, isByFamily: true, outbox, in: tx)
+        let due = try DueDays(school: school, today: today, in: tx)
+            .due(max(known.dueOn, today) + rules.days, known.kind, reader: known.personID, in: tx)
+        try move(known, to: due, isByFamily: true, outbox, in: tx)
         return true
     }
 
@@ -163,6 +167,7 @@ extension LibraryCounter {
     func lend(_ books: [UUID], toClass schoolClass: UUID, until: Day? = nil, in tx: borrowing Transaction) throws -> Int {
         let rules = try LoanRules.lock(school, in: tx)
         let pupils = try Directory.pupils(of: schoolClass, in: tx).map(\.id)
+        let days = try DueDays(school: school, today: today, in: tx)
         var count = 0
         for book in try Book.these(books, in: tx) where book.schoolID == school {
             let have: Set<UUID> = Set(
@@ -178,7 +183,8 @@ extension LibraryCounter {
                 """, as: UUID.self)
             let lines: [(id: UUID, copy: UUID, reader: UUID)] = zip(need, free).map { (id: UUID.v7(at: now), copy: $1, reader: $0) }
             guard !lines.isEmpty else { continue }
-            try insert(lines, of: book.id, on: today, until: until ?? rules.due(book.facts.kind, from: today), in: tx)
+            let due = days.due(until ?? rules.due(book.facts.kind, from: today), book.facts.kind, for: schoolClass)
+            try insert(lines, of: book.id, on: today, until: due, in: tx)
             try outbox.publish(try Loan.these(lines.map(\.id), in: tx).map(\.changed), in: tx)
             count += lines.count
         }
