@@ -30,7 +30,7 @@ import Web
 
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
-            DirectoryParts.hearing(queue: "canteen.directory"), WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
+            WhenMealDaysChange.hearing, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
             HealthConsent.hearing, CompareSales.hearing,
             Hearing(
                 queue: "canteen.subsidies",

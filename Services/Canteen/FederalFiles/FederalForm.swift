@@ -1,6 +1,7 @@
 import Directory
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 import Web
 
@@ -23,20 +24,28 @@ struct FederalForm {
         .day("from", .tr("First day without meals")), .day("until", .tr("Last day without meals")), maximumDays: 199)
     static let index = IndexFields()
     let database: Database
+    let outbox: Outbox
 
     func pause(_ visit: Visit) async throws -> Answer {
         let days = try await visit.formReader().read(Self.pause)
         try await database.transaction { tx in
+            let school = try school(visit, in: tx).id
             try MealCalendar.add(
-                .init(first: days.lowerBound, last: days.upperBound), for: school(visit, in: tx).id, by: visit.viewer.personID, in: tx,
-                at: visit.now)
+                .init(first: days.lowerBound, last: days.upperBound), for: school, by: visit.viewer.personID, in: tx, at: visit.now)
+            try WhenMealDaysChange.react(school, at: visit.now, in: tx, outbox)
         }
+        await CanteenService.ordersChanged.tell(database)
         return .seeOther(Routes.address("/canteen/kitchen/federal", query: ["saved": 1]))
     }
 
     func endPause(_ visit: Visit) async throws -> Answer {
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
-        try await database.transaction { tx in try MealCalendar.end(from: day, for: school(visit, in: tx).id, in: tx) }
+        try await database.transaction { tx in
+            let school = try school(visit, in: tx).id
+            try MealCalendar.end(from: day, for: school, in: tx)
+            try WhenMealDaysChange.react(school, at: visit.now, in: tx, outbox)
+        }
+        await CanteenService.ordersChanged.tell(database)
         return .seeOther(FederalPage.path)
     }
 

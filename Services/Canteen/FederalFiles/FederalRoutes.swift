@@ -8,7 +8,7 @@ extension CanteenRoutes {
     /// What the federal monitoring reads, and the kitchen's page about it.
     func federal(in book: inout RouteBook) {
         let database = database
-        let form = FederalForm(database: database)
+        let form = FederalForm(database: database, outbox: outbox)
         let again: @Sendable (Visit, FieldErrors) async throws -> FederalPage = { try await FederalPage(for: $0, database, errors: $1) }
         book.open(.get, "/canteen/food/{school}/{file}") { try await FoodFolder.file($0, database) }
         book.page(FederalPage.path, .editMenu, about: .anySchool, inputs: Input.saved) { try await FederalPage(for: $0, database) }

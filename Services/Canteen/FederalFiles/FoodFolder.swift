@@ -26,6 +26,7 @@ enum FoodFolder {
 
     private static func sheet(_ name: String, of school: SchoolRecord, in tx: borrowing Transaction) throws -> FormSheet? {
         if let found = name.wholeMatch(of: /(\d{4}-\d\d-\d\d)(-sm|-ss)?\.xlsx/), let day = Day(String(found.output.1)) {
+            guard try !MealCalendar.of(school.id, on: day, in: tx).isDayOff(day) else { return nil }
             let group = FoodGroup(rawValue: found.output.2.map(String.init) ?? "") ?? .main
             let meals = group.meals(of: try MenuOfDay.served(school: school.id, day: day, in: tx))
             return meals.isEmpty ? nil : DailyMenuFile(school: school.name, day: day, meals: meals).sheet

@@ -1,26 +1,47 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
 
-/// On which days a school feeds its children.
+/// On which days a school feeds its children: on its school days, except the kitchen's days without meals.
 struct MealCalendar: Sendable, Equatable {
     struct Break: Sendable, Equatable {
         let first: Day
         let last: Day
     }
 
-    /// What the kitchen said: holidays, quarantine, moved days off.
+    var schoolDays = SchoolDays()
+    /// The kitchen's days without meals.
     var breaks: [Break] = []
-    /// Days that have a menu, whatever else is said of them.
+    /// Days that have a menu.
     var served: Set<Day> = []
 
-    /// Days off of the Labour Code, article 112; those that are moved in a year the kitchen says.
+    /// Days off of the Labour Code, article 112, for the days that the school's calendar does not cover.
     private static let holidays: Set<String> = Set((1...8).map { "01-0\($0)" } + ["02-23", "03-08", "05-01", "05-09", "06-12", "11-04"])
 
+    /// Whether the school's calendar or the kitchen has said that nobody eats on a day. Nothing is cooked then, even if there is a menu.
+    ///
+    /// - Parameter schoolClass: Nil asks about the whole school.
+    func isDayOff(_ day: Day, for schoolClass: UUID? = nil) -> Bool {
+        schoolDays.byCalendar(day, for: schoolClass) == false || breaks.contains { $0.first <= day && day <= $0.last }
+    }
+
+    /// Whether a day has a menu, or needs one.
     func hasMeals(_ day: Day) -> Bool {
-        if served.contains(day) { return true }
+        if isDayOff(day) { return false }
+        if served.contains(day) || schoolDays.byCalendar(day) == true { return true }
         return day.weekday <= 5 && day.month != 7 && day.month != 8 && !Self.holidays.contains(String(day.iso.suffix(5)))
-            && !breaks.contains { $0.first <= day && day <= $0.last }
+    }
+
+    static func of(_ school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> MealCalendar {
+        try of(school, from: day, through: day, in: transaction)
+    }
+
+    /// The first day from `day` on, within a year, that has a menu and is not a day off.
+    static func nextDay(at school: UUID, for schoolClass: UUID? = nil, from day: Day, in transaction: borrowing Transaction) throws -> Day?
+    {
+        let calendar = try of(school, from: day, through: day + 366, in: transaction)
+        return calendar.served.sorted().first { !calendar.isDayOff($0, for: schoolClass) }
     }
 
     static func of(_ school: UUID, from first: Day, through last: Day, in transaction: borrowing Transaction) throws -> MealCalendar {
@@ -31,7 +52,7 @@ struct MealCalendar: Sendable, Equatable {
         }
         let days = try transaction.rows(
             "select day from menu where school_id = \(school) and day between \(first) and \(last)", as: Day.self)
-        return MealCalendar(breaks: breaks, served: Set(days))
+        return MealCalendar(schoolDays: try Directory.schoolDays(of: school, in: transaction), breaks: breaks, served: Set(days))
     }
 
     static func add(_ new: Break, for school: UUID, by person: UUID, in transaction: borrowing Transaction, at now: Date) throws {

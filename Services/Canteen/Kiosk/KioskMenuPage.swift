@@ -25,6 +25,7 @@ struct KioskMenuPage: Page {
         let today = visit.today
         let (served, isOwn) = try await database.read { tx -> ([MenuOfDay.Served], Bool) in
             guard let child = try Directory.child(guest.pupil, in: tx) else { throw Problem.notFound }
+            guard try !MealCalendar.of(child.schoolID, on: today, in: tx).isDayOff(today) else { return ([], false) }
             let served = try MenuOfDay.served(school: child.schoolID, day: today, in: tx)
             let own = try Eater.of(child, on: today, in: tx).meals(of: served)
             return own.isEmpty ? (served, false) : (own, true)

@@ -43,6 +43,8 @@ struct KitchenPage: Page {
     let missing: String?
     /// How many complaints wait for an answer.
     let complaints: String?
+    /// Said when the day has a menu although nobody eats on it.
+    let dayOff: String?
 }
 
 extension KitchenPage {
@@ -54,7 +56,8 @@ extension KitchenPage {
                 school: school.id, day: day, served: try MenuOfDay.served(school: school.id, day: day, in: tx),
                 neighbours: try MenuOfDay.neighbours(school: school.id, day: day, in: tx), products: try Product.all(of: school.id, in: tx),
                 lend: try OfflineRules.of(school.id, in: tx).lend, next: try FederalDays.missing(for: school, at: visit.now, in: tx),
-                complaints: try Complaint.waiting(at: school.id, in: tx))
+                complaints: try Complaint.waiting(at: school.id, in: tx),
+                isDayOff: try MealCalendar.of(school.id, on: day, in: tx).isDayOff(day))
         }
         title = visit.tr("Menu")
         day = read.day.iso
@@ -97,6 +100,9 @@ extension KitchenPage {
                 "There is no menu for %@ yet. The federal monitoring wants it until %@.", visit.format.longDate(next.day),
                 visit.format.moment(next.deadline, now: visit.now))
         }
+        dayOff =
+            read.isDayOff && !read.served.isEmpty
+            ? visit.tr("This is a day without meals: requests do not count, and families do not see this menu.") : nil
         complaints = read.complaints == 0 ? nil : visit.trn(read.complaints, "%d complaint waits for an answer", "%d complaints wait for an answer")
     }
 
@@ -109,6 +115,7 @@ extension KitchenPage {
         let lend: Money
         let next: FederalDays.OneDay?
         let complaints: Int
+        let isDayOff: Bool
     }
 }
 

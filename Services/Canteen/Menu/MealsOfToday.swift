@@ -18,6 +18,8 @@ struct MealsOfToday: Encodable, Sendable {
         let id = try visit.uuid("child")
         let own = try await database.read { tx -> [MenuOfDay.Served] in
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            let calendar = try MealCalendar.of(child.schoolID, on: visit.today, in: tx)
+            guard !calendar.isDayOff(visit.today, for: child.classID) else { return [] }
             return try Eater.of(child, on: visit.today, in: tx).meals(
                 of: MenuOfDay.served(school: child.schoolID, day: visit.today, in: tx))
         }

@@ -26,6 +26,8 @@ struct MealsPage: Page {
         let meals: [MealOnPage]
         /// Said where the menu has nothing for the child's class.
         let isNone: Bool
+        /// Said where the child's class has no lessons, while others have.
+        let isDayOff: Bool
         /// What the week's meals give him, drawn; nil where the menu does not say.
         let week: String?
     }
@@ -84,7 +86,9 @@ extension MealsPage {
         isOthersOpen = own.isEmpty
         meals = read.served.map { MealOnPage($0.meal, saysRation: true, visit) }
         isEmpty = meals.isEmpty
-        noMenu = .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+        noMenu =
+            read.isDayOff
+            ? .dayOff(visit) : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
         contacts = read.contacts.map { Contact(question: $0.question, name: $0.name, phone: $0.phone.isEmpty ? nil : $0.phone) }
         hasContacts = !contacts.isEmpty
     }
@@ -92,6 +96,7 @@ extension MealsPage {
     private static func tables(_ read: Reading, _ visit: Visit) -> [Table] {
         read.children.enumerated().map { index, child in
             let places = read.places.filter { $0.child.id == child.id }
+            let isDayOff = places.isEmpty && read.calendars[child.schoolID]?.isDayOff(read.day, for: child.classID) == true
             return Table(
                 id: "table-\(index)", name: read.children.count == 1 ? nil : child.name?.given ?? child.pupilCode,
                 accent: child.accent.rawValue,
@@ -104,7 +109,7 @@ extension MealsPage {
                             : nil,
                         // What he must not eat is read by those who feed him, not by everybody who may read the menu.
                         diets: read.mayOrder.contains(child.id) ? place.diets : [], visit)
-                }, isNone: places.isEmpty, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit))
+                }, isNone: places.isEmpty && !isDayOff, isDayOff: isDayOff, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit))
         }
     }
 
@@ -130,6 +135,10 @@ extension MealsPage {
         let neighbours: (before: Day?, after: Day?)
         let contacts: [SchoolContact]
         let weeks: [UUID: WeekOfFood]
+        /// By school, for the week of the day.
+        let calendars: [UUID: MealCalendar]
+
+        var isDayOff: Bool { !calendars.isEmpty && calendars.values.allSatisfy { $0.isDayOff(day) } }
 
         init(_ asked: [UUID]?, _ chosen: UUID?, on day: Day, for visit: Visit, in tx: borrowing Transaction) throws {
             let viewer = visit.viewer
@@ -162,7 +171,9 @@ extension MealsPage {
             if schools.isEmpty, let first { schools = [first] }
             var served: [UUID: [MenuOfDay.Served]] = [:]
             for school in schools { served[school] = try MenuOfDay.served(school: school, day: day, in: tx) }
-            self.served = schools.flatMap { served[$0] ?? [] }
+            var calendars: [UUID: MealCalendar] = [:]
+            for school in schools { calendars[school] = try MealCalendar.of(school, from: day.monday, through: day.monday + 6, in: tx) }
+            self.calendars = calendars
             self.day = day
             var (places, rules, zones): ([Place], [UUID: OrderRules], [UUID: SchoolZone]) = ([], [:], [:])
             let eaters = try Eater.of(children, on: day, in: tx)
@@ -172,22 +183,27 @@ extension MealsPage {
                 zones[school] = try Directory.zone(of: school, in: tx)
             }
             (self.places, self.rules, self.zones) = (places, rules, zones)
-            weeks = try Self.weeks(of: children, eaters, around: day, in: tx)
+            // The menu of a day off is not offered; it is shown only beside what was charged from it.
+            self.served = schools.filter { school in calendars[school]?.isDayOff(day) != true || places.contains { $0.child.schoolID == school } }
+                .flatMap { served[$0] ?? [] }
+            weeks = try Self.weeks(of: children, eaters, calendars, around: day, in: tx)
             neighbours = try first.map { try MenuOfDay.neighbours(school: $0, day: day, in: tx) } ?? (before: nil, after: nil)
             contacts = try Directory.schools(schools, in: tx).flatMap(\.contacts).filter(\.isAboutMeals)
         }
 
         /// What each child's own meals give him from Monday to Friday, and on Saturday where one eats then.
         private static func weeks(
-            of children: [ChildRecord], _ eaters: [UUID: Eater], around day: Day, in tx: borrowing Transaction
+            of children: [ChildRecord], _ eaters: [UUID: Eater], _ calendars: [UUID: MealCalendar], around day: Day,
+            in tx: borrowing Transaction
         ) throws -> [UUID: WeekOfFood] {
             var weeks: [UUID: WeekOfFood] = [:]
             for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
                 let served = try MenuOfDay.nutrition(school: school, from: day.monday, until: day.monday + 5, in: tx)
-                let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || served[$0] != nil }
                 for child in own {
                     let eater = eaters[child.id] ?? Eater()
-                    weeks[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: served[$0] ?? []).map(\.meal)) })
+                    let eaten = served.filter { calendars[school]?.isDayOff($0.key, for: child.classID) != true }
+                    let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
+                    weeks[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
                 }
             }
             return weeks

@@ -87,12 +87,7 @@ enum MenuOfDay {
             """, as: Day?.self, Day?.self) ?? (nil, nil)
     }
 
-    /// The first day from one on that has a menu.
-    static func next(school: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Day? {
-        try transaction.first("select min(day) from menu where school_id = \(school) and day >= \(day)", as: Day?.self) ?? nil
-    }
-
-    /// The menu as everyone else hears of it.
+    /// The menu as everyone else hears of it; that of a day off has ended.
     static func told(
         _ menu: UUID, version: Int64, school: UUID, day: Day, meals: [ImportMenu.Meal], in transaction: borrowing Transaction
     ) throws -> MenuPublished {
@@ -101,7 +96,8 @@ enum MenuOfDay {
             menuID: menu, version: version, schoolID: school, day: day,
             meals: meals.map {
                 MenuMeal(meal: $0.kind.rawValue, name: $0.ration, price: $0.price, dishes: $0.dishes.map(\.name))
-            }, orderUntil: try OrderRules.of(school, in: transaction).deadline(for: day, in: zone), ended: false)
+            }, orderUntil: try OrderRules.of(school, in: transaction).deadline(for: day, in: zone),
+            ended: try MealCalendar.of(school, on: day, in: transaction).isDayOff(day))
     }
 
     /// The kitchen takes orders until another hour: whoever knows the menus that are to come hears them anew.

@@ -100,7 +100,10 @@ extension ClassMealsPage {
                 })
         }
         isEmpty = places.all.isEmpty
-        nothing = .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+        nothing =
+            places.isDayOff
+            ? .dayOff(visit)
+            : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
         let closes = read.rules.closing(of: read.day, in: read.zone, visit)
         deadline = isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
         rations = Routes.address("/canteen/classes/{class}/rations", schoolClass)
@@ -136,7 +139,8 @@ extension ClassMealsPage {
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             self.record = record
             zone = try Directory.zone(of: record.schoolID, in: tx)
-            day = try asked ?? MenuOfDay.next(school: record.schoolID, from: zone.day(of: visit.now), in: tx) ?? zone.day(of: visit.now)
+            let today = zone.day(of: visit.now)
+            day = try asked ?? MealCalendar.nextDay(at: record.schoolID, for: schoolClass, from: today, in: tx) ?? today
             neighbours = try MenuOfDay.neighbours(school: record.schoolID, day: day, in: tx)
             rules = try OrderRules.of(record.schoolID, in: tx)
             pupils = try Directory.pupils(of: schoolClass, in: tx)

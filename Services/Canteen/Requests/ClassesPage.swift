@@ -49,7 +49,7 @@ extension ClassesPage {
                     visit.trn(refused, "%d could not pay", "%d could not pay")
                 } else if !isOpen, !counts.isEmpty, !isConfirmed, read.day <= visit.today {
                     visit.tr("who ate?")
-                } else if isOpen, counts.isEmpty {
+                } else if isOpen, counts.isEmpty, !read.places.calendar.isDayOff(read.day, for: record.id) {
                     visit.tr("no request")
                 } else {
                     nil
@@ -60,7 +60,10 @@ extension ClassesPage {
         }
         hasClasses = !classes.isEmpty
         isEmpty = read.places.all.isEmpty
-        nothing = .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+        nothing =
+            read.places.isDayOff
+            ? .dayOff(visit)
+            : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
     }
 
     /// Whoever has one class goes straight to it.
@@ -80,7 +83,7 @@ extension ClassesPage {
             let own = Set(held.filter { $0.schoolID == school }.map(\.classID))
             zone = try Directory.zone(of: school, in: tx)
             let today = zone.day(of: visit.now)
-            day = try visit.query(CanteenInputs.day) ?? MenuOfDay.next(school: school, from: today, in: tx) ?? today
+            day = try visit.query(CanteenInputs.day) ?? MealCalendar.nextDay(at: school, from: today, in: tx) ?? today
             neighbours = try MenuOfDay.neighbours(school: school, day: day, in: tx)
             rules = try OrderRules.of(school, in: tx)
             // A role without a class is one over the whole school.

@@ -35,6 +35,10 @@ struct Places: Sendable {
     let all: [Place]
     /// Children for whom the menu has nothing.
     let unserved: [ChildRecord]
+    /// A child whose class has a day off has no places, except those that were charged before the calendar changed.
+    let calendar: MealCalendar
+    /// Whether it is a day off for all of these children.
+    let isDayOff: Bool
 
     /// The kinds of meal that somebody could eat, in the order of the day.
     var meals: [MealKind] { MealKind.allCases.filter { kind in all.contains { $0.meal == kind } } }
@@ -53,6 +57,10 @@ struct Places: Sendable {
         in transaction: borrowing Transaction
     ) throws {
         self.day = day
+        let calendar = try MealCalendar.of(school, on: day, in: transaction)
+        let classesOff = Set(children.map(\.classID)).filter { calendar.isDayOff(day, for: $0) }
+        self.calendar = calendar
+        isDayOff = calendar.isDayOff(day) || !children.isEmpty && children.allSatisfy { classesOff.contains($0.classID) }
         let ids = children.map(\.id)
         let orders = try MealOrders(of: ids, school: school, on: day, in: transaction)
         let absences = try Absence.of(ids, on: day, in: transaction)
@@ -89,7 +97,7 @@ struct Places: Sendable {
                     bill: bill, canPay: free[child.id].map { $0 >= one.meal.price })
             }
         }
-        self.all = all
-        self.unserved = unserved
+        self.all = all.filter { $0.bill != nil || !classesOff.contains($0.child.classID) }
+        self.unserved = unserved.filter { !classesOff.contains($0.classID) }
     }
 }

@@ -107,11 +107,11 @@ extension Portions {
         }
         hasSpecials = !specials.isEmpty
         hasPortions = !meals.isEmpty
-        let quiet = records.filter { byClass[$0.id] == nil }.map(\.name.text)
+        let quiet = records.filter { byClass[$0.id] == nil && !places.calendar.isDayOff(day, for: $0.id) }.map(\.name.text)
         silent = quiet.isEmpty || places.all.isEmpty ? nil : quiet.joined(separator: ", ")
         nothing =
             places.all.isEmpty
-            ? .empty(visit.tr("No menu for this day"), visit.tr("Without a menu nobody can order."))
+            ? places.isDayOff ? .dayOff(visit) : .empty(visit.tr("No menu for this day"), visit.tr("Without a menu nobody can order."))
             : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
     }
 
@@ -149,7 +149,7 @@ extension PortionsPage {
         let (day, neighbours, rules, portions) = try await database.read { tx -> (Day, (before: Day?, after: Day?), OrderRules, Portions) in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let today = school.zone.day(of: visit.now)
-            let day = try visit.query(CanteenInputs.day) ?? MenuOfDay.next(school: school.id, from: today, in: tx) ?? today
+            let day = try visit.query(CanteenInputs.day) ?? MealCalendar.nextDay(at: school.id, from: today, in: tx) ?? today
             return (
                 day, try MenuOfDay.neighbours(school: school.id, day: day, in: tx), try OrderRules.of(school.id, in: tx),
                 try Portions(school: school, day: day, in: tx, visit)

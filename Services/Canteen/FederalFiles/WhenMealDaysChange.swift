@@ -1,0 +1,37 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// Follows a change of a school's calendar or of its days without meals. Requests need no change: they are read through ``MealCalendar``.
+enum WhenMealDaysChange {
+    /// Directory's queue. Open pages of portions are refreshed when a batch has been committed.
+    static var hearing: Hearing {
+        let directory = DirectoryParts.hearing(
+            queue: "canteen.directory",
+            daysChanged: { schools, tx, outbox in
+                for school in schools.sorted() { try react(school, at: Date(), in: tx, outbox) }
+            })
+        return Hearing(queue: directory.queue, afterBatch: { await CanteenService.ordersChanged.tell($0) }, directory.subscriptions)
+    }
+
+    /// Publishes the coming menus again, those of days off as ended, and withdraws the reminder of a menu that is no longer needed.
+    static func react(_ school: UUID, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        try MenuOfDay.tellAgain(of: school, from: Directory.zone(of: school, in: tx).day(of: now), in: tx, outbox)
+        if let due = try tx.first("select day from menu_due where school_id = \(school) and not ended", as: Day.self),
+            try !MealCalendar.of(school, on: due, in: tx).hasMeals(due)
+        {
+            try RemindOfMenu.settle(school, day: due, in: tx, outbox)
+        }
+        CanteenService.ordersChanged.note([school])
+    }
+}
+
+extension StateBlock {
+    /// Stands in place of the menu, the request or the portions of a day off.
+    static func dayOff(_ visit: Visit) -> StateBlock {
+        .empty(visit.tr("No meals on this day"), visit.tr("There are no lessons, or the kitchen is closed. Nothing is cooked or charged."))
+    }
+}
