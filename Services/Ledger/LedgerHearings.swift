@@ -13,8 +13,12 @@ enum LedgerHearings {
         ]
     }
 
-    /// People without their names: Ledger keeps none (D-05).
-    static let directory = DirectoryParts.hearing(queue: "ledger.directory", names: false)
+    /// People without their names: Ledger keeps none (D-05). A review that fails here is repeated, and logged, by ``AccrueSubsidies``.
+    static let directory = Hearing(
+        queue: "ledger.directory", afterBatch: { _ = try? await ReviewSubsidies.run($0, at: Date()) },
+        DirectoryParts.hearing(
+            queue: "ledger.directory", names: false, daysChanged: { schools, tx, _ in try ReviewSubsidies.request(for: schools, in: tx) }
+        ).subscriptions)
 
     /// Accounts open and close with the pupils of the schools.
     static let pupils = Hearing(

@@ -84,7 +84,7 @@ struct ImportSubsidies {
 /// `ledger import-calendar FILE`
 struct ImportCalendarCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "import-calendar", abstract: "Bring in a school's calendar for accruals by school day: date,works_as,name.",
+        commandName: "import-calendar", abstract: "Bring in exceptions to the journal's calendar, for accruals by school day: date,works_as,name.",
         discussion: "works_as is mon … sun, or holiday: the same list that the journal reads.")
 
     @OptionGroup var options: ServiceOptions
@@ -95,13 +95,15 @@ struct ImportCalendarCommand: AsyncParsableCommand {
         let table = try NamedRows(contentsOfFile: file, as: LedgerLists.calendar)
         let name = school
         let (count, bad) = try await withParts(of: LedgerService.self, options) { parts in
-            try await parts.database.transaction { tx -> (days: Int, bad: [String]) in
+            let outcome = try await parts.database.transaction { tx -> (days: Int, bad: [String]) in
                 let schools = try Directory.schools(in: tx).filter { name == nil || $0.name == name }
                 guard schools.count == 1, let school = schools.first else {
                     throw ValidationError("Name the school with --school: \(schools.count) schools are meant.")
                 }
                 return try tx.remember(calendar: table, of: school.id)
             }
+            try await ReviewSubsidies.run(parts.database, at: Date())
+            return outcome
         }
         print("\(count) days")
         for line in bad { FileHandle.standardError.write(Data("\(line)\n".utf8)) }
@@ -109,7 +111,7 @@ struct ImportCalendarCommand: AsyncParsableCommand {
 }
 
 extension Transaction {
-    /// Keeps on which days a school works otherwise than the week says.
+    /// Keeps the days that subsidies count otherwise than Journal's calendar says.
     ///
     /// - Returns: how many days the list names, and its lines that name none.
     @discardableResult
@@ -130,6 +132,7 @@ extension Transaction {
                 """)
             count += 1
         }
+        try ReviewSubsidies.request(for: [school], in: self)
         return (count, bad)
     }
 }

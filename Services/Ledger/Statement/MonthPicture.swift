@@ -44,6 +44,8 @@ struct MonthPicture: Equatable {
     let lunch: Money?
     /// What of today's balance is on its way out of the account: it pays for no lunch.
     let leaving: Money
+    /// Whether each coming day is a school day; one that it lacks is so from Monday to Friday.
+    var schoolDays: [Day: Bool] = [:]
 
     /// Adds up a month's lines.
     init(month: Month, statement: AccountStatement, zone: SchoolZone, today: Day, lunch: Money?, leaving: Money = .zero) {
@@ -77,7 +79,7 @@ struct MonthPicture: Equatable {
         let until: (Day) -> String
     }
 
-    /// The last day on which a usual lunch can still be paid, when one is bought every weekday from tomorrow on;
+    /// The last day on which a usual lunch can still be paid, when one is bought every school day from tomorrow on;
     /// nil when nothing is known, nothing can be paid or the month ends first.
     var lastsUntil: Day? {
         guard let today, let lunch, lunch > .zero, var left = freeToday else { return nil }
@@ -86,7 +88,7 @@ struct MonthPicture: Equatable {
         while left >= lunch {
             day = day.adding(days: 1)
             guard Month(of: day) == month else { return nil }
-            guard day.weekday <= 5 else { continue }
+            guard isSchoolDay(day) else { continue }
             left -= lunch
             last = day
         }
@@ -97,6 +99,8 @@ struct MonthPicture: Equatable {
         guard let today else { return nil }
         return days[month.first.days(until: today)].balance
     }
+
+    private func isSchoolDay(_ day: Day) -> Bool { schoolDays[day] ?? (day.weekday <= 5) }
 
     private var freeToday: Money? { balanceToday.map { $0 - leaving } }
 
@@ -211,7 +215,7 @@ struct MonthPicture: Equatable {
         var day = today.adding(days: 1)
         while Month(of: day) == month {
             let place = month.first.days(until: day)
-            if day.weekday <= 5 {
+            if isSchoolDay(day) {
                 guard left >= lunch else { break }
                 let from = scale.y(left)
                 left -= lunch

@@ -127,16 +127,19 @@ extension StatementPage {
         let hasSubsidies: Bool
         let seesCertificate: Bool
         let seesPurchases: Bool
+        /// The rest of this month, where the picture has a forecast.
+        let schoolDays: [Day: Bool]
     }
 
     init(_ read: Reading, for visit: Visit) {
         let purse = Purse(read.account, lunch: read.lunch, for: visit)
         let filter = read.filter
-        let picture = filter.month.map {
+        var picture = filter.month.map {
             MonthPicture(
                 month: $0, statement: read.statement, zone: read.account.zone, today: read.account.today, lunch: read.lunch,
                 leaving: read.account.holds.leaving)
         }
+        picture?.schoolDays = read.schoolDays
         let days = StatementRows(read, visit).days()
         let sums = MonthPicture.DaySums(of: read.statement)
         let kids = visit.viewer.children.map {
@@ -235,7 +238,9 @@ extension StatementPage.Reading {
                 mayMove: accounts.contains { receivers.contains($0.personID) && $0.isOpen },
                 mayAskRefund: powers.may(.askRefund, child), mayTakeOut: powers.may(.takeMoneyOut, child),
                 hasSubsidies: hasSubsidies, seesCertificate: powers.may(.seeCertificate, child),
-                seesPurchases: powers.may(.seePurchases, child))
+                seesPurchases: powers.may(.seePurchases, child),
+                schoolDays: lunch != nil && filter.month == Month(of: account.today)
+                    ? try tx.schoolDays(of: child, at: account.schoolID, in: account.today...filter.last) : [:])
         }
         guard let read else { return nil }
         self = read

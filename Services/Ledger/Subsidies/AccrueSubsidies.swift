@@ -22,7 +22,7 @@ struct AccrueSubsidies: RepeatedWork {
     ///
     /// - Returns: how many changed.
     static func bringUpToDate(_ database: Database, at now: Date) async throws -> Int {
-        var count = 0
+        var count = try await ReviewSubsidies.run(database, at: now)
         var last: UUID?
         while true {
             let page = try await database.read { [last] tx in
@@ -49,7 +49,10 @@ struct AccrueSubsidies: RepeatedWork {
     ///
     /// - Returns: whether anything changed.
     static func accrue(_ id: UUID, in transaction: borrowing Transaction, at now: Date) throws -> Bool {
-        guard let (meals) = try transaction.first("select meals_id from subsidy where id = \(id)", as: UUID.self) else { return false }
+        guard
+            let (meals, child) = try transaction.first(
+                "select m.id, m.person_id from subsidy s join meals_account m on m.id = s.meals_id where s.id = \(id)", as: UUID.self, UUID.self)
+        else { return false }
         _ = try transaction.lock(accounts: [meals])
         guard
             let subsidy = try transaction.record(
@@ -71,7 +74,8 @@ struct AccrueSubsidies: RepeatedWork {
         let schedule = SubsidySchedule(rhythm: rhythm, startsOn: subsidy.startsOn, until: until)
         // The certificate gave the days of its term their money also when nobody looked until it was over; what was not
         // spent by then goes back in the same moment, so nothing is posted for days that can no more be paid for.
-        let days = isOver ? [] : schedule.due(after: through, today: today, calendar: try transaction.calendar(of: school, from: through, to: today))
+        let calendar = isOver || today <= through ? [:] : try transaction.schoolDays(of: child, at: school, in: (through + 1)...today)
+        let days = isOver ? [] : schedule.due(after: through, today: today, calendar: calendar)
         for day in days {
             try transaction.post(
                 Posting(
@@ -100,17 +104,6 @@ struct AccrueSubsidies: RepeatedWork {
                 at: now)
         }
         try transaction.execute("update subsidy set ended_at = \(now) where id = \(id)")
-    }
-}
-
-extension Transaction {
-    /// The days on which a school works otherwise than the week says.
-    fileprivate func calendar(of school: UUID, from: Day, to: Day) throws -> [Day: Bool] {
-        Dictionary(
-            try rows(
-                "select day, is_school_day from school_calendar where school_id = \(school) and day > \(from) and day <= \(to)",
-                as: Day.self, Bool.self),
-            uniquingKeysWith: { $1 })
     }
 }
 

@@ -26,7 +26,7 @@ struct SubsidySchedule: Equatable {
     /// - Parameters:
     ///   - through: the last day already accrued.
     ///   - today: money never comes ahead of its day.
-    ///   - calendar: days on which the school works otherwise than the week says; else it works from Monday to Friday.
+    ///   - calendar: whether each day is a school day; one that it lacks is so from Monday to Friday.
     func due(after through: Day, today: Day, calendar: [Day: Bool]) -> [Day] {
         let first = max(through + 1, startsOn)
         let last = min(today, until)

@@ -1,0 +1,103 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Service
+import Support
+import Tables
+import Testing
+
+@testable import Ledger
+@testable import Messaging
+
+extension SchoolOfTests {
+    /// Gives an event to Ledger's own consumer of Directory.
+    func hear<E: Event>(_ event: E) async throws {
+        let hearing = LedgerHearings.directory
+        let subscription = try #require(hearing.subscriptions.first { $0.name == E.name })
+        try await database.transaction { [outbox] in try subscription.handle([Received(event)], hearing.queue, $0, outbox) }
+    }
+}
+
+/// Today is a Friday.
+@Suite("Subsidies by the school's calendar", .database(LedgerService.migrations)) struct SubsidyCalendarTests {
+    private let school = SchoolOfTests()
+    private let sixDayClass = UUID.v7()
+    private let fiveDayClass = UUID.v7()
+
+    /// Gives Masha, of the six-day class, and Egor 100 roubles a school day.
+    private func open() async throws {
+        try await school.open()
+        for (child, schoolClass) in [(school.masha, sixDayClass), (school.egor, fiveDayClass)] {
+            try await school.hear(
+                PupilChanged(
+                    personID: child, version: 1, schoolID: school.school, classID: schoolClass, accountNumber: child.text, pupilCode: "I1"))
+            let grant = GrantSubsidy(
+                id: .v7(), child: child, title: "Питание", certificate: "1", issuer: "УСЗН", validFrom: school.today,
+                validUntil: school.today + 30, purpose: .collective, amount: .roubles(100), rhythm: .schoolDay, by: nil)
+            try await school.database.transaction { [school] in try grant.run(in: $0, at: school.now) }
+        }
+    }
+
+    /// Days are counted from today.
+    private func publish(_ version: Int64, off: [Int] = [], working: [Int] = [], sixDay: [Int] = []) async throws {
+        let today = school.today
+        try await school.hear(
+            SchoolDaysChanged(
+                schoolID: school.school, version: version, terms: [TermDays(first: today - 30, last: today + 30)],
+                daysOff: off.map { today + $0 }, workingDays: working.map { today + $0 },
+                classDays: [DaysOfClasses(classIDs: [sixDayClass], days: sixDay.map { today + $0 })]))
+    }
+
+    /// Masha's and Egor's subsidies in roubles, so many days from now.
+    private func balances(after days: Int) async throws -> [Int64] {
+        _ = try await AccrueSubsidies.bringUpToDate(school.database, at: school.now + Double(days) * 86_400)
+        #expect(try await school.firstDifference() == nil)
+        return try await school.database.read { [school] tx in
+            try [school.masha, school.egor].flatMap { try tx.subsidies(.child($0)) }.map { $0.balance.kopecks / 100 }
+        }
+    }
+
+    @Test("AC-08: a Saturday pays the classes that learn, a holiday nobody, and Ledger's own list outranks both")
+    func accruals() async throws {
+        try await open()
+        try await publish(1, off: [3, 4], sixDay: [1])
+        #expect(try await balances(after: 3) == [200, 100])
+        _ = try await school.database.transaction { [school] in
+            try $0.remember(calendar: NamedRows(text: "date,works_as,name\n2026-11-24,tue,Лагерь"), of: school.school)
+        }
+        #expect(try await balances(after: 4) == [300, 200])
+    }
+
+    @Test("AC-08: a calendar that changes afterwards moves each day's money once, there and back; what paid for a meal stays")
+    func afterwards() async throws {
+        try await open()
+        try await school.decide([school.charge(school.egor, 40, .collective)])
+        #expect(try await balances(after: 1) == [100, 60])
+        for version: Int64 in 1...2 {
+            try await publish(version, working: [1])
+            #expect(try await balances(after: 1) == [200, 160])
+        }
+        for version: Int64 in 3...4 {
+            try await publish(version, off: [0])
+            #expect(try await balances(after: 1) == [0, 60])
+        }
+        try await publish(5, working: [1])
+        #expect(try await balances(after: 1) == [200, 160])
+        // More than a week later these days stay as they are.
+        let later = try await balances(after: 9)
+        try await publish(6, off: [0])
+        #expect(try await balances(after: 9) == later)
+    }
+
+    @Test("The forecast of a balance counts a lunch for school days only")
+    func forecast() {
+        var picture = MonthPicture(
+            month: Month(of: school.today), statement: AccountStatement(opening: .roubles(200), lines: []), zone: .moscow,
+            today: school.today, lunch: .roubles(100))
+        #expect(picture.lastsUntil == school.today + 4)
+        picture.schoolDays = [school.today + 1: true, school.today + 3: false, school.today + 4: false]
+        #expect(picture.lastsUntil == school.today + 5)
+    }
+}
