@@ -174,6 +174,11 @@ import Web
                 """, as: String.self)
         }
         #expect(columns.filter { $0.hasPrefix("desk_") } == [])
+        // Nor does a value hold one: a school's event names its contact persons.
+        let named = SchoolChanged.example
+        try await school.hear(named)
+        let stored = try await school.database.read { try Directory.school(named.schoolID, in: $0) }
+        #expect(!named.contacts.isEmpty && stored?.name == named.name && stored?.contacts == [])
     }
 }
 
