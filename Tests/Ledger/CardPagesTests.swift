@@ -72,6 +72,10 @@ import Testing
             #expect(waiting.body.contains("Ждём ответа банка") && waiting.body.contains(payAt))
             let back = try await emulator.payer(try #require(payment.payAt), says: "pay")
             #expect(back == "https://localhost" + payment.path)
+            // Back from the bank before it can be asked again.
+            try await school.database.execute("update card_payment set asked_at = made_at")
+            let checking = try await mother.get(payment.path).body
+            #expect(checking.contains("Проверяем платёж") && !checking.contains("btn btn--main\" href=\"\(payAt)"))
             try await school.database.execute("update card_payment set asked_at = made_at - interval '5 s'")
             let done = try await mother.get(payment.path)
             #expect(done.body.contains("500\u{a0}₽ зачислено на счёт") && done.body.contains("500<small>,00"))

@@ -59,7 +59,7 @@ struct CardForm: Sendable {
         if let settle, !payment.state.isEnd, !(isJustMade && payment.payAt != nil), isAskable(payment, at: visit.now) {
             payment = try await settle.run(id, at: visit.now) ?? payment
         }
-        let page = try await CardPaymentPage(payment, for: visit, database)
+        let page = try await CardPaymentPage(payment, goesToAcquirer: isJustMade, for: visit, database)
         let answer = Answer.page(page)
         // A form may lead to our own pages only; the browser goes on to the acquirer's by itself from here.
         if isJustMade, payment.state == .open, let address = payment.payAt { return answer.with(.refresh, "0; url=\(address)") }

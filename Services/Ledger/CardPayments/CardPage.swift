@@ -134,6 +134,8 @@ struct CardPaymentPage: Page {
     let payment: UUID
     let state: String
     let isWaiting: Bool
+    /// Whether the payer may have paid already, and the bank has not confirmed it yet.
+    let isChecking: Bool
     let isCredited: Bool
     let isTrouble: Bool
     let heading: String
@@ -148,17 +150,22 @@ struct CardPaymentPage: Page {
 }
 
 extension CardPaymentPage {
-    init(_ payment: CardPayment, for visit: Visit, _ database: Database) async throws {
+    /// - Parameter goesToAcquirer: The payer has not been at the bank yet.
+    init(_ payment: CardPayment, goesToAcquirer: Bool, for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { tx -> (Account, Money?)? in
             guard let account = try tx.account(of: payment.child, at: visit.now) else { return nil }
             return (account, try tx.usualLunch(of: account.id))
         }
         guard let (account, lunch) = read else { throw Problem.notFound }
-        let (heading, sentence) = visit.words(payment)
+        let isChecking = payment.state == .open && !goesToAcquirer
+        let (heading, sentence) =
+            isChecking
+            ? (visit.tr("Checking the payment"), visit.tr("If you have paid, do not pay again: the result appears here as soon as the bank answers."))
+            : visit.words(payment)
         let isTrouble = [.refused, .cancelled, .disputed].contains(payment.state)
         self.init(
             title: visit.tr("Top-up by bank card"), payment: payment.id, state: payment.state.rawValue,
-            isWaiting: !payment.state.isEnd, isCredited: payment.state == .credited, isTrouble: isTrouble, heading: heading,
+            isWaiting: !payment.state.isEnd, isChecking: isChecking, isCredited: payment.state == .credited, isTrouble: isTrouble, heading: heading,
             sentence: sentence, amount: payment.amount, fee: payment.fee, total: payment.total,
             payAt: payment.state == .open ? payment.payAt : nil,
             again: isTrouble && account.isOpen
