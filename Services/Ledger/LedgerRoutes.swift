@@ -49,6 +49,7 @@ struct LedgerRoutes {
         addPartners(to: &book)
         addCards(to: &book)
         addDeskDays(to: &book)
+        addReceipts(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)
         return book
     }
@@ -58,6 +59,21 @@ struct LedgerRoutes {
         let door = PartnerDoor(database: database, outbox: outbox, logger: logger)
         book.open(.get, "/ledger/partners/{partner}") { try await door.answer($0) }
         book.open(.post, "/ledger/partners/{partner}") { try await door.answer($0) }
+    }
+
+    /// Receipts for cash, to print and to reverse (AC-04).
+    private func addReceipts(to book: inout RouteBook) {
+        let (database, outbox) = (database, outbox)
+        book.page("/ledger/desk/receipts", .topUpAtDesk, about: .anySchool, inputs: ReceiptsPage.number) {
+            try await ReceiptsPage(for: $0, database)
+        }
+        book.page("/ledger/schools/{school}/receipts/{receipt}", .topUpAtDesk, about: .school(parameter: "school")) {
+            try await ReceiptPage(for: $0, database)
+        }
+        book.form(
+            "/ledger/schools/{school}/receipts/{receipt}/reversal", .topUpAtDesk, about: .school(parameter: "school"),
+            again: { try await ReceiptPage(for: $0, database, errors: $1) }
+        ) { try await ReverseCash.answer($0, database, outbox) }
     }
 
     /// What the accountant closes and compares at the end of a day (AC-03, AC-04).

@@ -28,7 +28,7 @@ extension World {
     enum OfLedger {
         static func settle(_ world: World, in database: Database) async throws -> StrangerTests.Things {
             let (refund, request, subsidy) = (UUID.v7(), UUID.v7(), UUID.v7())
-            let (service, subscription, payment) = (UUID.v7(), UUID.v7(), UUID.v7())
+            let (service, subscription, payment, receipt) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
             let now = Date()
             let today = SchoolZone.moscow.day(of: now)
             let outbox = Outbox(service: "ledger")
@@ -44,7 +44,7 @@ extension World {
             try await database.transaction { tx in
                 try tx.openBooks(of: world.school, version: 1, zone: .moscow, at: now)
                 try WhenPupilAppears(pupil: pupil, version: 1).react(in: tx, outbox, at: now)
-                _ = try TopUpAtDesk(id: .v7(), child: world.child, amount: Money(kopecks: 50_000), receipt: "1", by: colleague)
+                _ = try TopUpAtDesk(id: receipt, child: world.child, amount: Money(kopecks: 50_000), receipt: "1", by: colleague)
                     .run(in: tx, outbox, at: now)
                 _ = try tx.decide([charge], at: now)
                 try AskRefund(
@@ -71,7 +71,7 @@ extension World {
             return { _ in
                 [
                     "charge": charge.chargeID, "refund": refund, "request": request, "subsidy": subsidy, "service": service,
-                    "subscription": subscription, "payment": payment, "list": list,
+                    "subscription": subscription, "payment": payment, "list": list, "receipt": receipt,
                 ]
             }
         }

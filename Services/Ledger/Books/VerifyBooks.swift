@@ -251,6 +251,9 @@ struct VerifyBooks {
                         union all
                         select c.transfer_id, p.amount, true
                         from partner_cancel c join partner_payment p on p.partner_id = c.partner_id and p.number = c.number
+                        union all
+                        select back.id, t.amount, true from transfer back join transfer t on t.id = back.returns
+                        where back.method = 'cashDesk' and back.by_id is not null
                     ) asked
                     full join (select id, amount from transfer where kind = 'return') r on r.id = asked.id
                     where (r.id is not null) is distinct from coalesce(asked.moved, false) or r.amount <> asked.amount

@@ -18,6 +18,8 @@ struct DeskDay: Equatable, Sendable {
         let count: Int
         /// Below zero when it went.
         let amount: Money
+        /// Whether it went because top-ups were taken back, and not because it was paid out.
+        let isReturn: Bool
     }
 
     let schoolID: UUID
@@ -66,18 +68,19 @@ extension Transaction {
         let sums = try records(
             """
             select a.kind, t.kind <> 'topUp' as is_back, case when a.kind = 'cashDesk' then t.by_id end as by_id, k.number,
-                count(*) as count, -sum(e.amount)::bigint as amount
+                count(*) as count, -sum(e.amount)::bigint as amount, t.kind = 'return' as is_return
             from transfer t
             join entry e on e.transfer_id = t.id and e.position is null
             join account a on a.id = e.account_id and a.school_id = \(schoolID)
             left join desk_keeper k on k.desk_id = a.id and k.person_id = t.by_id
             where t.kind in ('topUp', 'return', 'payout') and t.business_on = \(day) and a.kind <> 'payouts'
-            group by 1, 2, 3, 4 order by 1, 2, 4, 3
+            group by 1, 2, 3, 4, 7 order by 1, 2, 7, 4, 3
             """
         ) { row in
             try TopUpMethod(booked: row["kind"]).map {
                 try DeskDay.Sum(
-                    method: $0, isBack: row["is_back"], by: row["by_id"], number: row["number"], count: row["count"], amount: row["amount"])
+                    method: $0, isBack: row["is_back"], by: row["by_id"], number: row["number"], count: row["count"], amount: row["amount"],
+                    isReturn: row["is_return"])
             }
         }
         return DeskDay(schoolID: schoolID, day: day, closedAt: closedAt, sums: sums.compactMap(\.self))
@@ -190,7 +193,7 @@ extension Visit {
     fileprivate func words(_ sum: DeskDay.Sum) -> String {
         guard sum.isBack else { return words(sum.method) }
         return switch sum.method {
-        case .cashDesk: tr("paid out at the cash desk")
+        case .cashDesk: sum.isReturn ? tr("reversed at the cash desk") : tr("paid out at the cash desk")
         case .bankCard: tr("back to bank cards")
         case .terminal, .bankRegister: tr("cancelled by payment systems")
         }

@@ -18,6 +18,9 @@ struct DeskPage: Page {
         let pupilCode: String
         let amount: Money
         let amountText: String
+        /// Where it is printed or reversed.
+        let path: String
+        let isReversed: Bool
     }
 
     /// What was typed, and what is wrong with it.
@@ -40,9 +43,11 @@ struct DeskPage: Page {
     let formPath: String?
     /// A sentence about the top-up just made.
     let done: String?
+    /// Its receipt.
+    let donePath: String?
     let receipts: [Receipt]
     let hasReceipts: Bool
-    /// All that was taken, however many receipts are shown.
+    /// All that was taken and not reversed, however many receipts are shown.
     let total: Money
     let totalText: String
     let count: Int
@@ -70,7 +75,7 @@ extension DeskPage {
             return Reading(
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), at: visit.now),
-                done: try doneID.flatMap { try tx.receipt(of: $0, schools: Array(schools)) })
+                done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
         }
         let purse = read.account.map { Purse($0, lunch: nil, for: visit) }
         if let purse { visit.looks(at: purse.child) }
@@ -81,8 +86,9 @@ extension DeskPage {
             purse: purse, form: typed ?? Typed(id: .v7(at: visit.now)),
             formPath: purse.flatMap { $0.isOpen ? Routes.address("/ledger/children/{child}/top-ups", $0.child) : nil },
             done: read.done.map {
-                visit.tr("%@ put on account %@, receipt no. %@.", visit.money($0.amount), $0.number.spacedNumber, $0.receipt)
+                visit.tr("%@ put on account %@, receipt no. %@.", visit.money($0.amount), $0.accountNumber.spacedNumber, $0.number)
             },
+            donePath: read.done.map { Routes.address("/ledger/schools/{school}/receipts/{receipt}", $0.school, $0.id) },
             receipts: read.receipts, hasReceipts: !read.receipts.isEmpty, total: read.taken.sum, totalText: visit.money(read.taken.sum),
             count: read.taken.count,
             shownText: read.receipts.count == read.taken.count
@@ -93,7 +99,7 @@ extension DeskPage {
         let account: Account?
         let receipts: [Receipt]
         let taken: (sum: Money, count: Int)
-        let done: (amount: Money, number: String, receipt: String)?
+        let done: DeskReceipt?
     }
 }
 
@@ -103,19 +109,21 @@ extension Transaction {
         """
         school_books b join receipt r on r.desk_id = b.cash_desk_id join transfer t on t.id = r.transfer_id
             and b.school_id = any(\(schools)) and t.business_on = (\(now) at time zone b.time_zone)::date
+        left join transfer back on back.returns = t.id
         """
     }
 
     fileprivate func takenToday(of schools: [UUID], at now: Date) throws -> (sum: Money, count: Int) {
-        try first("select coalesce(sum(t.amount), 0)::bigint, count(*) from \(taken(of: schools, at: now))", as: Money.self, Int.self)
-            ?? (.zero, 0)
+        try first(
+            "select coalesce(sum(t.amount) filter (where back.id is null), 0)::bigint, count(*) from \(taken(of: schools, at: now))",
+            as: Money.self, Int.self) ?? (.zero, 0)
     }
 
     /// The latest of them, newest first.
     fileprivate func receipts(of schools: [UUID], at now: Date, _ visit: Visit) throws -> [DeskPage.Receipt] {
         try records(
             """
-            select t.id, t.made_at, b.time_zone, t.receipt, m.number, m.pupil_code, t.amount
+            select t.id, t.made_at, b.time_zone, t.receipt, m.number, m.pupil_code, t.amount, b.school_id, back.id is not null as is_reversed
             from \(taken(of: schools, at: now)) join meals_account m on m.id = t.account_id
             order by t.made_at desc limit 500
             """
@@ -126,19 +134,9 @@ extension Transaction {
                 topUpID: row["id"],
                 time: visit.time(row["made_at", as: Date.self], in: SchoolZone(row["time_zone", as: String.self]) ?? .moscow),
                 receipt: row["receipt"], accountNumber: number, accountNumberText: number.spacedNumber, pupilCode: row["pupil_code"],
-                amount: amount, amountText: visit.plain(amount))
-        }
-    }
-
-    /// One top-up made at a desk of these schools.
-    fileprivate func receipt(of id: UUID, schools: [UUID]) throws -> (amount: Money, number: String, receipt: String)? {
-        try record(
-            """
-            select t.amount, m.number, t.receipt from transfer t join meals_account m on m.id = t.account_id
-            where t.id = \(id) and t.method = 'cashDesk' and m.school_id = any(\(schools))
-            """
-        ) { row in
-            try (amount: row["amount"], number: row["number"], receipt: row["receipt"])
+                amount: amount, amountText: visit.plain(amount),
+                path: Routes.address("/ledger/schools/{school}/receipts/{receipt}", row["school_id", as: UUID.self], row["id", as: UUID.self]),
+                isReversed: row["is_reversed"])
         }
     }
 }

@@ -141,6 +141,7 @@ extension Visit {
         case ("accrual", _): tr("Subsidies of the municipality")
         case ("expiry", _): tr("Subsidies back to the municipality")
         case ("return", "acquiring"): tr("Returned to bank cards")
+        case ("return", "cashDesk"): tr("Top-ups reversed at the desk")
         case ("return", _): tr("Top-ups cancelled by payment systems")
         case ("payout", "cashDesk"): tr("Paid out at the desk")
         case ("payout", _): tr("Paid out through a bank")

@@ -29,8 +29,8 @@ struct StatementRows {
                 .init(
                     day: day, title: visit.dayTitle(day), total: total, totalText: visit.signed(total), rows: rows.reversed()))
         }
-        for line in read.statement.lines.reversed() {
-            balance = line.balance ?? balance
+        for line in linesByTime {
+            if line.balance != nil { balance += line.amount }
             guard read.filter.shows(line) else { continue }
             let day = read.account.zone.day(of: line.at)
             if day != current {
@@ -42,6 +42,14 @@ struct StatementRows {
         }
         close()
         return days.reversed()
+    }
+
+    /// Oldest first, by the minute that is shown; within a minute in the order of the books. A purchase that reached the books late stands at
+    /// the time of its sale, so the balances are added up again in this order. No line leaves its day.
+    private var linesByTime: [StatementLine] {
+        read.statement.lines.reversed().enumerated()
+            .map { (minute: ((soldAt($1) ?? $1.at).timeIntervalSince1970 / 60).rounded(.down), place: $0, line: $1) }
+            .sorted { ($0.minute, $0.place) < ($1.minute, $1.place) }.map(\.line)
     }
 
     private func row(_ line: StatementLine, _ balance: Money) -> StatementPage.Row {
@@ -79,6 +87,7 @@ struct StatementRows {
             }
         case .payout: visit.tr("Paid out of the account")
         case .returned(.bankCard): visit.tr("Returned to the bank card")
+        case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")
         case .returned: visit.tr("Top-up cancelled by the payment system")
         case .refusal(let purchase, _): visit.tr("Refused: %@, %@", goods(purchase), visit.money(line.amount))
         }
@@ -103,7 +112,7 @@ struct StatementRows {
         }
         if line.subsidised > .zero { parts.append(visit.tr("of it by a subsidy: %@", visit.money(line.subsidised))) }
         // What happened at the cash desk says so itself.
-        if let place = place(line), !hasPlaceApart, line.happening != .topUp(.cashDesk) { parts.append(place) }
+        if let place = place(line), !hasPlaceApart, ![.topUp(.cashDesk), .returned(.cashDesk)].contains(line.happening) { parts.append(place) }
         if let payment = line.payment { parts.append(visit.tr("payment no. %@", payment)) }
         if let receipt = line.receipt {
             parts.append(line.happening == .payout ? visit.tr("order no. %@", receipt) : visit.tr("receipt no. %@", receipt))

@@ -152,7 +152,7 @@ struct Words: Sendable {
         case .familyTransfer: tr("To another child of the family: %@", sum)
         case .payout: tr("Paid out of the account: %@", sum)
         case .cardReturn: tr("Back to the bank card: %@", sum)
-        case .cancelledTopUp: tr("The payment system took a top-up back: %@", sum)
+        case .cancelledTopUp: tr("A top-up was cancelled: %@", sum)
         }
     }
 

@@ -1,0 +1,57 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// Cash that a desk took, with its reversal if there is one (AC-04).
+struct DeskReceipt: Sendable, Equatable {
+    /// Of the top-up.
+    let id: UUID
+    let school: UUID
+    let zone: SchoolZone
+    let number: String
+    let child: UUID
+    let accountNumber: String
+    let pupilCode: String
+    let amount: Money
+    let takenAt: Date
+    /// The number at this desk of whoever took it: Ledger keeps no names (D-05).
+    let keeper: Int?
+    let reversedAt: Date?
+
+    /// Nil when the desk of this school has not taken it.
+    static func of(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> DeskReceipt? {
+        try found("b.school_id = \(school) and t.id = \(id)", in: tx).first
+    }
+
+    /// The latest receipts of some desks, newest first.
+    ///
+    /// - Parameter number: Only the receipts with this number, in either case.
+    static func latest(_ count: Int, at schools: [UUID], number: String?, in tx: borrowing Transaction) throws -> [DeskReceipt] {
+        let spellings = number.map { [$0, $0.uppercased(), $0.lowercased()] } ?? []
+        return try found(
+            "b.school_id = any(\(schools)) and (\(spellings.isEmpty) or r.number = any(\(spellings))) order by t.made_at desc, t.id limit \(count)",
+            in: tx)
+    }
+
+    private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [DeskReceipt] {
+        try tx.records(
+            """
+            select t.id, b.school_id, b.time_zone, r.number, m.person_id, m.number as account_number, m.pupil_code, t.amount, t.made_at,
+                k.number as keeper, back.made_at as reversed_at
+            from school_books b join receipt r on r.desk_id = b.cash_desk_id join transfer t on t.id = r.transfer_id and t.kind = 'topUp'
+            join meals_account m on m.id = t.account_id
+            left join desk_keeper k on k.desk_id = r.desk_id and k.person_id = t.by_id
+            left join transfer back on back.returns = t.id
+            where \(condition)
+            """, as: DeskReceipt.self)
+    }
+}
+
+extension DeskReceipt: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], school: row["school_id"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, number: row["number"],
+            child: row["person_id"], accountNumber: row["account_number"], pupilCode: row["pupil_code"], amount: row["amount"],
+            takenAt: row["made_at"], keeper: row["keeper"], reversedAt: row["reversed_at"])
+    }
+}

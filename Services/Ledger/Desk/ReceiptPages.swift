@@ -1,0 +1,111 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The receipt for cash, to print for the payer, and to reverse when it was a mistake (AC-04). It shows no name and no balance (D-05).
+struct ReceiptPage: Page {
+    static let template = "desk/receipt"
+    let title: String
+    let section = "desk"
+    let school: String
+    let when: String
+    let accountNumberText: String
+    let pupilCode: String
+    let amount: Money
+    let amountText: String
+    let takenBy: String
+    /// When it was reversed, in a sentence.
+    let reversed: String?
+    /// Nil when it cannot be reversed.
+    let reverse: Confirmation?
+    /// Why it cannot be reversed.
+    let obstacle: String?
+    /// Why a reversal has just been refused.
+    let alarm: String?
+}
+
+extension ReceiptPage {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (schoolID, id) = (try visit.uuid("school"), try visit.uuid("receipt"))
+        let (receipt, refusal, name) = try await database.read { tx -> (DeskReceipt, ReverseCash.Refused?, String) in
+            guard let receipt = try DeskReceipt.of(id, at: schoolID, in: tx), let account = try tx.account(of: receipt.child, at: visit.now)
+            else { throw Problem.notFound }
+            return try (receipt, ReverseCash.refusal(of: receipt, account, in: tx), Directory.school(schoolID, in: tx)?.name ?? "")
+        }
+        visit.looks(at: receipt.child)
+        title = visit.tr("Receipt no. %@", receipt.number)
+        school = name
+        when = visit.fullMoment(receipt.takenAt, in: receipt.zone)
+        accountNumberText = receipt.accountNumber.spacedNumber
+        pupilCode = receipt.pupilCode
+        amount = receipt.amount
+        amountText = visit.money(receipt.amount)
+        takenBy = [visit.tr("accountant"), receipt.keeper.map { visit.tr("no. %@", $0) }].compactMap(\.self).joined(separator: " ")
+        reversed = receipt.reversedAt.map {
+            visit.tr("Reversed on %@: the sum has been taken off the account.", visit.fullMoment($0, in: receipt.zone))
+        }
+        alarm = errors["form"]
+        obstacle = reversed == nil && alarm == nil ? refusal.map { visit.words($0) } : nil
+        reverse =
+            reversed != nil || refusal != nil
+            ? nil
+            : Confirmation(
+                id: "reverse", button: visit.tr("Reverse the receipt"), heading: visit.tr("Reverse the receipt?"),
+                sentence: visit.tr(
+                    "%@ leaves account %@, and the family is told. Then put the cash on the right account with a new receipt, or hand it back.",
+                    amountText, accountNumberText),
+                action: Routes.address("/ledger/schools/{school}/receipts/{receipt}/reversal", schoolID, id), decision: visit.tr("Reverse"))
+    }
+}
+
+/// The latest receipts of the reader's desks, or those with one number.
+struct ReceiptsPage: Page {
+    struct Row: Encodable, Sendable, Equatable {
+        let number: String
+        let address: String
+        let when: String
+        let accountNumberText: String
+        let amountText: String
+        let isReversed: Bool
+    }
+
+    static let number = Input.line("number", .tr("Receipt number"), maximumLength: 40).optional
+    private static let count = 100
+
+    static let template = "desk/receipts"
+    let title: String
+    let section = "desk"
+    let search: Field
+    let rows: [Row]
+    let nothing: StateBlock
+}
+
+extension ReceiptsPage {
+    init(for visit: Visit, _ database: Database) async throws {
+        let number = visit.query(Self.number)
+        let receipts = try await database.read { tx in
+            try DeskReceipt.latest(Self.count, at: tx.deskSchools(of: visit.viewer), number: number, in: tx)
+        }
+        title = visit.tr("Receipts")
+        search = try await FormRenderer(for: visit, errors: FieldErrors()).field(Self.number, number)
+        rows = receipts.map {
+            Row(
+                number: $0.number, address: Routes.address("/ledger/schools/{school}/receipts/{receipt}", $0.school, $0.id),
+                when: visit.fullMoment($0.takenAt, in: $0.zone), accountNumberText: $0.accountNumber.spacedNumber,
+                amountText: visit.money($0.amount), isReversed: $0.reversedAt != nil)
+        }
+        nothing =
+            number == nil
+            ? .empty(visit.tr("No receipts yet"), visit.tr("They appear here when the desk takes cash."))
+            : .empty(visit.tr("The desk has no such receipt."), visit.tr("Type the whole number, as it is on the paper."))
+    }
+}
+
+extension Visit {
+    /// A date with its year, and the time: a receipt is read long after it was printed.
+    fileprivate func fullMoment(_ moment: Date, in zone: SchoolZone) -> String {
+        "\(format.date(zone.day(of: moment), thisYear: 0)), \(time(moment, in: zone))"
+    }
+}

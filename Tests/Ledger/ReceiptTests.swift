@@ -1,0 +1,83 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+@Suite("Receipts for cash", .database(LedgerService.migrations)) struct ReceiptTests {
+    private let school = SchoolOfTests()
+
+    /// Takes 500 roubles for Masha, and gives the receipt's address.
+    private func take(at moment: Date? = nil) async throws -> String {
+        try await school.topUp(school.masha, 500, receipt: "ПКО-7", at: moment)
+        let receipts = try await school.database.read { [school] in try DeskReceipt.latest(1, at: [school.school], number: nil, in: $0) }
+        return "/ledger/schools/\(school.school.text)/receipts/\(try #require(receipts.first).id.text)"
+    }
+
+    @Test("AC-04, BY-02: cash on the wrong account is reversed once, by a movement that every page explains")
+    func reversal() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let (school, accountant, path) = (cabinet.school, try await cabinet.accountant(), try await take())
+            let receipt = try await accountant.get(path).body
+            for text in [
+                "Чек № ПКО-7", "0270\u{a0}000\u{a0}001", "500\u{a0}₽", "ноября 2026, 12:47", "бухгалтер № 1", "data-print",
+                "\(path)/reversal",
+            ] {
+                #expect(receipt.contains(text), "\(text)")
+            }
+            #expect(try await accountant.get("/ledger/desk").body.contains(path))
+            #expect(try await accountant.get("/ledger/desk/receipts?number=%D0%BF%D0%BA%D0%BE-7").body.contains(path))
+            #expect(try await accountant.get("/ledger/desk/receipts?number=7").body.contains("В кассе нет такого чека."))
+            #expect(try await cabinet.reader(cabinet.otherAccountant).post("\(path)/reversal", [:]).status == .notFound)
+            for _ in 1...2 { #expect(try await accountant.post("\(path)/reversal", [:]).location == path) }
+            #expect(try await school.account(school.masha)?.balance == .zero)
+            #expect(try await school.said().count { $0 == MoneyMoved.name } == 1)
+            #expect(try await school.firstDifference() == nil)
+            let reversed = try await accountant.get(path).body
+            #expect(reversed.contains("Чек сторнирован") && !reversed.contains("/reversal"))
+            #expect(try await accountant.get("/ledger/desk.json").body.contains(#""total":0"#))
+            #expect(try await accountant.get("/ledger/desk/day").body.contains("сторнировано в кассе"))
+            #expect(try await accountant.get("/ledger/desk/day.json").body.contains(#""cash":0"#))
+            #expect(try await accountant.get("/ledger/settlement").body.contains("Пополнения, сторнированные в кассе"))
+            let statement = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
+            #expect(statement.contains("Ошибочное пополнение отменено в кассе"))
+        }
+    }
+
+    @Test("AC-04: a reversal leaves no debt, and changes no day that is closed")
+    func refusals() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let (school, accountant) = (cabinet.school, try await cabinet.accountant())
+            let path = try await take(at: school.now - 86_400)
+            try await school.decide([school.charge(school.masha, 80)])
+            let spent = try await accountant.post("\(path)/reversal", [:])
+            #expect(spent.status == .unprocessableContent && spent.body.contains("осталось только 420\u{a0}₽"))
+            try await school.topUp(school.masha, 80)
+            _ = try await accountant.post("/ledger/desk/day/\(school.school.text)/\(school.today)", [:])
+            #expect(try await accountant.post("\(path)/reversal", [:]).body.contains("Сторнируйте чек завтра."))
+            #expect(try await school.account(school.masha)?.balance == .roubles(500))
+        }
+    }
+
+    @Test("AC-05: a purchase that reached the books late stands at the time of its sale, and the balances follow the lines")
+    func orderOfStatement() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school = cabinet.school
+            try await school.topUp(school.masha, 500, at: school.now - 3 * 3600)
+            try await school.topUp(school.masha, 100, at: school.now - 3600)
+            let late = Charge(
+                chargeID: .v7(), saleID: .v7(), attempt: 1, personID: school.masha, amount: .roubles(80), kind: .personal, what: "Обед",
+                soldAt: school.now - 2 * 3600, offlineDay: school.today)
+            try await school.decide([late])
+            let page = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
+            #expect(page.matches(of: /<td class="t" role="cell">([0-9:]+)/).map { String($0.1) } == ["11:47", "10:47", "9:47"])
+            #expect(page.matches(of: /<\/span>([0-9]+),00<\/td><\/tr>/).map { String($0.1) } == ["520", "420", "500"])
+        }
+    }
+}
