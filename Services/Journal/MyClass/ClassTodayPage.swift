@@ -22,7 +22,7 @@ struct ClassTodayPage: Page {
     struct Pupil: Encodable, Sendable, Equatable {
         let name: String
         let detail: String
-        /// What his parents have said and what he missed.
+        /// The address of his notes of absence, or of his results in the list of risks.
         let address: String
     }
 
@@ -41,7 +41,7 @@ struct ClassTodayPage: Page {
         let title: String
         let count: Int
         let pupils: [Pupil]
-        /// Whether it is what one looks for, and so unfolded.
+        /// Whether the list is unfolded when the page opens.
         let isOpen: Bool
     }
 

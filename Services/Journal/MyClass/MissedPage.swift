@@ -16,7 +16,7 @@ struct MissedPage: Page {
         let withoutReason: String
         let open: String
         let late: String
-        /// Where the open ones get their reason.
+        /// The address of the form that gives his unexplained absences a reason.
         let reason: String?
         /// `выбыл 26.12`, for somebody who has left; his absences count until then.
         var gone: String?

@@ -15,7 +15,7 @@ struct AbsencePage: Page {
         let state: Tag
         /// Who sent or confirmed it, and when.
         let detail: String
-        /// Where it is changed; nil when that is over.
+        /// The address of the form that corrects it; nil once it cannot be changed.
         let correction: String?
         let withdrawal: Confirmation?
         /// Certificates, and whatever else hangs on it.
@@ -62,7 +62,7 @@ extension AbsencePage {
     /// How long a note is shown after its last day.
     private static let shown = 60
 
-    /// - Parameter wrong: what is wrong with the form that was sent.
+    /// - Parameter errors: what is wrong with the form that was sent.
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
         // The form of a certificate has nothing to do with the one of a new note.
@@ -109,7 +109,7 @@ extension AbsencePage {
         let child: ChildRecord
         let notes: [AbsenceNote]
         let files: [UUID: [AttachedFile]]
-        /// The note on which a file was to be hung.
+        /// The note to which the refused form tried to attach a file.
         let attached: UUID?
         let sent: FormRenderer
         let meals: NoteMeals?
@@ -174,7 +174,7 @@ struct AbsenceFields: Encodable, Sendable, Equatable {
     /// Whether a part of a day or words are in use, and so unfolded.
     let isPart: Bool
     let words: Field
-    /// Only with a new note: to the others it is added below.
+    /// Only for a new note; an existing one has its own form for files.
     let files: Field?
     let button: String
 }

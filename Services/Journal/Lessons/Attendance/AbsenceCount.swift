@@ -10,7 +10,7 @@ struct AbsenceCount: Sendable, Equatable {
     var lessons = 0
     var illLessons = 0
     var withoutReason = 0
-    /// Nobody has said why.
+    /// Missed lessons that have no reason yet.
     var open = 0
     var late = 0
 
@@ -41,7 +41,7 @@ struct AbsenceCount: Sendable, Equatable {
         }
     }
 
-    /// Of several pupils, within days.
+    /// The counts of several pupils between two days, by pupil.
     static func of(
         _ people: [UUID], _ schoolClass: UUID, from: Day, to: Day, _ timetable: SchoolTimetable, in transaction: borrowing Transaction
     ) throws -> [UUID: AbsenceCount] {

@@ -16,7 +16,7 @@ struct AbsenceNote: Sendable, Equatable {
     var words: String?
     var writtenBy: UUID
     var writtenAt: Date
-    /// The class teacher who agrees.
+    /// The class teacher who confirmed it.
     var confirmedBy: UUID?
     var confirmedAt: Date?
     var isWithdrawn = false
@@ -29,10 +29,10 @@ struct AbsenceNote: Sendable, Equatable {
 
     var state: AbsenceNoteState { isWithdrawn ? .withdrawn : confirmedBy == nil ? .sent : .confirmed }
 
-    /// What it puts into the register.
+    /// The reason that the note gives a missed lesson in the register.
     var registerReason: AbsenceReason { reason == .illness ? .illness : .valid }
 
-    /// Its event.
+    /// The event that publishes the note, without the parent's words.
     func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
         AbsenceNoteChanged(
             noteID: id, version: version, personID: personID, schoolID: schoolID, classID: classID, from: term.from, until: term.until,
@@ -72,7 +72,7 @@ extension AbsenceNote: Record {
         try rows("person_id = \(child) and until_on >= \(day) order by from_on desc, written_at desc", in: transaction)
     }
 
-    /// What holds for pupils within days, the confirmed ones first.
+    /// The pupils' notes that touch these days and are not withdrawn, the confirmed ones first.
     static func standing(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
         guard !people.isEmpty else { return [] }
         return try rows(
@@ -96,7 +96,7 @@ extension AbsenceNote {
         try rows("id = \(id) and person_id = \(child) for update", in: transaction).first
     }
 
-    /// Writes it as it is to stand and tells the others.
+    /// Saves the note and publishes its event.
     fileprivate func save(_ timetable: SchoolTimetable, in transaction: borrowing Transaction, outbox: Outbox) throws {
         try transaction.execute(
             """

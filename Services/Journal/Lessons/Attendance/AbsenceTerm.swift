@@ -26,7 +26,7 @@ struct AbsenceTerm: Sendable, Hashable {
         takesIn(day) && firstLesson.map { $0 <= number } ?? true && lastLesson.map { number <= $0 } ?? true
     }
 
-    /// Whether another says nothing that this one has not said.
+    /// Whether this term covers every lesson of another.
     func takesIn(_ other: AbsenceTerm) -> Bool {
         takesIn(other.from) && takesIn(other.until) && (firstLesson ?? .min) <= (other.firstLesson ?? .min)
             && (other.lastLesson ?? .max) <= (lastLesson ?? .max)

@@ -17,7 +17,7 @@ struct PupilDay: Sendable {
         let state: AttendanceState?
         let reason: AbsenceReason?
 
-        /// Nil where nobody has said.
+        /// Nil until the lesson is written down.
         var isMissed: Bool? { state.map { $0 == .absent || $0 == .excused } }
     }
 
@@ -39,7 +39,7 @@ struct PupilDay: Sendable {
     let passages: [Passage]
     /// In their order.
     let lessons: [Lesson]
-    /// What the parents have said of this day, as far as it stands.
+    /// The notes for this day that are not withdrawn.
     let notes: [AbsenceNote]
     let day: Day
     /// Whether anybody has passed the school's gate today: only then does it mean something that somebody has not.

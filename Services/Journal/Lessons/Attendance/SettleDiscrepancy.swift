@@ -12,7 +12,7 @@ struct SettleDiscrepancy {
     let zone: SchoolZone
     let by: UUID
 
-    /// What is set right is what stands there now; where nothing does any more, nothing happens.
+    /// Resolves the discrepancy that the pupil has at this moment; does nothing if he has none.
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let day = zone.day(of: now)
         let today = try ClassToday.of(schoolClass, on: day, zone, in: transaction)

@@ -23,7 +23,7 @@ struct WatchDiscrepancies {
         let hasEnded: Bool
     }
 
-    /// - Returns: how much was told.
+    /// - Returns: how many events were published.
     @discardableResult
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         // A round and a button at once would give one version twice.
@@ -99,7 +99,7 @@ struct WatchDiscrepancies {
     }
 }
 
-/// Every five minutes of a school day.
+/// Looks for discrepancies in every class, every five minutes of a school day.
 struct DiscrepancyRound: RepeatedWork {
     static let name = "gate and register"
     let database: Database
@@ -109,7 +109,7 @@ struct DiscrepancyRound: RepeatedWork {
 
     func round() async throws -> Int { try await round(at: Date()) }
 
-    /// - Returns: how much the parents were told.
+    /// - Returns: how many events were published.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         var count = 0

@@ -36,7 +36,7 @@ struct QuizResults: Sendable {
         }
     }
 
-    /// How much of its points a question got, in hundredths, from how many answers; nil where nobody's are counted yet.
+    /// The percentage of a question's points that the group got, and the number of scored answers; nil while there is none.
     func share(of question: QuizQuestion) -> (percent: Int, answers: Int)? {
         let reached = lines.compactMap { $0.best?.points[question.id].flatMap(\.self) }
         return reached.isEmpty ? nil : (reached.reduce(0, +) * 100 / (question.points * reached.count), reached.count)

@@ -70,7 +70,7 @@ struct QuizResultsPage: Page {
 }
 
 extension QuizResultsPage {
-    /// Under how many hundredths of its points a question went badly.
+    /// A question went badly if the group got less than this percentage of its points.
     private static let bad = 50
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
