@@ -31,7 +31,7 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
             WhenMealDaysChange.hearing, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
-            HealthConsent.hearing, CompareSales.hearing,
+            HealthConsent.hearing, CompareSales.hearing, GateDays.hearing,
             Hearing(
                 queue: "canteen.subsidies",
                 [.each(SubsidyChanged.self) { heard, tx, _ in try KnownSubsidy.remember(heard, in: tx) }.kept(in: "known_subsidy")]),
@@ -92,6 +92,7 @@ import Web
             HearingChanges(salesEnded, parts.database), HearingChanges(ordersChanged, parts.database),
             MeasureSales(database: parts.database, logger: parts.logger),
             GivingUpForgotten(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            ReturnDoubleCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             CompareSales(database: parts.database, outbox: parts.outbox, zone: parts.zone, logger: parts.logger),
             RemindOfMenu(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetLists(parts.database, logger: parts.logger),

@@ -29,6 +29,8 @@ enum WhatIsKept {
         KeptTable("absence", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("absence_note", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("meal_wish", about: ["person_id"], merely: ["said_by"], isForGuardians: true, .deleted),
+        KeptTable("uneaten_meal", about: ["person_id"], .deleted),
+        KeptTable("gate_day", about: ["person_id"], .deleted),
         KeptTable("menu_draft", about: [], merely: ["changed_by"], .kept("It is a menu; whoever wrote it is a number.")),
         KeptTable("order_rules", about: [], merely: ["set_by"], .kept("It says until when is ordered; whoever entered it is a number.")),
         ListTables.kept,

@@ -88,8 +88,21 @@ def test_from_the_request_to_the_tray(visitor, demo, closing, school_class, size
 
     page = visitor("tutor", size).go(f"/canteen/classes/{school_class.id}/eaten?day={demo.today}&meal=lunch")
     expect(page.get_by_role("checkbox", name=re.compile(late.surname)).first).not_to_be_checked()
-    submit(page, "Отмеченные поели")
-    expect(page.get_by_role("status").filter(has_text=f"Оплачено: {pupils - 2}")).to_be_visible()
+    # Nor is anybody ticked whom the gates did not see, or who has bought his lunch at a till.
+    rows = page.locator("form[data-eaten] > ul > li")
+    expected = rows.filter(has_not_text=re.compile("не входил|на кассе|когда кухня уже"))
+    paid = expected.count()
+    assert rows.count() == pupils - 1 and 2 < paid == rows.locator(":checked").count()
+    # The sum on the button follows the ticks.
+    button = page.get_by_role("button", name="Отмеченные поели")
+    before = button.inner_text()
+    expected.first.get_by_role("checkbox").uncheck()
+    expect(button).not_to_have_text(before)
+    paid -= 1
+    submit(page, re.compile("^Отмеченные поели: .*₽"))
+    expect(page.get_by_role("status").filter(has_text=f"Оплачено: {paid}")).to_be_visible()
+    expect(expected.first).to_contain_text("не ел")
+    expect(rows.locator(":checked")).to_have_count(0)
     # The same form again, from an old page: nobody pays twice.
     tutor = demo.signed_in("tutor")
     eaten = [child for [child] in demo.ask(f"select person_id from canteen.sale where class_id = '{school_class.id}'")]
@@ -99,7 +112,7 @@ def test_from_the_request_to_the_tray(visitor, demo, closing, school_class, size
     charges, children = demo.ask(f"""
         select count(*), count(distinct c.person_id) from ledger.charge c join canteen.sale s on s.id = c.sale_id
         where s.class_id = '{school_class.id}' and c.state = 'posted'""")[0]
-    assert (charges, children) == (str(pupils - 2), str(pupils - 2))
+    assert (charges, children) == (str(paid), str(paid))
 
 
 def test_a_child_eats_his_own_ration(visitor, family):
@@ -152,6 +165,7 @@ def test_a_till_sells_without_a_network(visitor, demo, family, size):
     page.get_by_label("Кто покупает").fill(family[0]["card"])
     page.keyboard.press("Enter")
     expect(page.get_by_role("heading", name=re.compile(family[0]["given"]))).to_be_visible()
+    expect(page.get_by_label("Кто покупает")).to_have_value("")
     page.get_by_role("button", name=re.compile("^Чай с лимоном")).first.click()
     page.get_by_role("button", name=re.compile("^Продать")).click()
     expect(page.get_by_role("status").filter(has_text="Записано без сети")).to_be_visible()
@@ -168,6 +182,30 @@ def test_a_till_sells_without_a_network(visitor, demo, family, size):
     assert page.evaluate("caches.has('till')") is False
     # That there was no network the browser says itself.
     cashier.complaints[:] = [said for said in cashier.complaints if "net::ERR" not in said]
+
+
+@pytest.mark.parametrize("is_offline", [False, True], ids=["online", "offline"])
+def test_a_reader_is_understood_while_a_tile_has_the_focus(visitor, demo, family, is_offline):
+    """The next card comes in the Russian layout, or as two numbers with a dot."""
+    page = visitor("cashier").go("/canteen/till")
+    wait_for(lambda: page.evaluate("Number(localStorage.getItem('till')) > 0"), "the till is kept")
+    if is_offline:
+        page.evaluate("dispatchEvent(new Event('offline'))")
+    page.get_by_label("Кто покупает" if is_offline else "Карта").fill(family[0]["card"])
+    page.keyboard.press("Enter")
+    expect(page.locator(".tile:focus")).to_be_visible()
+
+    def value(child):
+        return int(demo.ask(f"select value from canteen.known_card where person_id = '{child['id']}' and status = 'active'")[0][0])
+
+    in_russian = f"{value(family[-1]):010X}".translate(str.maketrans("ABCDEF", "ФИСВУА"))
+    with_dot = f"{value(family[0]) >> 16 & 0xFFFF:05}.{value(family[0]) & 0xFFFF:05}"
+    for child, signs in ((family[-1], in_russian), (family[0], with_dot)):
+        page.evaluate("""(keys) => {
+            for (const key of keys) document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+        }""", [*signs, "Enter"])
+        expect(page.get_by_role("heading", name=re.compile(child["given"]))).to_be_visible()
+        expect(page.locator(".tile:focus")).to_be_visible()
 
 
 def test_a_card_that_is_read_as_the_network_goes_is_not_lost(visitor, family):

@@ -44,6 +44,27 @@ final class LedgerOfTests {
         }
     }
 
+    /// Answers every charge and then every withdrawal that is still open.
+    func answerAll() async throws {
+        try await answer(asked().filter { posted[$0.chargeID] == nil && !declined.contains($0.chargeID) })
+        let open = try await canteen.database.rows("select charge_id from attempt where state = 'withdrawing'", as: UUID.self)
+        struct Letter: Decodable { let data: WithdrawCharge }
+        let withdrawals = try await canteen.database.rows("select body from outbox where type = \(WithdrawCharge.name)", as: Data.self)
+            .map { try EventCoding.decoder.decode(Letter.self, from: $0).data }
+        for withdrawal in withdrawals where open.contains(withdrawal.chargeID) {
+            let charge = posted.removeValue(forKey: withdrawal.chargeID)
+            declined.insert(withdrawal.chargeID)
+            balances[withdrawal.personID, default: .zero] += charge?.amount ?? .zero
+            let answer = Received(
+                ChargeWithdrawn(
+                    chargeID: withdrawal.chargeID, saleID: withdrawal.saleID, attempt: withdrawal.attempt, personID: withdrawal.personID,
+                    wasPosted: charge != nil, amount: charge?.amount ?? .zero, at: canteen.now))
+            try await canteen.database.transaction { [outbox = canteen.outbox] in
+                try WhenLedgerAnswers.withdrawn(answer, in: $0, outbox: outbox)
+            }
+        }
+    }
+
     private func tell(_ charge: Charge) async throws {
         let (now, outbox) = (canteen.now, canteen.outbox)
         if posted[charge.chargeID] != nil {

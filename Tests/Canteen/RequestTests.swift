@@ -48,7 +48,8 @@ extension CanteenOfTests {
         _ eaten: Set<UUID>? = nil, again: Set<UUID> = [], _ meal: MealKind = .lunch, on day: Day? = nil, of schoolClass: UUID? = nil
     ) async throws -> Int {
         let confirm = ConfirmMeal(
-            schoolClass: schoolClass ?? ownClass, day: day ?? today, meal: meal, eaten: eaten ?? [masha], again: again, by: tutor)
+            schoolClass: schoolClass ?? ownClass, day: day ?? today, meal: meal, ticks: MealTicks(eaten: eaten ?? [masha], again: again),
+            by: tutor)
         return try await database.transaction { [outbox, now] in try confirm.run(in: $0, outbox: outbox, at: now) }
     }
 

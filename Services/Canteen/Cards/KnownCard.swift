@@ -17,17 +17,6 @@ enum KnownCard {
         }
     }
 
-    /// Whose card this is; nil when nobody's, or when the reader saw too little to tell two cards apart.
-    static func holder(of number: CardNumber, in transaction: borrowing Transaction) throws -> UUID? {
-        let cards = try transaction.records(
-            """
-            select person_id, value, mask from known_card
-            where low16 = \(number.low16) and status = 'active' and (valid_until is null or valid_until >= current_date - 1)
-            """, as: Card.self)
-        let people = Set(cards.filter { $0.number.matches(number) }.map(\.holder))
-        return people.count == 1 ? people.first : nil
-    }
-
     /// The numbers of these people's cards, for a till that will have to tell them by itself.
     static func numbers(of people: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [String]] {
         let cards = try transaction.records(

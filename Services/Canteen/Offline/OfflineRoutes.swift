@@ -34,6 +34,8 @@ struct OfflineSales {
             /// The price list of the day, from the supply.
             let prices: UUID
             let soldAt: Date
+            /// The meals of which the cashier confirmed a second portion.
+            let secondPortions: Set<MealKind>?
         }
 
         let sales: [Sold]
@@ -79,7 +81,7 @@ struct OfflineSales {
             let sale = SellGoods(
                 saleID: sold.saleID, school: school.id, till: visit.device == nil ? tills.first { $0.id == sold.till } ?? till : till,
                 buyer: .person(sold.person), basket: Basket(lines: sold.items), kind: .personal, soldAt: sold.soldAt,
-                localSequence: sold.sequence, soldBy: by)
+                localSequence: sold.sequence, soldBy: by, secondPortions: sold.secondPortions)
             do {
                 let settled = try await database.transaction { [outbox] in
                     try SettleSale(sale: sale, prices: sold.prices).run(now: visit.now, in: $0, outbox: outbox)

@@ -9,15 +9,15 @@ import Postgres
 /// price that the child was told.
 ///
 /// It is a sale like any other, with the id that the till made. What was eaten is posted whatever the account says; what that leaves open is a
-/// debt that everybody sees.
+/// debt that everybody sees. If the class has been charged for the same meal meanwhile, that charge is returned (`ReturnDoubleCharges`).
 struct SettleSale {
     let sale: SellGoods
-    /// The price list by which was sold.
+    /// The price list that the till sold by.
     let prices: UUID
 
     struct Settled: Sendable, Equatable {
         let sale: Sale
-        /// Whether the till may forget it. It may not while an attempt of before, which nobody answered, has not ended: then it comes again.
+        /// Whether the till may forget it. While an earlier, online attempt of the sale has not ended, the till must send it again.
         let isKept: Bool
     }
 
@@ -33,6 +33,7 @@ struct SettleSale {
         let soldAt = min(max(sale.soldAt ?? now, since), now)
         let day = try Directory.zone(of: sale.school, in: transaction).day(of: soldAt)
         let meal = priced.meal?.rawValue ?? "buffet"
+        let had = try sale.repeatedServings(priced, of: person, on: day, in: transaction)
         let isNew =
             try transaction.execute(
                 """
@@ -57,6 +58,7 @@ struct SettleSale {
                 where id = \(sale.saleID)
                 """)
         }
+        try ReturnDoubleCharges.note(had, tillSale: sale.saleID, in: transaction)
         let number =
             1 + (try transaction.first("select coalesce(max(number), 0) from attempt where sale_id = \(sale.saleID)", as: Int.self) ?? 0)
         let charge = Attempt.chargeID(of: sale.saleID, number: number)

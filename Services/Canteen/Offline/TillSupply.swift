@@ -35,6 +35,10 @@ struct TillSupply: Encodable, Sendable {
         let banned: [UUID]
         /// His own meals, for each of the days.
         let meals: [[UUID]]
+        /// The meals that he has had on the first of the days.
+        let served: [ServedMeal]
+        /// Cards of his that buy nothing.
+        let blockedCards: [String]
     }
 
     struct Place: Encodable, Sendable {
@@ -69,6 +73,8 @@ struct TillSupply: Encodable, Sendable {
         let children = try Directory.pupils(ofSchool: school.id, in: tx).filter { !$0.hasLeft }
         let ids = children.map(\.id)
         let cards = try KnownCard.numbers(of: ids, in: tx)
+        let blocked = try CardHolder.blockedNumbers(of: ids, in: tx)
+        let servings = try Serving.of(ids, on: today, in: tx)
         let hints = try AccountHint.of(ids, on: today, in: tx)
         let aside = try KnownAllowance.of(ids, on: today, in: tx)
         let diets = try Diet.of(ids, on: today, in: tx)
@@ -89,7 +95,8 @@ struct TillSupply: Encodable, Sendable {
                 numbers: [child.accountNumber, child.pupilCode], cards: cards[child.id] ?? [], free: hint?.free, limit: hint?.limit,
                 limitLeft: hint?.limitLeft, aside: aside[child.id], diets: (diets[child.id] ?? []).map { $0.words(visit) },
                 banned: bans[child.id].map { bans in products.compactMap { bans.ban(on: $0)?.item } } ?? [],
-                meals: eaters[child.id].flatMap { mealsOf[$0] } ?? [])
+                meals: eaters[child.id].flatMap { mealsOf[$0] } ?? [],
+                served: (servings[child.id] ?? []).map { ServedMeal($0, visit) }, blockedCards: blocked[child.id] ?? [])
         }
     }
 }

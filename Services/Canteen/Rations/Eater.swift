@@ -28,11 +28,16 @@ struct Eater: Sendable, Hashable {
 }
 
 extension Eater {
-    /// How these children eat on a day; their class is today's.
-    static func of(_ children: [ChildRecord], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Eater] {
+    /// How these children eat on a day.
+    ///
+    /// - Parameter classOf: each child's class on that day; today's counts for whoever is missing there.
+    static func of(
+        _ children: [ChildRecord], classes classOf: [UUID: ClassRecord] = [:], on day: Day, in transaction: borrowing Transaction
+    ) throws -> [UUID: Eater] {
         guard !children.isEmpty else { return [:] }
+        func classID(_ child: ChildRecord) -> UUID? { classOf[child.id]?.id ?? child.classID }
         let ofClass = try transaction.records(
-            "select class_id, ration, shift from class_ration where class_id = any(\(Array(Set(children.compactMap(\.classID)))))"
+            "select class_id, ration, shift from class_ration where class_id = any(\(Array(Set(children.compactMap(classID)))))"
         ) { row in
             try (row["class_id", as: UUID.self], ServedRation(row: row))
         }
@@ -43,12 +48,12 @@ extension Eater {
         let own = Dictionary(ofChild, uniquingKeysWith: { $1 })
         return Dictionary(
             children.map { child in
-                let home = child.classID.flatMap { classes[$0] }
+                let home = classID(child).flatMap { classes[$0] }
                 return (
                     child.id,
                     Eater(
                         rations: [own[child.id], subsidised[child.id], home?.ration].compactMap(\.self), shift: home?.shift,
-                        grade: child.className?.grade)
+                        grade: (classOf[child.id]?.name ?? child.className)?.grade)
                 )
             }, uniquingKeysWith: { $1 })
     }

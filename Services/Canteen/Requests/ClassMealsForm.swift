@@ -35,7 +35,7 @@ struct ClassMealsForm {
         let closed = FieldErrors(["form": visit.tr("It is too late to change this day: the kitchen cooks already.")])
         try await database.transaction { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            let places = try Places(of: Directory.pupils(of: schoolClass, in: tx), school: record.schoolID, on: day, in: tx)
+            let places = try Places(of: record, on: day, in: tx)
             let choices = places.all.compactMap { place -> OrderMeals.Choice? in
                 // What the family has said is the family's.
                 guard place.order.family == nil else { return nil }

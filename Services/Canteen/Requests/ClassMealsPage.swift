@@ -11,7 +11,9 @@ struct ClassMealsPage: Page {
         let meal: String
         let title: String
         let portions: String
-        /// Where is said who ate; nil before the day has come, and for who may not say it.
+        /// How many of those portions are for children who turned out to be absent.
+        let absent: String?
+        /// The list of who ate; nil for a future day, and for a reader who may not confirm meals.
         let eaten: String?
     }
 
@@ -78,13 +80,14 @@ extension ClassMealsPage {
         let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
         self.isOpen = isOpen
         columns = places.meals.map { meal in
-            let ordered = places.of(meal).count(where: \.isOrdered)
+            let ordered = places.portions(of: meal)
             return Column(
                 meal: meal.rawValue, title: visit.tr(meal.title), portions: visit.trn(ordered, "%d portion", "%d portions"),
+                absent: places.absentWords(of: meal, visit),
                 eaten: read.mayConfirm && read.day <= visit.today
                     ? Routes.address("/canteen/classes/{class}/eaten", schoolClass, query: ["day": read.day, "meal": meal.rawValue]) : nil)
         }
-        rows = read.pupils.enumerated().map { index, pupil in
+        rows = places.pupils.enumerated().map { index, pupil in
             let name = pupil.name?.listed ?? pupil.pupilCode
             let own = places.all.filter { $0.child.id == pupil.id }
             return Row(
@@ -119,7 +122,7 @@ extension ClassMealsPage {
     private static func notes(_ places: [Place], _ visit: Visit) -> [Tag] {
         var notes = places.first?.diets.map { Tag.alarm($0.words(visit)) } ?? []
         if let absence = places.first?.absence { notes.append(absence.tag(visit)) }
-        if places.contains(where: { $0.isOrdered && $0.canPay == false && $0.bill?.state != .completed }) {
+        if places.contains(where: { $0.isOrdered && $0.canPay == false && $0.bill?.state != .completed && $0.atTill == nil }) {
             notes.append(.wait(visit.tr("little money on the account")))
         }
         return notes
@@ -131,7 +134,6 @@ extension ClassMealsPage {
         let zone: SchoolZone
         let neighbours: (before: Day?, after: Day?)
         let rules: OrderRules
-        let pupils: [ChildRecord]
         let places: Places
         let mayConfirm: Bool
 
@@ -143,8 +145,7 @@ extension ClassMealsPage {
             day = try asked ?? MealCalendar.nextDay(at: record.schoolID, for: schoolClass, from: today, in: tx) ?? today
             neighbours = try MenuOfDay.neighbours(school: record.schoolID, day: day, in: tx)
             rules = try OrderRules.of(record.schoolID, in: tx)
-            pupils = try Directory.pupils(of: schoolClass, in: tx)
-            places = try Places(of: pupils, school: record.schoolID, on: day, in: tx)
+            places = try Places(of: record, on: day, in: tx)
             mayConfirm =
                 try Directory.decide(
                     visit.viewer, .confirmClassMeals, about: .schoolClass(schoolClass), on: zone.day(of: visit.now), in: tx)

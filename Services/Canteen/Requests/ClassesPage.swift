@@ -37,13 +37,14 @@ extension ClassesPage {
         let closes = read.rules.closing(of: read.day, in: read.zone, visit)
         deadline = isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
         classes = read.classes.map { record in
-            let own = read.places.all.filter { $0.child.classID == record.id }
+            let own = read.places.all.filter { $0.schoolClass?.id == record.id }
             let counts = read.places.meals.compactMap { meal -> String? in
                 let count = own.count { $0.meal == meal && $0.isOrdered }
                 return count == 0 ? nil : "\(visit.tr(meal.title)) \(count)"
             }
-            let refused = own.count { $0.bill?.state == .refused }
-            let isConfirmed = own.contains { $0.bill != nil }
+            let refused = own.count(where: \.isUnpaid)
+            let isAllAtTill = !counts.isEmpty && own.allSatisfy { !$0.isOrdered || $0.atTill != nil }
+            let isConfirmed = isAllAtTill || own.contains { $0.bill != nil || read.uneaten.contains($0) }
             let waits: String? =
                 if refused > 0 {
                     visit.trn(refused, "%d could not pay", "%d could not pay")
@@ -76,6 +77,7 @@ extension ClassesPage {
         let rules: OrderRules
         let classes: [ClassRecord]
         let places: Places
+        let uneaten: UneatenMeals
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let held = try Directory.places(of: visit.viewer, .requestClassMeals, in: tx)
@@ -88,10 +90,8 @@ extension ClassesPage {
             rules = try OrderRules.of(school, in: tx)
             // A role without a class is one over the whole school.
             classes = try Directory.classes(ofSchool: school, in: tx).filter { own.contains(nil) || own.contains($0.id) }
-            let pupils =
-                try own.contains(nil)
-                ? Directory.pupils(ofSchool: school, in: tx) : classes.flatMap { try Directory.pupils(of: $0.id, in: tx) }
-            places = try Places(of: pupils, school: school, on: day, in: tx)
+            places = try Places(ofClasses: classes, school: school, on: day, in: tx)
+            uneaten = try UneatenMeals(of: places, in: tx)
         }
     }
 }

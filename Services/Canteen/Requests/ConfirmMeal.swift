@@ -9,13 +9,16 @@ import Postgres
 ///
 /// A child has one sale for one meal of a day, whose identifier follows from the three: whoever confirms again, from whichever page or
 /// copy, finds it there and charges nobody twice. Nobody waits at a till, so the charge never expires: it is posted or declined
-/// when Ledger hears of it. Whoever could not pay is tried again when the tutor asks for it, by a new attempt of the same sale.
+/// when Ledger hears of it. Whoever could not pay is tried again when the tutor asks for it, by a new attempt of the same sale; a charge
+/// that was taken back is followed by a new sale. Whoever bought the meal at a till is charged only for a second portion.
 ///
 /// Whoever has not eaten pays nothing, unless the school's rule is that what was cooked for him is paid.
 struct ConfirmMeal {
     enum Refused: Error, Equatable {
         /// The day has not come, or is too long ago.
         case notNow
+        /// The ticks come to this sum, and the tutor was shown another.
+        case otherSum(Money)
     }
 
     /// For how many days a meal can still be confirmed.
@@ -24,12 +27,15 @@ struct ConfirmMeal {
     let schoolClass: UUID
     let day: Day
     let meal: MealKind
-    let eaten: Set<UUID>
-    /// Of those who could not pay, whom to charge once more.
-    let again: Set<UUID>
+    let ticks: MealTicks
     let by: UUID
+    /// The sum on the tutor's button; nil for a program, which charges in one step.
+    var shownSum: Money?
 
-    static func saleID(of child: UUID, _ meal: MealKind, on day: Day) -> UUID { .derived(from: child, "meal \(day) \(meal.rawValue)") }
+    /// - Parameter takenBack: how many charges for this meal were taken back before.
+    static func saleID(of child: UUID, _ meal: MealKind, on day: Day, takenBack: Int = 0) -> UUID {
+        .derived(from: child, "meal \(day) \(meal.rawValue)" + (takenBack == 0 ? "" : " after \(takenBack)"))
+    }
 
     /// - Returns: how many charges were asked for.
     /// - Throws: `Refused`.
@@ -38,15 +44,19 @@ struct ConfirmMeal {
         guard let record = try Directory.schoolClass(schoolClass, in: transaction) else { return 0 }
         let today = try Directory.zone(of: record.schoolID, in: transaction).day(of: now)
         guard day <= today, day > today - Self.daysToConfirm else { throw Refused.notNow }
-        let places = try Places(
-            of: Directory.pupils(of: schoolClass, in: transaction), school: record.schoolID, on: day, in: transaction)
-        let rules = try OrderRules.of(record.schoolID, in: transaction)
-        let new = places.of(meal).filter { place in
-            // What costs nothing is nobody's debt.
-            guard place.bill == nil, place.served.meal.price > .zero else { return false }
-            return eaten.contains(place.child.id) || rules.isUneatenPaid && place.isOrdered
-        }
-        let charges = try sell(new, school: record.schoolID, in: transaction, at: now) + retry(places.of(meal), in: transaction, at: now)
+        let pupils = try Directory.stays(inClasses: [schoolClass], in: transaction).filter { $0.includes(day) }.map(\.personID)
+        try Serving.lock(pupils, in: transaction)
+        let places = try Places(of: record, on: day, in: transaction).of(meal).filter { pupils.contains($0.child.id) }
+        let charged = ticks.charged(among: places, try OrderRules.of(record.schoolID, in: transaction))
+        let sum = charged.map(\.price).total
+        // A form that is sent twice has nothing left to charge, and needs no question.
+        if let shownSum, shownSum != sum, !charged.isEmpty { throw Refused.otherSum(sum) }
+        try UneatenMeals.save(
+            places.filter { $0.box == .eaten && !ticks.isTicked($0) }.map(\.child.id), eaten: places.filter(ticks.isTicked).map(\.child.id),
+            meal, on: day, in: transaction)
+        let charges =
+            try sell(charged.filter { $0.bill?.state != .refused }, school: record.schoolID, in: transaction, at: now)
+            + retry(charged.filter { $0.bill?.state == .refused }.compactMap(\.bill?.sale), in: transaction, at: now)
         try outbox.publish(charges, in: transaction)
         CanteenService.ordersChanged.note([record.schoolID])
         return charges.count
@@ -55,7 +65,7 @@ struct ConfirmMeal {
     private func sell(_ places: [Place], school: UUID, in transaction: borrowing Transaction, at now: Date) throws -> [Charge] {
         guard !places.isEmpty else { return [] }
         let places = places.sorted { $0.child.id.uuidString < $1.child.id.uuidString }
-        let ids = places.map { Self.saleID(of: $0.child.id, meal, on: day) }
+        let ids = places.map { Self.saleID(of: $0.child.id, meal, on: day, takenBack: $0.bills.count) }
         let items = places.map { place in
             [
                 SoldItem(
@@ -88,12 +98,11 @@ struct ConfirmMeal {
     /// The charge's description in the statement, always in Russian.
     private func title(of child: UUID) -> String {
         let title = SellGoods.russianTitle(meal)
-        return eaten.contains(child) || again.contains(child) ? title : "\(title), не отменён вовремя"
+        return [ticks.eaten, ticks.again, ticks.second].contains { $0.contains(child) } ? title : "\(title), не отменён вовремя"
     }
 
     /// A new attempt for those who could not pay; at the price of the first one.
-    private func retry(_ places: [Place], in transaction: borrowing Transaction, at now: Date) throws -> [Charge] {
-        let refused = places.filter { again.contains($0.child.id) && $0.bill?.state == .refused }.compactMap(\.bill?.sale)
+    private func retry(_ refused: [UUID], in transaction: borrowing Transaction, at now: Date) throws -> [Charge] {
         guard !refused.isEmpty else { return [] }
         // Sales before attempts, always, so that no two wait for each other; whoever comes second finds it pending.
         _ = try transaction.rows("select id from sale where id = any(\(refused)) order by id for update", as: UUID.self)

@@ -11,7 +11,7 @@ struct EatenPage: Page {
         let id: String
         let name: String
         let price: String
-        /// Nothing is charged yet: he can be ticked.
+        /// Nothing is charged yet, here or at a till: he can be ticked.
         let isOpen: Bool
         let isTicked: Bool
         /// He could not pay: he can be charged once more.
@@ -19,6 +19,28 @@ struct EatenPage: Page {
         /// What became of the charge.
         let state: Tag?
         let notes: [Tag]
+        /// What his tick adds to the sum on the button.
+        let kopecks: Int64
+        let offer: Offer?
+    }
+
+    /// The checkbox that charges a child again, or for a second portion.
+    struct Offer: Encodable, Sendable, Equatable {
+        let field: String
+        let label: String
+    }
+
+    /// The charges that can still be taken back.
+    struct Undo: Encodable, Sendable, Equatable {
+        struct Charge: Encodable, Sendable, Equatable {
+            let sale: String
+            let name: String
+            let price: String
+        }
+
+        let action: String
+        let charges: [Charge]
+        let total: String
     }
 
     static let template = "requests/eaten"
@@ -43,6 +65,14 @@ struct EatenPage: Page {
     /// The school's rule about what was cooked and not eaten.
     let isUneatenPaid: Bool
     let alarm: String?
+    /// The figure of the class's request, and why fewer are expected.
+    let portions: String
+    /// What the button charges with the ticks as they are drawn; nil when nobody can be ticked.
+    let sum: String?
+    let sumKopecks: Int64
+    /// The part of it that the school's rule charges whoever is ticked.
+    let fixedKopecks: Int64
+    let undo: Undo?
 }
 
 extension EatenPage {
@@ -51,13 +81,8 @@ extension EatenPage {
         let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), EatenForm.inputs)
         let sent = form.reader ?? visit.queryReader
         let day = sent[inputs.day] ?? visit.today
-        let (record, places, rules) = try await database.read { tx -> (ClassRecord, Places, OrderRules) in
-            guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            return (
-                record, try Places(of: Directory.pupils(of: schoolClass, in: tx), school: record.schoolID, on: day, in: tx),
-                try OrderRules.of(record.schoolID, in: tx)
-            )
-        }
+        let read = try await database.read { try Reading(schoolClass, on: day, at: visit.now, in: $0) }
+        let (record, places, rules) = (read.record, read.places, read.rules)
         let meal = sent[inputs.meal] ?? places.meals.first ?? .lunch
         title = "\(record.name.text): \(visit.tr(meal.title))"
         address = Routes.address("/canteen/classes/{class}/eaten", schoolClass)
@@ -73,48 +98,130 @@ extension EatenPage {
                     Routes.address("/canteen/classes/{class}/eaten", schoolClass, query: ["day": day, "meal": $0.rawValue]),
                     isCurrent: $0 == meal)
             })
-        let ticked: [UUID]? = form.reader.map { $0[inputs.eaten] ?? [] }
-        let rows = places.of(meal).map { place in
-            (place: place, row: Row(place, isTicked: ticked?.contains(place.child.id) ?? place.isExpected, visit))
-        }
+        let own = places.of(meal)
+        let ticks = form.reader.flatMap(Self.ticks) ?? read.proposedTicks(own)
         // Who was charged has eaten, ordered or not.
-        ordered = rows.filter { $0.place.isOrdered || $0.place.bill != nil }.map(\.row)
-        others = rows.filter { !$0.place.isOrdered && $0.place.bill == nil }.map(\.row)
+        ordered = own.filter { $0.isOrdered || $0.bill != nil }.map { Row($0, ticks, read, visit) }
+        others = own.filter { !$0.isOrdered && $0.bill == nil }.map { Row($0, ticks, read, visit) }
         (hasOrdered, hasOthers) = (!ordered.isEmpty, !others.isEmpty)
-        let bills = places.of(meal).compactMap(\.bill)
-        let (paid, refused, waiting) = (
-            bills.count { $0.state == .completed }, bills.count { $0.state == .refused }, bills.count { $0.state == .pending }
-        )
-        summary =
-            bills.isEmpty
-            ? nil
-            : [
-                visit.tr("Paid: %@", paid), refused == 0 ? nil : visit.tr("no money: %@", refused),
-                waiting == 0 ? nil : visit.tr("being charged: %@", waiting),
-            ].compactMap(\.self).joined(separator: ", ")
-        hasRefused = refused > 0
-        hasOpen = rows.contains { $0.row.isOpen }
+        summary = Self.summary(own, read.uneaten, visit)
+        hasRefused = own.contains(where: \.isUnpaid)
+        hasOpen = own.contains { $0.box == .eaten }
         isUneatenPaid = rules.isUneatenPaid
         alarm = errors.line
+        portions = [visit.trn(places.portions(of: meal), "%d portion", "%d portions"), places.absentWords(of: meal, visit)]
+            .compactMap(\.self).joined(separator: "; ")
+        let due = ticks.charged(among: own, rules).map(\.price).total
+        sum = own.contains { $0.box != nil } ? visit.format.money(due) : nil
+        sumKopecks = due.kopecks
+        fixedKopecks = MealTicks().charged(among: own, rules).map(\.price).total.kopecks
+        undo = Undo(own, of: schoolClass, today: read.today, visit)
+    }
+
+    /// The ticks of a list that has come back; nil when it was the form for taking charges back.
+    private static func ticks(in reader: FormReader) -> MealTicks? {
+        let inputs = EatenForm.inputs
+        guard reader.has(inputs.shownSum) || reader.has(inputs.eaten) else { return nil }
+        return MealTicks(
+            eaten: Set(reader[inputs.eaten] ?? []), again: Set(reader[inputs.again] ?? []), second: Set(reader[inputs.second] ?? []))
+    }
+
+    private static func summary(_ places: [Place], _ uneaten: UneatenMeals, _ visit: Visit) -> String? {
+        let bills = places.compactMap(\.bill)
+        guard !bills.isEmpty || places.contains(where: uneaten.contains) else { return nil }
+        let (unpaid, waiting) = (places.count(where: \.isUnpaid), bills.count { $0.state == .pending })
+        let (atTill, takenBack) = (places.count { $0.atTill != nil }, places.count { $0.bill?.isTakenBack == true && $0.atTill == nil })
+        let parts: [String?] = [
+            visit.tr("Paid: %@", bills.count(where: \.isPaid)), unpaid == 0 ? nil : visit.tr("no money: %@", unpaid),
+            waiting == 0 ? nil : visit.tr("being charged: %@", waiting), atTill == 0 ? nil : visit.tr("bought at the till: %@", atTill),
+            takenBack == 0 ? nil : visit.tr("taken back: %@", takenBack),
+        ]
+        return parts.compactMap(\.self).joined(separator: ", ")
+    }
+}
+
+private struct Reading: Sendable {
+    let record: ClassRecord
+    let today: Day
+    let places: Places
+    let rules: OrderRules
+    let uneaten: UneatenMeals
+    /// Pupils whom the gates did not see that day.
+    let unseen: Set<UUID>
+
+    init(_ schoolClass: UUID, on day: Day, at now: Date, in tx: borrowing Transaction) throws {
+        guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
+        self.record = record
+        today = try Directory.zone(of: record.schoolID, in: tx).day(of: now)
+        places = try Places(of: record, on: day, in: tx)
+        rules = try OrderRules.of(record.schoolID, in: tx)
+        uneaten = try UneatenMeals(of: places, in: tx)
+        unseen = try GateDays.unseen(among: places.pupils.map(\.id), school: record.schoolID, on: day, in: tx)
+    }
+
+    /// Everybody who is expected and came to school. Once the class has been charged, the tutor ticks each latecomer herself.
+    func proposedTicks(_ places: [Place]) -> MealTicks {
+        // A pupil who has just moved may bring a charge from his old class.
+        guard !places.contains(where: { $0.bill?.classID == record.id }) else { return MealTicks() }
+        return MealTicks(eaten: Set(places.filter { $0.isExpected && !uneaten.contains($0) }.map(\.child.id)).subtracting(unseen))
     }
 }
 
 extension EatenPage.Row {
-    fileprivate init(_ place: Place, isTicked: Bool, _ visit: Visit) {
+    fileprivate init(_ place: Place, _ ticks: MealTicks, _ read: Reading, _ visit: Visit) {
         id = place.child.id.text
         name = place.child.name?.listed ?? place.child.pupilCode
-        price = visit.format.money(place.served.meal.price)
-        isOpen = place.bill == nil
-        self.isTicked = isTicked
-        isRefused = place.bill?.state == .refused
-        state = place.bill.map { bill in
-            switch bill.state {
-            case .completed: .plain(visit.tr("paid"))
-            case .pending: .wait(visit.tr("being charged"))
-            case .undone: .plain(visit.tr("not paid"))
-            case .refused: .alarm(bill.reason == .notEnoughMoney ? visit.tr("no money") : visit.tr("not paid"))
+        price = visit.format.money(place.bill.flatMap { $0.state == .undone ? nil : $0.amount } ?? place.price)
+        isOpen = place.box == .eaten
+        isTicked = ticks.isTicked(place)
+        isRefused = place.isUnpaid
+        kopecks = place.isChargedUnticked(read.rules) ? 0 : place.price.kopecks
+        offer =
+            switch place.box {
+            case .again: EatenPage.Offer(field: EatenForm.inputs.again.name, label: visit.tr("charge again"))
+            case .second: EatenPage.Offer(field: EatenForm.inputs.second.name, label: visit.tr("a second portion"))
+            case .eaten, nil: nil
+            }
+        // A refusal is no longer anybody's concern once the meal is paid at a till.
+        state = place.bill.flatMap { $0.state == .refused && !place.isUnpaid ? nil : $0.tag(visit) }
+        var notes = place.diets.map { Tag.alarm($0.words(visit)) } + [place.absence?.tag(visit)].compactMap(\.self)
+        let isGirl = place.child.gender == .female
+        if let sold = place.atTill {
+            notes.append(.wait(visit.tr("bought at the till at %@", visit.format.time(sold.soldAt))))
+        } else {
+            if read.unseen.contains(place.child.id) {
+                notes.append(.wait(isGirl ? visit.tr("she has not entered the school") : visit.tr("he has not entered the school")))
+            }
+            if place.isOrdered, read.uneaten.contains(place) {
+                notes.append(.plain(isGirl ? visit.tr("she did not eat") : visit.tr("he did not eat")))
             }
         }
-        notes = place.diets.map { Tag.alarm($0.words(visit)) } + [place.absence?.tag(visit)].compactMap(\.self)
+        self.notes = notes
+    }
+}
+
+extension Place.Bill {
+    fileprivate func tag(_ visit: Visit) -> Tag {
+        switch state {
+        case .completed where isTakenBack: .wait(visit.tr("being taken back"))
+        case .completed: .plain(isRefunded ? visit.tr("refunded") : visit.tr("paid"))
+        case .pending: .wait(visit.tr("being charged"))
+        case .undone: .plain(visit.tr("the charge was taken back"))
+        case .refused: .alarm(reason == .notEnoughMoney ? visit.tr("no money") : visit.tr("not paid"))
+        }
+    }
+}
+
+extension EatenPage.Undo {
+    fileprivate init?(_ places: [Place], of schoolClass: UUID, today: Day, _ visit: Visit) {
+        let paid = places.compactMap { place in place.bill.map { (child: place.child, bill: $0) } }.filter {
+            $0.bill.canBeUndone(on: today)
+        }
+        guard !paid.isEmpty else { return nil }
+        action = Routes.address("/canteen/classes/{class}/eaten/undoing", schoolClass)
+        charges = paid.map { child, bill in
+            Charge(sale: bill.sale.text, name: child.name?.listed ?? child.pupilCode, price: visit.format.money(bill.amount))
+        }
+        total = visit.format.money(paid.map(\.bill.amount).total)
     }
 }

@@ -8,8 +8,10 @@ import Web
 struct EatersOfToday: Encodable, Sendable {
     struct Meal: Encodable, Sendable, Equatable {
         let title: String
+        /// The portions of the class's request, of all its pupils.
         let eaters: String
-        /// Who does not, as long as they are few enough to be read.
+        let absent: String?
+        /// For whom nothing is ordered, as long as they are few enough to be read.
         let others: String?
     }
 
@@ -23,14 +25,15 @@ struct EatersOfToday: Encodable, Sendable {
         let schoolClass = try visit.uuid("class")
         let places = try await database.read { tx -> Places in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
-            return try Places(of: Directory.pupils(of: schoolClass, in: tx), school: record.schoolID, on: visit.today, in: tx)
+            return try Places(of: record, on: visit.today, in: tx)
         }
         let today = EatersOfToday(
             meals: places.meals.map { meal in
                 let own = places.of(meal)
-                let others = own.filter { !$0.isExpected }.map { $0.child.name?.listed ?? $0.child.pupilCode }
+                let others = own.filter { !$0.isOrdered }.map { $0.child.name?.listed ?? $0.child.pupilCode }
                 return Meal(
-                    title: visit.tr(meal.title), eaters: visit.tr("%@ of %@", own.count - others.count, own.count),
+                    title: visit.tr(meal.title), eaters: visit.tr("%@ of %@", places.portions(of: meal), own.count),
+                    absent: places.absentWords(of: meal, visit),
                     others: others.isEmpty || others.count > maximumNames ? nil : others.joined(separator: ", "))
             }, address: Routes.address("/canteen/classes/{class}/meals", schoolClass))
         let text = today.meals.isEmpty ? nil : pages.render(today, template: "requests/eaters", language: visit.language)

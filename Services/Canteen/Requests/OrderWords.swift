@@ -2,14 +2,27 @@ import Directory
 import Kernel
 import Web
 
+extension Places {
+    /// The portions of a meal that the kitchen cooks: the one figure of every page that counts who eats.
+    func portions(of meal: MealKind) -> Int { of(meal).count(where: \.isOrdered) }
+
+    /// Why fewer will eat than the kitchen cooks for; nil when all are expected.
+    func absentWords(of meal: MealKind, _ visit: Visit) -> String? {
+        let absent = of(meal).count { $0.isOrdered && !$0.isExpected }
+        return absent == 0 ? nil : visit.tr("absent among them: %@, reported when the kitchen cooked already", absent)
+    }
+}
+
 extension Place {
     /// What the family reads about a meal of its child: whether it is ordered, and what a note of absence did to it (BY-06).
     func state(_ day: Day, _ rules: OrderRules?, hidesAbsence: Bool = false, _ visit: Visit) -> String? {
         // Money is no business of the child's own (AC-06).
         if visit.viewer.isPupil {
-            if bill != nil { return visit.tr("Eaten with the class.") }
+            if box == nil || isUnpaid { return visit.tr("Eaten with the class.") }
+            if atTill != nil { return visit.tr("Bought at the till.") }
             return isExpected && day >= visit.today ? visit.tr("Ordered.") : nil
         }
+        if box == .second { return visit.tr("Bought at the till.") }
         switch bill?.state {
         case .completed: return visit.tr("Eaten with the class and paid.")
         case .pending: return visit.tr("Eaten with the class; it is being charged.")

@@ -63,7 +63,11 @@ struct Portions: Encodable, Sendable, Equatable {
 
 extension Portions {
     init(school: SchoolRecord, day: Day, in tx: borrowing Transaction, _ visit: Visit) throws {
-        let places = try Places(of: Directory.pupils(ofSchool: school.id, in: tx), school: school.id, on: day, in: tx)
+        let records = try Directory.classes(ofSchool: school.id, in: tx)
+        let classIDs: Set<UUID?> = Set(records.map(\.id))
+        // The family of a pupil without a class can still order for him.
+        let classless = try Directory.pupils(ofSchool: school.id, in: tx).filter { !classIDs.contains($0.classID) }
+        let places = try Places(ofClasses: records, and: classless, school: school.id, on: day, in: tx)
         let rules = try OrderRules.of(school.id, in: tx)
         let ordered = places.all.filter(\.isOrdered)
         let now = max(visit.now, Date())
@@ -85,8 +89,7 @@ extension Portions {
                 otherwise: Self.otherwise(eaters, visit))
         }
         heads = places.meals.map { visit.tr($0.title) }
-        let records = try Directory.classes(ofSchool: school.id, in: tx)
-        let byClass = Dictionary(grouping: ordered, by: \.child.classID)
+        let byClass = Dictionary(grouping: ordered, by: \.schoolClass?.id)
         classes = records.compactMap { record in
             guard let own = byClass[record.id] else { return nil }
             return ClassRow(
@@ -100,7 +103,7 @@ extension Portions {
         var seen: Set<UUID> = []
         specials = ordered.filter { !$0.diets.isEmpty && seen.insert($0.child.id).inserted }.map { place in
             Special(
-                name: [place.child.name?.listed ?? place.child.pupilCode, place.child.className?.text].compactMap(\.self).joined(
+                name: [place.child.name?.listed ?? place.child.pupilCode, place.schoolClass?.name.text].compactMap(\.self).joined(
                     separator: ", "),
                 what: place.diets.map { $0.words(visit) }.joined(separator: "; "),
                 dishes: Self.touched(own[place.child.id] ?? [], visit))

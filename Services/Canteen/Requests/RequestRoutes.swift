@@ -37,6 +37,10 @@ extension CanteenRoutes {
             "/canteen/classes/{class}/eaten", .confirmClassMeals, about: ofClass, inputs: EatenForm.inputs,
             again: { try await EatenPage(for: $0, database, errors: $1) }
         ) { try await eaten.confirm($0) }
+        book.form(
+            "/canteen/classes/{class}/eaten/undoing", .confirmClassMeals, about: ofClass, inputs: EatenForm.undoInputs,
+            again: { try await EatenPage(for: $0, database, errors: $1) }
+        ) { try await eaten.undo($0) }
         book.page("/canteen/kitchen/portions", .editMenu, about: .anySchool, inputs: CanteenInputs.day.and(Input.saved)) {
             try await PortionsPage(for: $0, database)
         }

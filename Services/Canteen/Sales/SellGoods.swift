@@ -22,16 +22,22 @@ struct SellGoods {
     let soldAt: Date?
     let localSequence: Int64?
     let soldBy: UUID?
+    /// The meals of which the cashier has confirmed a second portion. Nil for a till that cannot ask her: it sells in one step.
+    var secondPortions: Set<MealKind>?
 
     /// Who stands at the till.
     enum Buyer: Sendable, Equatable {
-        case card(CardNumber)
+        /// As it was read or typed.
+        case card(String)
         case person(UUID)
     }
 
     enum Refused: Error, Equatable {
         case unknownCard
+        case blockedCard(ChildRecord)
         case noPupilHere
+        /// The child has had these meals today, and the cashier has not confirmed a second portion.
+        case alreadyServed([Serving])
         case basket(Basket.Refused)
         /// The same id with other contents.
         case differs
@@ -63,6 +69,11 @@ struct SellGoods {
                 limitLeft: nil, banned: banned)
             return try refuse(sale, at: now, in: transaction, outbox: outbox)
         }
+        let had = try repeatedServings(priced, of: person, on: day, in: transaction)
+        if !had.isEmpty, secondPortions != nil {
+            if let known = try Sale.locked(saleID, in: transaction) { return try same(known, person, in: transaction) }
+            throw Refused.alreadyServed(had)
+        }
         let charge = Attempt.chargeID(of: saleID, number: 1)
         // The sale and its first attempt; neither when the sale is known already.
         let inserted = try transaction.execute(
@@ -77,6 +88,7 @@ struct SellGoods {
             insert into attempt (charge_id, sale_id, number, state) select \(charge), id, 1, 'asked' from sold
             """)
         guard inserted == 1 else { return try repeated(by: person, in: transaction) }
+        try ReturnDoubleCharges.note(had, tillSale: saleID, in: transaction)
         try outbox.publish(
             Charge(
                 chargeID: charge, saleID: saleID, attempt: 1, personID: person, amount: priced.amount, kind: kind,
@@ -87,6 +99,14 @@ struct SellGoods {
             id: saleID, schoolID: school, tillID: till?.id, tillName: till?.name ?? "", personID: person, kind: kind,
             meal: meal, amount: priced.amount, items: priced.items, soldAt: time, day: day, state: .pending, reason: nil,
             available: nil, limitLeft: nil, banned: [])
+    }
+
+    /// The child's servings that this basket repeats without the cashier's confirmation. Holds `Serving.lock` if the basket has a meal.
+    func repeatedServings(_ priced: Basket.Priced, of person: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [Serving] {
+        guard priced.meal != nil else { return [] }
+        try Serving.lock([person], in: transaction)
+        let meals = Serving.meals(among: priced.items).subtracting(secondPortions ?? [])
+        return try Serving.of([person], on: day, in: transaction)[person]?.filter { meals.contains($0.meal) && $0.sale != saleID } ?? []
     }
 
     /// What the parents have banned is not sold, and nobody is asked for money (BY-05): there is no attempt. The refusal is kept under
@@ -142,9 +162,12 @@ struct SellGoods {
         let person: UUID
         switch buyer {
         case .person(let id): person = id
-        case .card(let number):
-            guard let holder = try KnownCard.holder(of: number, in: transaction) else { throw Refused.unknownCard }
-            person = holder
+        case .card(let text):
+            switch try FindBuyer.card(text, school: school, in: transaction) {
+            case .one(let child): return child.id
+            case .blocked(let child): throw Refused.blockedCard(child)
+            case .several, .nobody: throw Refused.unknownCard
+            }
         }
         // A card of another school opens no purse here.
         guard let child = try Directory.child(person, in: transaction), child.schoolID == school else {

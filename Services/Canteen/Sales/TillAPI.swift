@@ -34,6 +34,8 @@ struct TillAPI {
         let items: [Basket.Line]
         let soldAt: Date?
         let kind: PurchaseKind?
+        /// A till that sends it, even empty, is refused a meal that the child has had and that is not named here.
+        let secondPortions: Set<MealKind>?
     }
 
     struct Result: Encodable, Sendable {
@@ -65,6 +67,8 @@ struct TillAPI {
         let meals: [UUID]
         /// What he must not eat, to be read aloud (BY-07).
         let diets: [String]
+        /// The meals that he has had today, at a till or with his class.
+        let served: [ServedMeal]
     }
 
     /// Whom somebody may mean who has forgotten his card.
@@ -83,12 +87,15 @@ struct TillAPI {
         let till = try await self.till(visit)
         if let text = visit.query("find") { return try await find(text, at: till) }
         let chosen = visit.query("person").flatMap(UUID.init(uuidString:))
-        let number = visit.query("card").flatMap { try? CardNumber($0) }
-        guard chosen != nil || number != nil else { throw Problem(.unprocessableContent, "This is no card number") }
+        let card = visit.query("card") ?? ""
+        guard chosen != nil || CardHolder.isNumber(card) else { throw Problem(.unprocessableContent, "This is no card number") }
         let found = try await database.read { tx -> Buyer? in
-            guard let person = try chosen ?? number.flatMap({ try KnownCard.holder(of: $0, in: tx) }),
-                case .one(let child) = try FindBuyer.person(person, school: till.schoolID, in: tx)
-            else { return nil }
+            let found =
+                try chosen.map { try FindBuyer.person($0, school: till.schoolID, in: tx) }
+                ?? FindBuyer.card(card, school: till.schoolID, in: tx)
+            if case .blocked(let child) = found { throw Self.problem(.blockedCard(child)) }
+            guard case .one(let child) = found, !child.hasLeft else { return nil }
+            let person = child.id
             let hint = try tx.record(
                 "select balance_kopecks, balance_kopecks - held_kopecks as free_kopecks, heard_at from account_hint where person_id = \(person)"
             ) { row in
@@ -102,7 +109,8 @@ struct TillAPI {
                 balance: hint?.balance, free: hint?.free, asOf: hint?.heardAt,
                 banned: try Self.banned(for: person, school: till.schoolID, in: tx),
                 meals: try Eater.of(child, on: day, in: tx).meals(of: MenuOfDay.served(school: till.schoolID, day: day, in: tx)).map(\.id),
-                diets: try Diet.of([person], on: day, in: tx)[person]?.map { $0.words(visit) } ?? [])
+                diets: try Diet.of([person], on: day, in: tx)[person]?.map { $0.words(visit) } ?? [],
+                served: try Serving.of([person], on: day, in: tx)[person]?.map { ServedMeal($0, visit) } ?? [])
         }
         guard let found else { throw Self.problem(.unknownCard) }
         return .json(found)
@@ -113,7 +121,7 @@ struct TillAPI {
             switch try FindBuyer.find(text.trimmingCharacters(in: .whitespaces), school: till.schoolID, in: tx) {
             case .one(let child): [child]
             case .several(let children): children
-            case .nobody: []
+            case .blocked, .nobody: []
             }
         }
         return .json(
@@ -158,8 +166,8 @@ struct TillAPI {
         let request = try visit.json(Request.self)
         let buyer: SellGoods.Buyer
         if let card = request.card {
-            guard let number = try? CardNumber(card) else { throw Problem(.unprocessableContent, "This is no card number") }
-            buyer = .card(number)
+            guard CardHolder.isNumber(card) else { throw Problem(.unprocessableContent, "This is no card number") }
+            buyer = .card(card)
         } else if let person = request.person {
             buyer = .person(person)
         } else {
@@ -167,7 +175,8 @@ struct TillAPI {
         }
         let sell = SellGoods(
             saleID: request.saleID, school: till.schoolID, till: till, buyer: buyer, basket: Basket(lines: request.items),
-            kind: request.kind ?? .personal, soldAt: request.soldAt, localSequence: request.sequence, soldBy: nil)
+            kind: request.kind ?? .personal, soldAt: request.soldAt, localSequence: request.sequence, soldBy: nil,
+            secondPortions: request.secondPortions)
         do {
             return .json(Self.result(try await SellAndWait(database: database, outbox: outbox).run(sell, now: visit.now), visit))
         } catch let refused as SellGoods.Refused {
@@ -204,6 +213,7 @@ struct TillAPI {
         switch sale.state {
         case .completed: return visit.tr("Paid: %@", visit.format.money(sale.amount))
         case .pending: return visit.tr("Not paid: the accounts did not answer in time. Please try again.")
+        case .undone where sale.kind == .collective: return visit.tr("The charge was taken back: %@", sale.undoneBecause ?? "")
         case .undone: return visit.tr("Taken back by the cashier: %@", sale.undoneBecause ?? "")
         case .refused: break
         }
@@ -227,12 +237,20 @@ struct TillAPI {
     static func problem(_ refused: SellGoods.Refused) -> Problem {
         switch refused {
         case .unknownCard, .noPupilHere: Problem(.notFound, "Nobody of this school has this card")
+        case .blockedCard(let child): Problem(.notFound, "This card is blocked", detail: FindBuyer.owner(child))
+        case .alreadyServed(let servings):
+            Problem(.conflict, "The child has had this meal today", detail: mealNames(of: servings))
         case .basket(.empty): Problem(.unprocessableContent, "Nothing is being bought")
         case .basket(.quantity): Problem(.unprocessableContent, "Too many of one thing")
         case .basket(.unknownItem): Problem(.unprocessableContent, "One of the goods is not on sale today")
         case .differs: Problem(.conflict, "This sale was sent before with other contents")
         case .unknownPrices: Problem(.unprocessableContent, "No till of this school was given these prices")
         }
+    }
+
+    /// The meals of some servings as a till names them when it confirms a second portion: `breakfast lunch`.
+    static func mealNames(of servings: [Serving]) -> String {
+        MealKind.allCases.filter { kind in servings.contains { $0.meal == kind } }.map(\.rawValue).joined(separator: " ")
     }
 
     private func till(_ visit: Visit) async throws -> Till {

@@ -33,14 +33,25 @@ struct UndoSale {
     func run(in transaction: borrowing Transaction, outbox: Outbox, at now: Date) throws {
         guard let sale = try Sale.locked(saleID, in: transaction), sale.state == .completed,
             try Self.last(of: by, in: transaction, at: now)?.id == saleID,
-            let (charge, number) = try transaction.first(
-                "update attempt set state = 'withdrawing' where sale_id = \(saleID) and state = 'accepted' returning charge_id, number",
-                as: UUID.self, Int.self)
+            try Self.withdraw(sale, because: reason, note: "the cashier undid it: \(reason)", in: transaction, outbox: outbox)
         else { throw Refused.tooLate }
-        try transaction.execute("update sale set undone_because = \(reason) where id = \(saleID)")
+    }
+
+    /// Asks Ledger to return the money of a sale, which the caller has locked.
+    ///
+    /// - Parameters:
+    ///   - reason: what the family reads.
+    ///   - note: what an operator reads in Ledger.
+    /// - Returns: false if the sale is not paid, or is being taken back already.
+    @discardableResult
+    static func withdraw(_ sale: Sale, because reason: String, note: String, in tx: borrowing Transaction, outbox: Outbox) throws -> Bool {
+        let accepted = try tx.first(
+            "update attempt set state = 'withdrawing' where sale_id = \(sale.id) and state = 'accepted' returning charge_id, number",
+            as: UUID.self, Int.self)
+        guard let (charge, number) = accepted else { return false }
+        try tx.execute("update sale set undone_because = \(reason) where id = \(sale.id)")
         try outbox.publish(
-            WithdrawCharge(
-                chargeID: charge, saleID: saleID, attempt: number, personID: sale.personID, reason: "the cashier undid it: \(reason)"),
-            in: transaction)
+            WithdrawCharge(chargeID: charge, saleID: sale.id, attempt: number, personID: sale.personID, reason: note), in: tx)
+        return true
     }
 }

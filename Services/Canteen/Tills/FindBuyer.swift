@@ -9,6 +9,8 @@ enum FindBuyer {
         case one(ChildRecord)
         /// Several pupils match; the cashier chooses one.
         case several([ChildRecord])
+        /// The card is this pupil's, and buys nothing.
+        case blocked(ChildRecord)
         case nobody
     }
 
@@ -16,13 +18,17 @@ enum FindBuyer {
     static let maximumMatches = 12
 
     static func find(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
-        if let number = try? CardNumber(text), let person = try KnownCard.holder(of: number, in: transaction),
-            let child = try Directory.child(person, in: transaction), child.schoolID == school
-        {
-            return .one(child)
+        let digits = text.groupedDigits
+        switch try card(text, school: school, in: transaction) {
+        case .one(let holder):
+            // Ten digits may be one pupil's card and another's account.
+            let owner = try digits.flatMap { try Directory.child(accountNumber: $0, in: transaction) }
+            guard let owner, owner.id != holder.id, owner.schoolID == school, !owner.hasLeft else { return .one(holder) }
+            return .several([holder, owner])
+        case .blocked(let holder): return .blocked(holder)
+        case .several, .nobody: break
         }
         let words = text.folded.split(whereSeparator: \.isWhitespace)
-        let digits = text.groupedDigits
         guard let first = words.first, first.count > 1 || digits != nil else { return .nobody }
         let found = try Directory.pupils(ofSchool: school, in: transaction).filter { child in
             if child.accountNumber == digits || child.pupilCode.lowercased() == first { return true }
@@ -35,6 +41,19 @@ enum FindBuyer {
         case 1: return .one(found[0])
         default: return .several(Array(found.prefix(maximumMatches)))
         }
+    }
+
+    /// The pupil whose card this is. A card of another school is nobody's here, blocked or not.
+    static func card(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
+        guard let holder = try CardHolder.of(text, in: transaction), let child = try Directory.child(holder.person, in: transaction),
+            child.schoolID == school
+        else { return .nobody }
+        return holder.isBlocked ? .blocked(child) : .one(child)
+    }
+
+    /// The owner of a blocked card, as the cashier reads it: «Белова Мария, 3 «Б»».
+    static func owner(_ child: ChildRecord) -> String {
+        [child.name?.listed ?? child.pupilCode, child.className?.text].compactMap(\.self).joined(separator: ", ")
     }
 
     /// The pupil who was chosen from a list.

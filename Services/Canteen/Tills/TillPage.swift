@@ -23,6 +23,14 @@ struct TillPage: Page {
         /// What the parents' limit leaves for today; nil without a limit.
         let limitLeft: String?
         let limit: String?
+        /// The meals that he has had today, and a limit that is used up.
+        let warnings: [String]
+    }
+
+    /// Asked when the bill has a meal that the child has had today.
+    struct SecondPortion: Encodable, Sendable, Equatable {
+        /// What the button that confirms it sends.
+        let meals: String
     }
 
     struct Tile: Encodable, Sendable, Equatable {
@@ -35,6 +43,8 @@ struct TillPage: Page {
         let ban: String?
         /// What of it the child must not eat, as far as names and the kitchen's words tell (BY-07).
         let care: String?
+        /// Said on a meal that the child has had today.
+        let served: String?
     }
 
     /// The goods that lie together.
@@ -81,6 +91,9 @@ struct TillPage: Page {
     let buyer: Buyer?
     /// Kopecks that can be spent as last heard; empty when nothing is known.
     let balanceKopecks: String
+    /// Kopecks that the parents' limit leaves for today; empty without a limit.
+    let limitKopecks: String
+    let secondPortion: SecondPortion?
     let saleID: String
     let shelves: [Shelf]
     let most: Int
@@ -97,7 +110,7 @@ extension TillPage {
 
     init(
         for visit: Visit, _ database: Database, card: String? = nil, person: UUID? = nil, typed: Form? = nil, paid: String? = nil,
-        refused: String? = nil
+        refused: String? = nil, secondPortion: SecondPortion? = nil
     ) async throws {
         let code = (card ?? visit.query("card") ?? "").trimmingCharacters(in: .whitespaces)
         let chosen = person ?? (card == nil ? visit.query("person").flatMap(UUID.init(uuidString:)) : nil)
@@ -110,6 +123,8 @@ extension TillPage {
             var banned: [UUID] = []
             var own: [UUID] = []
             var diets: [Diet] = []
+            var servings: [Serving] = []
+            var blocked: ChildRecord?
             let served = try MenuOfDay.served(school: school.id, day: day, in: tx)
             switch try chosen.map({ try FindBuyer.person($0, school: school.id, in: tx) })
                 ?? (code.isEmpty ? .nobody : FindBuyer.find(code, school: school.id, in: tx))
@@ -120,6 +135,8 @@ extension TillPage {
                 banned = try TillAPI.banned(for: found.id, school: school.id, in: tx)
                 own = try Eater.of(found, on: day, in: tx).meals(of: served).map(\.id)
                 diets = try Diet.of([found.id], on: day, in: tx)[found.id] ?? []
+                servings = try Serving.of([found.id], on: day, in: tx)[found.id] ?? []
+            case .blocked(let owner): blocked = owner
             case .several(let found): matches = found
             case .nobody: break
             }
@@ -127,7 +144,8 @@ extension TillPage {
             return Reading(
                 child: child, matches: matches, last: last, lastBuyer: try last.flatMap { try Directory.child($0.personID, in: tx) }, hint: hint,
                 banned: Set(banned), own: own, diets: diets, served: served, items: try TillAPI.items(school: school.id, day: day, in: tx),
-                tills: try Till.all(of: school.id, in: tx), till: try Self.till(for: visit, school: school.id, in: tx))
+                tills: try Till.all(of: school.id, in: tx), till: try Self.till(for: visit, school: school.id, in: tx),
+                servings: servings, blocked: blocked)
         }
         title = visit.tr("Till")
         till = read.till?.name ?? visit.tr("Till")
@@ -148,13 +166,18 @@ extension TillPage {
                     .compactMap(\.self).joined(separator: ", "),
                 action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id))
         }
+        let unknown =
+            read.blocked.map { visit.tr("This card is blocked. It belongs to: %@", FindBuyer.owner($0)) }
+            ?? visit.tr("Nobody of this school has this card")
         cardField = .text(
             "card", visit.tr("Card"), value: read.child == nil ? code : "",
             hint: visit.tr("Forgotten? Type the surname or the account number."),
-            wrong: code.isEmpty || read.child != nil || !read.matches.isEmpty ? nil : visit.tr("Nobody of this school has this card"), autocomplete: "off",
+            wrong: code.isEmpty || read.child != nil || !read.matches.isEmpty ? nil : unknown, autocomplete: "off",
             isRequired: true, isFocused: read.child == nil)
-        buyer = read.child.map { Buyer($0, read.hint, read.diets, visit) }
+        buyer = read.child.map { Buyer($0, read.hint, read.diets, read.servings, visit) }
         balanceKopecks = read.hint.map { "\($0.free.kopecks)" } ?? ""
+        limitKopecks = read.hint?.limitLeft.map { "\($0.kopecks)" } ?? ""
+        self.secondPortion = secondPortion
         saleID = UUID.v7(at: visit.now).text
         shelves = Self.shelves(read, typed, visit)
         most = Basket.mostOfOne
@@ -175,11 +198,14 @@ extension TillPage {
     private static func shelves(_ read: Reading, _ typed: Form?, _ visit: Visit) -> [Shelf] {
         func tile(_ item: TillAPI.Goods.Item, _ name: String) -> Tile {
             let isBanned = read.banned.contains(item.item)
+            let isMeal = read.served.contains { $0.id == item.item }
+            let isServed = isMeal && read.servings.contains { $0.meal.rawValue == item.group }
             return Tile(
                 item: item.item.text, name: name, price: visit.format.money(item.price), kopecks: item.price.kopecks,
                 // What may not be sold leaves the bill, so that the rest can be paid at once.
                 quantity: isBanned ? "" : typed?["item-\(item.item.text)"] ?? "",
-                ban: isBanned ? visit.tr("banned by the parents") : nil, care: care(for: item, read, visit))
+                ban: isBanned ? visit.tr("banned by the parents") : nil, care: care(for: item, read, visit),
+                served: isServed ? visit.tr("already had today") : nil)
         }
         let meals = read.items.filter { MealKind(rawValue: $0.group) != nil }
         let own = read.own.compactMap { id in meals.first { $0.item == id } }
@@ -219,11 +245,14 @@ extension TillPage {
         let items: [TillAPI.Goods.Item]
         let tills: [Till]
         let till: Till?
+        let servings: [Serving]
+        /// The owner of the card, if it is blocked.
+        let blocked: ChildRecord?
     }
 }
 
 extension TillPage.Buyer {
-    fileprivate init(_ child: ChildRecord, _ hint: AccountHint?, _ diets: [Diet], _ visit: Visit) {
+    fileprivate init(_ child: ChildRecord, _ hint: AccountHint?, _ diets: [Diet], _ servings: [Serving], _ visit: Visit) {
         self.diets = diets.map { $0.words(visit) }
         name = child.name.map { "\($0.given) \($0.surname)" } ?? child.pupilCode
         className = child.className?.description ?? ""
@@ -234,6 +263,7 @@ extension TillPage.Buyer {
         asOf = hint.map { visit.tr("as of %@", visit.format.time($0.heardAt)) } ?? ""
         limitLeft = hint?.limitLeft.map(visit.format.money)
         limit = hint?.limit.map { visit.tr("of %@ a day", visit.format.money($0)) }
+        warnings = servings.map { $0.words(visit) } + (hint?.limitLeft == .zero ? [visit.tr("The parents' limit for today is reached.")] : [])
     }
 }
 
@@ -279,7 +309,7 @@ struct TillForm {
         let form = try await visit.form()
         let card = form["card"] ?? ""
         let person = form["person"].flatMap(UUID.init(uuidString:))
-        let buyer = person.map { SellGoods.Buyer.person($0) } ?? (try? CardNumber(card)).map { .card($0) }
+        let buyer = person.map { SellGoods.Buyer.person($0) } ?? (CardHolder.isNumber(card) ? .card(card) : nil)
         guard let buyer, let sale = form["sale"].flatMap(UUID.init(uuidString:)) else { throw Problem.badRequest }
         let lines = form.values.compactMap { name, values -> Basket.Line? in
             guard name.hasPrefix("item-"), let item = UUID(uuidString: String(name.dropFirst(5))),
@@ -292,9 +322,11 @@ struct TillForm {
             return (school, try TillPage.till(for: visit, school: school, in: tx))
         }
         guard let (school, till) = place else { throw Problem.notFound }
+        // The page always sends `second`, empty at first; a program that does not is never asked.
+        let confirmed = form.values["second"].map { Set($0.flatMap { $0.split(separator: " ") }.compactMap { MealKind(rawValue: String($0)) }) }
         let sell = SellGoods(
             saleID: sale, school: school, till: till, buyer: buyer, basket: Basket(lines: lines), kind: .personal, soldAt: nil,
-            localSequence: nil, soldBy: visit.viewer.personID)
+            localSequence: nil, soldBy: visit.viewer.personID, secondPortions: confirmed)
         do {
             let ended = try await SellAndWait(database: database, outbox: outbox).run(sell, now: visit.now)
             let words = TillAPI.tillWords(for: ended, visit)
@@ -303,6 +335,13 @@ struct TillForm {
                 try await TillPage(
                     for: visit, database, card: isPaid ? "" : card, person: isPaid ? nil : person, typed: isPaid ? nil : form, paid: isPaid ? words : nil,
                     refused: isPaid ? nil : words), isPaid ? .ok : .conflict)
+        } catch SellGoods.Refused.alreadyServed(let servings) {
+            let meals = ([TillAPI.mealNames(of: servings)] + (confirmed ?? []).map(\.rawValue).sorted()).joined(separator: " ")
+            let words = visit.tr("Not sold: the child has had this meal today. For a second portion press the button under the bill.")
+            return .page(
+                try await TillPage(
+                    for: visit, database, card: card, person: person, typed: form, refused: words, secondPortion: .init(meals: meals)),
+                .conflict)
         } catch let refused as SellGoods.Refused {
             let problem = TillAPI.problem(refused)
             return .page(

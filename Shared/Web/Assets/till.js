@@ -1,5 +1,5 @@
-// The till without a network: it knows by itself who may buy what, keeps each sale here under an id of its own, and sends it when the network
-// is back. Loaded after app.js, whose `renew` and `remembered` it uses.
+// The cashier's page. Without a network it knows by itself who may buy what, keeps each sale here under an id of its own, and sends it when the
+// network is back. Loaded after app.js, whose `renew`, `remembered` and `say` it uses.
 "use strict";
 {
   const away = document.querySelector("[data-away]"), shift = document.querySelector("[data-shift]"), online = document.querySelector("[data-till]");
@@ -8,6 +8,88 @@
   const money = (kopecks) => new Intl.NumberFormat(document.documentElement.lang, { minimumFractionDigits: kopecks % 100 ? 2 : 0 }).format(kopecks / 100) + "\u00a0₽";
   const supplied = (address) => caches.match(address, { cacheName: "till", ignoreVary: true });
   const plain = (text) => text.toLowerCase().replaceAll("ё", "е");
+
+  // The line under a bill: one of its texts, and a sum.
+  const forecast = (line, text, kopecks, isAlarm) => {
+    line.classList.toggle("alarm", isAlarm);
+    line.replaceChildren(text, " ", make("b", {}, money(kopecks)));
+  };
+
+  // With a network: tiles fill the bill, which counts; without scripts the bill itself is filled in.
+  for (const till of document.querySelectorAll("[data-till]")) {
+    const card = till.querySelector("[data-card] input"), bill = till.querySelector("[data-bill]");
+    const next = () => location.assign(card.form.action);
+    // A reader types a card's number and Enter, wherever one happens to be.
+    let typed = "", typedAt = 0;
+    addEventListener("keydown", (event) => {
+      if (event.target.matches("input, select")) return;
+      if (event.key === "Enter" && typed.length > 5 && event.timeStamp - typedAt < 200) {
+        event.preventDefault();
+        event.stopImmediatePropagation();
+        card.value = typed;
+        card.form.requestSubmit();
+      } else if (event.key.length === 1 && !event.repeat) {
+        // Every sign counts: numbers have dots, commas and colons, and the layout may be Russian.
+        if (event.timeStamp - typedAt < 200) event.preventDefault();
+        typed = event.timeStamp - typedAt < 200 ? typed + event.key : event.key;
+        typedAt = event.timeStamp;
+      }
+    }, true);
+    if (!bill) {
+      // The next card replaces what found nobody, or several.
+      card.select();
+      continue;
+    }
+    const tiles = [...till.querySelectorAll("[data-add]")], pay = bill.querySelector(".pay"), after = bill.querySelector(".after");
+    const lines = [...bill.querySelectorAll("[data-price]")].map((row) => ({ row, input: row.querySelector("input"), sum: row.querySelector("b"), price: Number(row.dataset.price) }));
+    const count = (spoken) => {
+      let total = 0;
+      for (const { row, input, sum, price } of lines) {
+        const quantity = Math.max(0, Number(input.value) || 0), mark = till.querySelector(`[data-add="${input.id}"] .q`);
+        total += quantity * price;
+        row.hidden = !quantity;
+        sum.textContent = money(quantity * price);
+        mark.hidden = !quantity;
+        mark.textContent = `×${quantity}`;
+        mark.closest(".tile").toggleAttribute("data-picked", quantity > 0);
+      }
+      bill.querySelector("[data-total]").textContent = total ? money(total) : "";
+      pay.disabled = !total;
+      const left = Number(till.dataset.balance) - total, over = till.dataset.limit ? total - Number(till.dataset.limit) : 0;
+      after.hidden = !total || !till.dataset.balance;
+      // Of two obstacles the greater is named: taking that much off the bill clears both.
+      if (over > Math.max(0, -left)) forecast(after, after.dataset.over, over, true);
+      else forecast(after, left < 0 ? after.dataset.short : after.dataset.left, Math.abs(left), left < 0);
+      if (spoken) say(`${pay.textContent.trim()}. ${after.hidden ? "" : after.textContent}`);
+    };
+    const change = (input, by) => {
+      input.value = Math.min(Number(input.max), Math.max(0, (Number(input.value) || 0) + by)) || "";
+      count(true);
+    };
+    for (const tile of tiles) tile.addEventListener("click", () => change(document.getElementById(tile.dataset.add), 1));
+    for (const { row, input } of lines) {
+      row.querySelector("[data-less]").addEventListener("click", () => change(input, -1));
+      row.querySelector("[data-more]").addEventListener("click", () => change(input, 1));
+      input.addEventListener("input", () => count(true));
+    }
+    till.addEventListener("keydown", (event) => {
+      if (event.key === "Escape") return next();
+      if (event.key === "Enter" && event.ctrlKey) return bill.requestSubmit(pay);
+      // What is folded away is on nobody's way.
+      const seen = tiles.filter((tile) => tile.checkVisibility?.() ?? true), at = seen.indexOf(event.target);
+      if (at < 0) return;
+      if (event.key === "-" || event.key === "Delete" || event.key === "Backspace") return change(document.getElementById(seen[at].dataset.add), -1);
+      // Up and down: the nearest tile in the next row.
+      const here = seen[at].getBoundingClientRect();
+      const rows = { ArrowDown: (box) => box.top > here.bottom - 4, ArrowUp: (box) => box.bottom < here.top + 4 }[event.key];
+      const away = (tile) => { const box = tile.getBoundingClientRect(); return Math.abs(box.top - here.top) * 10 + Math.abs(box.left - here.left); };
+      const to = rows ? seen.filter((tile) => rows(tile.getBoundingClientRect())).sort((a, b) => away(a) - away(b))[0]
+        : { ArrowRight: seen[at + 1], ArrowLeft: seen[at - 1] }[event.key];
+      if (to) { event.preventDefault(); to.focus(); }
+    });
+    count(false);
+    tiles[0]?.focus();
+  }
 
   // Sales that wait: written through to the disk before the child gets his plate.
   const kept = (mode, work) => new Promise((done, fail) => {
@@ -32,7 +114,7 @@
     isSending = true;
     try {
       for (let sales = await waiting(); sales.length; sales = await waiting()) {
-        const some = sales.slice(0, 50), body = JSON.stringify({ sales: some.map(({ saleID, sequence, till, person, items, prices, soldAt }) => ({ saleID, sequence, till, person, items, prices, soldAt })) });
+        const some = sales.slice(0, 50), body = JSON.stringify({ sales: some.map(({ saleID, sequence, till, person, items, prices, soldAt, secondPortions }) => ({ saleID, sequence, till, person, items, prices, soldAt, secondPortions })) });
         const send = () => fetch(address, { method: "POST", headers: { "content-type": "application/json", accept: "application/json" }, body });
         let answer = await send();
         if (answer.status === 401 && await renew(0)) answer = await send();
@@ -68,7 +150,7 @@
   if (shift && window.caches) forget().catch(() => {});
 
   if (away && window.caches && window.indexedDB) {
-    let opened, supply, day, buyer, saleID, bill = new Map(), isTried = false, spent = 0;
+    let opened, supply, day, buyer, saleID, bill = new Map(), isTried = false, spent = 0, had = new Set(), seconds = new Set();
     const now = () => new Date(Date.now() + Number(remembered("till-clock") || 0));
 
     const clock = (moment) => new Date(moment).toLocaleTimeString(document.documentElement.lang, { hour: "numeric", minute: "2-digit", timeZone: document.body.dataset.zone || undefined });
@@ -89,27 +171,65 @@
       remembered("till-clock", Date.parse(at) - Date.now());
     }
 
-    // A card's number as the server reads it: its bits, and which of them are known.
+    // A card's number as Kernel's CardNumber reads it: its bits, and which of them are known. Null for what a notation cannot read.
     const hex = (text) => ({ value: BigInt(`0x${text.replaceAll("?", "0")}`), mask: BigInt(`0x${text.replace(/[^?]/g, "F").replaceAll("?", "0")}`) });
-    function number(text) {
-      const letters = text.toUpperCase().replace(/\s/g, "").replace(/[АВСЕ]/g, (one) => ({ А: "A", В: "B", С: "C", Е: "E" })[one]);
-      const pair = letters.match(/^(\d+)[,./-](\d+)$/);
-      if (pair) return { value: (BigInt(pair[1]) << 16n) | BigInt(pair[2]), mask: pair[1].length <= 3 ? 0xffffffn : 0xffffffffn };
-      if (/^([01]{26}|[01]{34})$/.test(letters)) return { value: BigInt(`0b${letters.slice(1, -1)}`), mask: (1n << BigInt(letters.length - 2)) - 1n };
-      const known = /^\d+$/.test(letters) && { 7: 24n, 8: 24n, 9: 32n, 10: 32n, 14: 40n }[letters.length];
-      if (known && !(letters.length === 10 && letters > "4294967295")) return { value: BigInt(letters), mask: (1n << known) - 1n };
-      const digits = letters.replaceAll(":", "").replace(/^0X/, "");
+    const isBytes = (letters) => /^[^-]{2}(-[^-]{2}){2,}$/.test(letters);
+    function hexadecimal(letters) {
+      const digits = letters.replaceAll(isBytes(letters) ? "-" : ":", "").replace(/^0X/, "");
       return [6, 8, 10, 14].includes(digits.length) && /^[\dA-F?]+$/.test(digits) ? hex(digits) : null;
+    }
+    const decimal = (letters, bits) => (/^\d+$/.test(letters) && BigInt(letters) < 1n << bits ? { value: BigInt(letters), mask: (1n << bits) - 1n } : null);
+    function pair(letters, bits) {
+      const parts = letters.split(/[,./-]/).filter(Boolean), high = parts.length === 2 && decimal(parts[0], bits), low = high && decimal(parts[1], 16n);
+      return low ? { value: (high.value << 16n) | low.value, mask: (high.mask << 16n) | low.mask } : null;
+    }
+    function frame(letters) {
+      const ones = (bits) => bits.replaceAll("0", "").length, half = letters.length / 2;
+      if (ones(letters.slice(0, half)) % 2 || ones(letters.slice(half)) % 2 === 0) return null;
+      return { value: BigInt(`0b${letters.slice(1, -1)}`), mask: (1n << BigInt(letters.length - 2)) - 1n };
+    }
+    function number(letters) {
+      // Both numbers that are printed on a card, side by side.
+      const long = letters.length === 19 && decimal(letters.slice(0, 10), 32n), short = long && pair(letters.slice(10), 8n);
+      if (short && isSame(long, short)) return long;
+      const separator = isBytes(letters) ? -1 : letters.search(/[,./-]/);
+      if (separator >= 0) return pair(letters, separator <= 3 ? 8n : 16n);
+      if (/^([01]{26}|[01]{34})$/.test(letters)) return frame(letters);
+      const bits = /^\d+$/.test(letters) && { 7: 24n, 8: 24n, 9: 32n, 10: 32n, 14: 40n }[letters.length];
+      return bits && !(letters.length === 10 && letters > "4294967295") ? decimal(letters, bits) : hexadecimal(letters);
+    }
+    // Cyrillic letters are look-alikes, or the keys of a reader in the Russian layout; «А», «В» and «С» alone can be both.
+    function spellings(text) {
+      const typed = text.toUpperCase().replace(/\s/g, "").replace(/^[№#]+/, "").replace(/[‐‑‒–—−]/g, "-");
+      const latin = (from, to) => [...typed].map((sign) => to[from.indexOf(sign)] ?? sign).join("");
+      const byLook = latin("АВСЕ", "ABCE"), byKey = latin("ФИСВУАЧЖБЮ", "ABCDEFX:,.");
+      return /[ЕA-Z]/.test(typed) ? [byLook] : /[ФИУЧЖБЮ]/.test(typed) ? [byKey] : [byLook, byKey];
+    }
+    // The usual readings of a text, and those that are tried when these find nothing.
+    function readings(text) {
+      const real = (numbers) => numbers.filter((one) => one && one.value), [letters] = spellings(text), usual = real(spellings(text).map(number));
+      const bits = { 6: 24n, 8: 32n, 11: 40n, 12: 40n, 13: 40n }[letters.length], [, series, rest] = text.match(/^[\s№#]*(\d{3}|\d{5})\s+(\d{5})\s*$/) || [];
+      const spaced = series && pair(`${series},${rest}`, series.length === 3 ? 8n : 16n);
+      return [usual, real([hexadecimal(letters), bits && decimal(letters, bits), !usual.length && pair(letters, 16n), spaced])];
     }
     function isSame(one, other) {
       const shared = one.mask & other.mask;
       return (one.value & shared) === (other.value & shared) && shared.toString(2).replaceAll("0", "").length >= 24;
     }
+    // Whose card it is, and whether it is blocked; nothing when it is nobody's or fits the cards of two pupils.
+    function holder(text) {
+      for (const numbers of readings(text)) {
+        const fits = (cards = []) => numbers.some((one) => cards.some((card) => isSame(hex(card), one)));
+        const found = supply.pupils.filter((pupil) => fits(pupil.cards) || fits(pupil.blockedCards));
+        if (found.length) return found.length === 1 ? { pupil: found[0], isBlocked: !fits(found[0].cards) } : undefined;
+      }
+    }
     function find(text) {
-      const card = number(text), holders = card ? supply.pupils.filter((pupil) => pupil.cards.some((one) => isSame(hex(one), card))) : [];
-      if (holders.length === 1) return holders;
-      // An account's number, however its digits are grouped.
+      const card = holder(text);
+      if (card?.isBlocked) return [];
+      // An account's number, however its digits are grouped. Ten digits may be one pupil's card and another's account.
       const digits = text.replace(/[\s№#.‐‑‒–—−-]/g, ""), owners = supply.pupils.filter((pupil) => pupil.numbers.includes(digits));
+      if (card) return [...new Set([card.pupil, ...owners])];
       if (owners.length) return owners;
       const parts = plain(text).split(/\s+/).filter(Boolean);
       if ((parts[0] || "").length < 2) return [];
@@ -134,6 +254,9 @@
     const limitLeft = () => (buyer.limit == null ? Infinity : (isFirst() ? buyer.limitLeft ?? buyer.limit : buyer.limit) - spent);
     const total = () => [...bill].reduce((sum, [item, quantity]) => sum + quantity * day.items.find((one) => one.item === item).price, 0);
 
+    const debt = () => Math.max(0, total() - Math.max(0, free()));
+    const billed = () => day.items.filter((one) => bill.get(one.item));
+
     function change(item, by) {
       // What was tried already is sold as it was, or not at all.
       if (isTried) return;
@@ -157,6 +280,14 @@
       }));
       part("sum").textContent = total() ? money(total()) : "";
       part("sell").querySelector(".pay").disabled = !total();
+      const after = part("after"), label = part("credit"), over = total() - Math.max(0, limitLeft()), short = total() - Math.max(0, free() + supply.lend);
+      after.hidden = !total();
+      if (over > Math.max(0, short)) forecast(after, after.dataset.over, over, true);
+      else if (short > 0) forecast(after, after.dataset.short, short, true);
+      else if (debt()) forecast(after, after.dataset.debt, debt(), true);
+      else forecast(after, after.dataset.rest, free() - total(), false);
+      label.textContent = debt() && short <= 0 && over <= 0 ? label.dataset.credit : label.dataset.now;
+      part("second").hidden = true;
     }
 
     function shelves() {
@@ -169,6 +300,7 @@
         const isBanned = buyer.banned.includes(item.item);
         const tile = make("button", { type: "button", className: "tile", value: item.item, disabled: isBanned }, make("span", {}, title === words.others ? item.name : item.title), make("span", { className: "p" }, money(item.price), make("span", { className: "q", hidden: true })));
         if (isBanned) tile.firstChild.append(make("small", {}, make("span", { className: "tag tag--alarm" }, words.banned)));
+        if (had.has(item.meal)) tile.firstChild.append(make("small", {}, make("span", { className: "tag tag--wait" }, words.had)));
         tile.addEventListener("click", () => change(item.item, 1));
         return tile;
       }))]));
@@ -180,7 +312,12 @@
       day = supply.days.find((one) => one.day === today) || { ...supply.days[0], items: supply.days[0].items.filter((one) => !one.meal) };
       [buyer, saleID, isTried] = [pupil, crypto.randomUUID(), false];
       bill = new Map();
-      spent = (await waiting()).filter((sale) => sale.person === pupil.person).reduce((sum, sale) => sum + sale.kopecks, 0);
+      const own = (await waiting()).filter((sale) => sale.person === pupil.person), served = (day.day === today && isFirst() && pupil.served) || [];
+      spent = own.reduce((sum, sale) => sum + sale.kopecks, 0);
+      // The meals that he has had today: as last heard, and from this till since.
+      had = new Set([...served.map((one) => one.meal), ...own.filter((sale) => sale.day === today).flatMap((sale) => sale.meals)]);
+      seconds = new Set();
+      tell("warnings", [...served.map((one) => `${one.words}.`), ...(limitLeft() <= 0 ? [words.spent] : [])].join(" "));
       part("matches").hidden = true;
       tell("refused");
       tell("diets", pupil.diets.join("; "));
@@ -206,11 +343,11 @@
 
     function look(text) {
       if (!supply || !text.trim()) return;
-      const found = find(text);
+      const found = find(text), card = holder(text);
       tell("done");
       if (found.length === 1) return take(found[0]);
       next();
-      tell("refused", found.length ? "" : words.nobody);
+      tell("refused", found.length ? "" : card?.isBlocked ? `${words.blocked} ${card.pupil.name}, ${card.pupil.className}` : words.nobody);
       part("matches").hidden = found.length < 2;
       part("matches").replaceChildren(...found.slice(0, 12).map((pupil) => {
         const button = make("button", { type: "button", className: "btn" }, `${pupil.name}, ${pupil.className}`);
@@ -219,17 +356,22 @@
       }));
     }
 
-    async function sell() {
+    // isSecond: the cashier has pressed «a second portion».
+    async function sell(isSecond) {
       const sum = total(), items = [...bill].filter(([, quantity]) => quantity).map(([item, quantity]) => ({ item, quantity })).sort((a, b) => (a.item < b.item ? -1 : 1));
       if (!sum || !buyer) return;
       if (sum > free() + supply.lend) return tell("refused", `${words.money} ${money(Math.max(0, free()))}.`);
       if (sum > limitLeft()) return tell("refused", `${words.limit} ${money(Math.max(0, limitLeft()))}.`);
-      const sequence = Number(remembered("till-number") || 0) + 1, what = day.items.filter((one) => bill.get(one.item)).map((one) => one.title).join(", ");
+      const meals = billed().map((one) => one.meal).filter(Boolean), repeated = meals.filter((meal) => had.has(meal) && !seconds.has(meal));
+      part("second").hidden = isSecond || !repeated.length;
+      if (!part("second").hidden) return tell("refused", words.repeated);
+      const secondPortions = [...seconds, ...repeated], owed = debt() ? `, ${words.owed} ${money(debt())}` : "";
+      const sequence = Number(remembered("till-number") || 0) + 1, what = billed().map((one) => one.title).join(", ");
       part("sell").querySelector(".pay").disabled = true;
       remembered("till-number", sequence);
-      await kept("readwrite", (sales) => sales.put({ saleID, sequence, till: supply.till?.till, person: buyer.person, items, prices: day.prices, soldAt: now().toISOString(), kopecks: sum, who: `${buyer.name}, ${buyer.className}`, what }));
+      await kept("readwrite", (sales) => sales.put({ saleID, sequence, till: supply.till?.till, person: buyer.person, items, prices: day.prices, soldAt: now().toISOString(), secondPortions, day: day.day, meals, kopecks: sum, who: `${buyer.name}, ${buyer.className}`, what }));
       tell("refused");
-      tell("done", `${words.sold} ${buyer.name}, ${what}, ${money(sum)}`);
+      tell("done", `${words.sold} ${buyer.name}, ${what}, ${money(sum)}${owed}`);
       next();
       await status();
       back();
@@ -257,6 +399,7 @@
         const item = name.startsWith("item-") && day.items.find((one) => one.item === name.slice(5));
         if (item && Number(value) > 0) bill.set(item.item, Number(value));
       }
+      seconds = new Set(typed.getAll("second").join(" ").split(" ").filter(Boolean));
       isTried = typed.has("tried") && bill.size > 0;
       count();
     }
@@ -278,11 +421,14 @@
 
     function ask(event) {
       event.preventDefault();
-      const text = event.target.querySelector("input").value;
+      const field = event.target.querySelector("input"), text = field.value;
+      // Or the next card would be typed behind this one.
+      field.value = "";
       opened.then(() => look(text));
     }
     part("find").addEventListener("submit", ask);
-    part("sell").addEventListener("submit", (event) => { event.preventDefault(); sell(); });
+    part("sell").addEventListener("submit", (event) => { event.preventDefault(); sell(false); });
+    part("second").addEventListener("click", () => sell(true));
     away.addEventListener("keydown", (event) => { if (event.key === "Escape") next(); });
     // The reader types into the form of the usual page.
     addEventListener("submit", (event) => { if (!away.hidden && event.target.matches("[data-card]")) ask(event); }, true);

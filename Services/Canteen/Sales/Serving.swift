@@ -1,0 +1,74 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A meal that a child has been given and charged for, at a till or with his class.
+///
+/// Tills and «who ate» both read it from the sales, so each sees what the other did.
+struct Serving: Sendable, Equatable {
+    let sale: UUID
+    let meal: MealKind
+    /// The till's name; nil for a meal with the class.
+    let till: String?
+    let soldAt: Date
+
+    /// Makes everybody else who charges these children for a meal wait until the transaction ends. Call it before locking any sale.
+    static func lock(_ children: [UUID], in transaction: borrowing Transaction) throws {
+        guard !children.isEmpty else { return }
+        // One order for everybody, so that no two wait for each other.
+        let keys = children.map { "meals of \($0.text)" }.sorted()
+        try transaction.execute("select pg_advisory_xact_lock(hashtextextended(name, 0)) from unnest(\(keys)) as child (name)")
+    }
+
+    /// Each child's servings of a day, oldest first. A sale counts while it is paid or may still be: not once it is refused, given up,
+    /// taken back or refunded in full.
+    static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [Serving]] {
+        let sales = try transaction.records(
+            """
+            select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till from sale s
+            where s.person_id = any(\(children)) and s.day = \(day) and s.meal <> 'buffet' and s.undone_because is null
+                and (s.state = 'completed'
+                    or s.state = 'pending' and exists (select from attempt a where a.sale_id = s.id and a.state = 'asked'))
+                and not \(isRefunded)
+            order by s.sold_at, s.id
+            """
+        ) { row in
+            let (sale, till, soldAt): (UUID, String?, Date) = try (row["id"], row["till"], row["sold_at"])
+            // The column names only the first meal of a basket.
+            let first = try MealKind(rawValue: row["meal"])
+            let inBasket = try meals(among: row["items", as: JSON<[SoldItem]>.self].value)
+            let kinds = MealKind.allCases.filter { $0 == first || inBasket.contains($0) }
+            return try (row["person_id", as: UUID.self], kinds.map { Serving(sale: sale, meal: $0, till: till, soldAt: soldAt) })
+        }
+        return Dictionary(sales, uniquingKeysWith: +)
+    }
+
+    /// The condition that all of the sale `s` has been refunded.
+    static let isRefunded: SQL = """
+        (s.amount_kopecks <= coalesce(
+            (select sum(r.amount_kopecks) from attempt a join known_refund r on r.charge_id = a.charge_id where a.sale_id = s.id), 0))
+        """
+
+    /// The meals among the lines of a sale. A meal has dishes; a product that is called like one has none.
+    static func meals(among items: [SoldItem]) -> Set<MealKind> {
+        Set(MealKind.allCases.filter { kind in items.contains { !$0.parts.isEmpty && $0.name == SellGoods.russianTitle(kind) } })
+    }
+
+    /// What the cashier reads: «Завтрак уже списан с классом в 9:40».
+    func words(_ visit: Visit) -> String {
+        let (title, time) = (visit.tr(meal.title), visit.format.time(soldAt))
+        guard let till else { return visit.tr("%@ was already charged with the class at %@", title, time) }
+        return visit.tr("%@ was already sold at %@, %@", title, time, till.isEmpty ? visit.tr("Till") : till)
+    }
+}
+
+/// A serving as a till's program is told of it.
+struct ServedMeal: Encodable, Sendable, Equatable {
+    let meal: MealKind
+    /// For the cashier to read.
+    let words: String
+
+    init(_ serving: Serving, _ visit: Visit) { (meal, words) = (serving.meal, serving.words(visit)) }
+}

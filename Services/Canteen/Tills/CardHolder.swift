@@ -1,0 +1,46 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// Whose card was held to a till's reader or typed there.
+struct CardHolder: Sendable, Equatable {
+    let person: UUID
+    /// The card buys nothing: it is blocked, or suspended while its owner has a temporary one.
+    let isBlocked: Bool
+
+    private struct Card: Record {
+        let holder: UUID
+        let isActive: Bool
+        let number: CardNumber
+
+        init(row: DatabaseRow) throws {
+            holder = try row["person_id"]
+            isActive = try row["status", as: String.self] == "active"
+            number = try CardNumber(
+                value: UInt64(bitPattern: row["value", as: Int64.self]), mask: UInt64(bitPattern: row["mask", as: Int64.self]))
+        }
+    }
+
+    private static let cards: SQL = """
+        select person_id, status, value, mask from known_card
+        where status <> 'ended' and (valid_until is null or valid_until >= current_date - 1)
+        """
+
+    /// Whether a text can be read as a card's number at all.
+    static func isNumber(_ text: String) -> Bool { !CardNumber.lookUp(text) { [$0] }.isEmpty }
+
+    /// Nil when the card is nobody's, or when the text fits the cards of two people.
+    static func of(_ text: String, in transaction: borrowing Transaction) throws -> CardHolder? {
+        let found = try CardNumber.lookUp(text) { number in
+            try transaction.records("\(cards) and low16 = \(number.low16)", as: Card.self).filter { $0.number.matches(number) }
+        }
+        guard let holder = found.first?.holder, found.allSatisfy({ $0.holder == holder }) else { return nil }
+        return CardHolder(person: holder, isBlocked: !found.contains(where: \.isActive))
+    }
+
+    /// The numbers of these people's blocked cards, for a till that will have to tell them by itself.
+    static func blockedNumbers(of people: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [String]] {
+        let blocked = try transaction.records("\(cards) and status <> 'active' and person_id = any(\(people)) order by id", as: Card.self)
+        return Dictionary(grouping: blocked, by: \.holder).mapValues { $0.map(\.number.text) }
+    }
+}
