@@ -7,8 +7,9 @@ import Web
 /// What the comparisons of sales with charges found, for the accountant.
 struct DifferencesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
+        /// The pupil's account: the accountant reads no names.
         let who: String
-        /// Day, goods, amount and account.
+        /// Day, goods and amount.
         let what: String
         /// What differed, and what was done or is to be done.
         let words: String
@@ -62,16 +63,14 @@ extension DifferencesPage {
 extension DifferencesPage.Row {
     fileprivate init(_ listed: SaleDifference.Listed, child: ChildRecord?, _ visit: Visit) {
         let difference = listed.difference
-        let facts: [String?] = [
+        let facts = [
             visit.format.date(difference.day, thisYear: visit.today.year), difference.what, visit.format.money(difference.amount),
-            child.map { visit.tr("account %@", $0.accountNumber) },
         ]
-        let names: [String?] = [child?.name?.listed ?? child?.pupilCode, child?.className?.text]
         let outcome =
             listed.isSettled
             ? difference.kind.settlement(visit) : listed.isChecked ? visit.tr("Checked by the accountant.") : difference.kind.advice(visit)
-        who = names.compactMap(\.self).joined(separator: ", ")
-        what = facts.compactMap(\.self).joined(separator: " · ")
+        who = child.map { visit.tr("account %@", $0.accountNumber) } ?? ""
+        what = facts.joined(separator: " · ")
         words = "\(difference.kind.finding(visit)) \(outcome)"
         address =
             listed.isSettled || listed.isChecked ? nil : Routes.address("/canteen/sales/differences/{sale}/checked", difference.saleID)

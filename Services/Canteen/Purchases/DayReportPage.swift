@@ -18,6 +18,7 @@ struct DayReportPage: Page {
     }
 
     struct Difference: Encodable, Sendable, Equatable {
+        /// The pupil's name for the cashier; the number of his account for the accountant.
         let who: String
         /// When and where, and on whose account: «12:47 · Касса 1 · счёт 0270000001».
         let what: String
@@ -35,15 +36,20 @@ struct DayReportPage: Page {
     let rows: [Row]
     let hasRows: Bool
     let total: Row
+    /// The rows below the total on a day with refunds: their sum, and what is left.
+    let afterRefunds: [Row]
+    /// The day's one figure: what was sold, less what was refunded of it.
+    let takings: String
+    let refunds: [Difference]
     let differences: [Difference]
     let hasDifferences: Bool
     /// Numbers of sales that have not come in, a sentence for each till.
     let missing: [String]
     /// What Ledger has booked altogether, and up to when.
     let booked: String?
-    /// In what that differs from what it told of each charge.
+    /// By how much Ledger's total differs from the sum of its answers to single charges.
     let unheard: String?
-    /// Where the books stand; only for those who keep them.
+    /// The address of Ledger's settlement; only for the accountant.
     let books: String?
     /// Sums are the same, and nothing is missing.
     let isRight: Bool
@@ -90,30 +96,55 @@ extension DayReportPage {
         total = row(
             visit.tr("Altogether"), report.places.reduce(0) { $0 + $1.count }, report.places.map(\.sold).total,
             report.places.map(\.charged).total)
-        differences = report.differences.map { one in
+        let refunded = report.differences.compactMap(\.kind.refund)
+        let left = report.places.map(\.sold).total - refunded.total
+        takings = visit.format.money(left)
+        func line(_ place: String, _ count: Int, _ sum: Money, _ words: String) -> Row {
+            Row(place: place, count: count, sold: visit.format.money(sum), charged: visit.format.money(sum), difference: nil, words: words)
+        }
+        afterRefunds =
+            refunded.isEmpty
+            ? []
+            : [
+                line(visit.tr("Refunded"), refunded.count, -refunded.total, visit.trn(refunded.count, "%d sale", "%d sales")),
+                line(visit.tr("The day's takings"), total.count, left, visit.tr("sold, less refunded")),
+            ]
+        let isNamed = permission == .sellAtTill
+        func listed(_ one: DayReport.Difference) -> Difference {
             let child = read.children[one.person]
+            let account = child.map { visit.tr("account %@", $0.accountNumber) }
             let place: [String?] = [
                 one.soldAt.map { visit.format.time($0) }, one.soldAt == nil ? nil : name(one.place),
-                child.map { visit.tr("account %@", $0.accountNumber) },
+                isNamed ? account : nil,
             ]
             let sold = one.sold.map { visit.tr("sold for %@", visit.format.money($0)) } ?? visit.tr("not sold")
             let charged = one.charged.map { visit.tr("charged %@", visit.format.money($0)) } ?? visit.tr("not charged")
+            let words = one.kind == .takenBack && one.place == nil ? visit.tr("being taken back") : one.kind.words(visit)
             // What waits for its answer is no purchase yet.
             let isPurchase = read.seesPurchases && one.kind != .notAnswered && one.kind != .notHeard
             return Difference(
-                who: [child?.name?.listed ?? child?.pupilCode, child?.className?.text].compactMap(\.self).joined(separator: ", "),
-                what: place.compactMap(\.self).joined(separator: " · "), sums: "\(sold) · \(charged)", words: one.kind.words(visit),
+                who: (isNamed ? child.map(FindBuyer.owner) : account) ?? "",
+                what: place.compactMap(\.self).joined(separator: " · "), sums: one.kind.refund == nil ? "\(sold) · \(charged)" : sold,
+                words: words,
                 path: isPurchase ? one.sale.map { Routes.address("/canteen/children/{child}/purchases/{sale}", one.person, $0) } : nil)
         }
+        refunds = report.differences.filter { $0.kind.refund != nil }.map(listed)
+        differences = report.differences.filter { $0.kind.refund == nil }.map(listed)
         hasDifferences = !differences.isEmpty
         missing = report.missing.map { one in
             visit.tr("%@: sales that have not come in: %@", one.till, one.numbers.map { "№ \($0)" }.joined(separator: ", "))
         }
+        let charged = report.places.map(\.charged).total
         booked = bookedDay.map { one in
             let count = visit.trn(one.sales, "In the books: %d charge", "In the books: %d charges")
             let isOver = school.zone.day(of: one.until) > day
             let until = isOver ? nil : visit.tr("as of %@", Format(visit.language, zone: school.zone).time(one.until))
-            return [count, visit.format.money(one.amount), until].compactMap(\.self).joined(separator: ", ")
+            // Ledger sums up every few minutes, and by the day of posting: where it agrees, its other total would only mislead.
+            let parts: [String?] =
+                one.difference == .zero && one.amount != charged
+                ? [visit.tr("The books agree with the sales"), until]
+                : [count, visit.format.money(one.amount), refunded.isEmpty ? nil : visit.tr("before refunds"), until]
+            return parts.compactMap(\.self).joined(separator: ", ")
         }
         let unheardOf = bookedDay?.difference ?? .zero
         unheard =
@@ -140,6 +171,11 @@ private struct Reading: Sendable {
 }
 
 extension DayReport.Difference.Kind {
+    /// The sum of a refund, which is no disagreement between sales and books.
+    fileprivate var refund: Money? {
+        if case .returned(let sum) = self { sum } else { nil }
+    }
+
     fileprivate func words(_ visit: Visit) -> String {
         switch self {
         case .notAnswered: visit.tr("sold, but not charged yet")

@@ -41,7 +41,7 @@ extension PurchasePage {
         let read = try await database.read { tx -> Reading? in try Reading(id, of: child, visit, in: tx) }
         guard let read else { throw Problem.notFound }
         title = visit.tr("Purchase")
-        name = read.child.name?.given ?? read.child.pupilCode
+        name = read.heading
         accent = read.child.accent.rawValue
         let month = String(read.sale.day.iso.prefix(7))
         back = Routes.address("/canteen/children/{child}/purchases", child, query: ["month": month], fragment: "sale-\(id.text)")
@@ -64,6 +64,7 @@ extension PurchasePage {
 
     private struct Reading: Sendable {
         let child: ChildRecord
+        let heading: String
         let sale: Sale
         let complaints: [Complaint]
         /// A pupil may read the purchase, but only his parents may complain of it.
@@ -77,6 +78,7 @@ extension PurchasePage {
                 sale.state != .pending, !(visit.viewer.isPupil && sale.state == .refused)
             else { return nil }
             self.child = record
+            heading = try Purchases.heading(for: record, visit, in: tx)
             self.sale = sale
             mayComplain =
                 try Directory.decide(visit.viewer, .complainOfPurchases, about: .child(child), on: visit.today, in: tx) == .allowed

@@ -1,9 +1,17 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// A child's purchases, refused attempts among them (CA-02, CA-05).
 enum Purchases {
+    /// What heads a child's purchases: his given name for whoever may see his meals, the number of his account for the accountant.
+    static func heading(for child: ChildRecord, _ visit: Visit, in transaction: borrowing Transaction) throws -> String {
+        let isNamed = try Directory.decide(visit.viewer, .seeMeals, about: .child(child.id), on: visit.today, in: transaction) == .allowed
+        return isNamed ? child.name?.given ?? child.pupilCode : child.accountNumber
+    }
+
     /// Newest first, within days.
     ///
     /// - Parameter isForPupil: he reads what he bought; why something was refused is between the till and his parents (AC-06), for

@@ -60,6 +60,7 @@ struct PurchasesPage: Page {
 extension PurchasesPage {
     private struct Reading: Sendable {
         let child: ChildRecord?
+        let heading: String?
         let sales: [Sale]
         let complaints: [UUID: [Complaint]]
         let seesBans: Bool
@@ -76,8 +77,9 @@ extension PurchasesPage {
         let read = try await database.read { tx in
             let sales = try Purchases.of(child, from: first, to: next - 1, isForPupil: viewer.isPupil, in: tx)
             let mayComplain = try Directory.decide(viewer, .complainOfPurchases, about: .child(child), on: today, in: tx) == .allowed
+            let record = try Directory.child(child, in: tx)
             return try Reading(
-                child: Directory.child(child, in: tx), sales: sales,
+                child: record, heading: record.map { try Purchases.heading(for: $0, visit, in: tx) }, sales: sales,
                 complaints: mayComplain ? Complaint.about(sales.map(\.id), in: tx) : [:],
                 seesBans: Directory.decide(viewer, .seeBans, about: .child(child), on: today, in: tx) == .allowed, mayComplain: mayComplain)
         }
@@ -85,7 +87,7 @@ extension PurchasesPage {
         let sales = read.sales
         let byDay = Dictionary(grouping: sales, by: \.day).sorted { $0.key > $1.key }
         title = visit.tr("Purchases")
-        name = record.name?.given ?? record.pupilCode
+        name = read.heading ?? record.pupilCode
         accent = record.accent.rawValue
         months = Pager(
             visit.tr("Month"), visit.format.month(first, thisYear: today.year),
