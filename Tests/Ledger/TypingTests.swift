@@ -52,7 +52,7 @@ import Testing
         try await story { cabinet, emulator in
             let (school, accountant) = (cabinet.school, try await cabinet.accountant())
             let payment = try await Self.pay("100", cabinet, emulator)
-            for (place, typed) in (Self.spellings + ["I44F2EUE1"]).enumerated() {
+            for (place, typed) in (Self.spellings + ["I44F2EUE1", "i44f2eue1", "Ш44А2УГУ1", "I44F2ЕUЕ1"]).enumerated() {
                 let code = Self.query(typed)
                 #expect(try await accountant.get("/ledger/desk?code=\(code)").body.contains("\(school.masha.text)/top-ups"), "\(typed)")
                 #expect(try await accountant.get("/ledger/desk/cards?code=\(code)").body.contains(payment.id.text), "\(typed)")
