@@ -51,7 +51,7 @@ import Testing
         try await Counter.story(canteen) { counter in
             let (canteen, cook) = (counter.canteen, try await counter.reader(counter.canteen.cook, sections: ["menu"]))
             let (school, day, long) = (canteen.school, canteen.today + 3, String(repeating: "ы", count: 201))
-            let cells = ["dish", "grams", "price", "kcal", "nutrients", "recipe", "allergens"]
+            let cells = ["dish", "grams", "price", "kcal", "nutrients", "recipe", "allergens", "section"]
             // Also of a meal that somebody has taken off meanwhile.
             for (name, key) in cells.map({ ("\($0)-0", "") }) + [("kcal-0", "lunch|5-11 классы|")] {
                 let seen = try await cook.post(Self.meals, Self.lunch(on: day, [name: long, "key": key]))

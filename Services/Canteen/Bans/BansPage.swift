@@ -31,6 +31,9 @@ struct BansPage: Page {
         let isBanned: Bool
         /// Why it cannot be bought: banned by itself or with its group.
         let state: String?
+        /// «содержит: молоко»; nil where the warning says that nobody has checked.
+        let allergens: String?
+        let warning: Tag?
     }
 
     struct Shelf: Encodable, Sendable, Equatable {
@@ -69,6 +72,7 @@ extension BansPage {
             return Reading(
                 child: record, bans: bans, people: try Directory.people(Array(Set(bans.map(\.by))), in: tx),
                 products: record.hasLeft ? [] : try Product.all(of: record.schoolID, in: tx),
+                diets: try Diet.forFamily(of: child, on: visit.today, in: tx),
                 mayChange: try Directory.decide(visit.viewer, .setBans, about: .child(child), on: visit.today, in: tx) == .allowed)
         }
         guard let read else { throw Problem.notFound }
@@ -90,7 +94,7 @@ extension BansPage {
                 liftAddress: read.mayChange ? Routes.address("/canteen/children/{child}/bans/{ban}/end", child, set.id) : nil)
         }
         hasBans = !bans.isEmpty
-        shelves = Self.shelves(read.products, standing, mayChange: read.mayChange, visit)
+        shelves = Self.shelves(read.products, standing, read.diets, mayChange: read.mayChange, visit)
         hasShelves = !shelves.isEmpty
         nothing = .empty(
             visit.tr("The buffet sells nothing yet"), visit.tr("As soon as the kitchen puts goods on sale, they can be banned here."))
@@ -98,7 +102,7 @@ extension BansPage {
         limit = Routes.address("/ledger/children/{child}/limit", child)
     }
 
-    private static func shelves(_ products: [Product], _ bans: Bans, mayChange: Bool, _ visit: Visit) -> [Shelf] {
+    private static func shelves(_ products: [Product], _ bans: Bans, _ diets: [Diet], mayChange: Bool, _ visit: Visit) -> [Shelf] {
         // They come by their groups.
         var groups: [(name: String, products: [Product])] = []
         for product in products {
@@ -114,7 +118,9 @@ extension BansPage {
                     let ban = bans.ban(on: product)
                     return Good(
                         item: product.id.text, name: product.name, price: visit.format.money(product.price), isBanned: ban != nil,
-                        state: ban.map { $0.group == nil ? visit.tr("banned") : visit.tr("banned with the group") })
+                        state: ban.map { $0.group == nil ? visit.tr("banned") : visit.tr("banned with the group") },
+                        allergens: product.contents(visit),
+                        warning: (AllergyWarning(product, for: diets) ?? (product.isChecked ? nil : .notChecked))?.tag(visit))
                 })
         }
     }
@@ -124,6 +130,7 @@ extension BansPage {
         let bans: [SetBan]
         let people: [UUID: PersonRecord]
         let products: [Product]
+        let diets: [Diet]
         let mayChange: Bool
     }
 }

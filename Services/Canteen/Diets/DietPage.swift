@@ -15,13 +15,24 @@ struct DietPage: Page {
         let end: Confirmation?
     }
 
+    /// A dish of the child's meals today, or a product of the buffet, that matches an allergy or was never checked.
+    struct Risk: Encodable, Sendable, Equatable {
+        let name: String
+        /// The meal, or the buffet.
+        let place: String
+        let warning: Tag
+    }
+
     static let template = "diets/show"
     let title: String
     let section = "meals"
     let name: String
+    /// For the nurse, who has many children of one name: surname, name and class.
+    let pupil: String?
     let accent: String
     let diets: [Row]
     let hasDiets: Bool
+    let risks: [Risk]
     let address: String
     let mayChange: Bool
     /// Why the school reads nothing, and nothing can be added; nil while it may.
@@ -38,6 +49,26 @@ extension DietPage {
         let people: [UUID: PersonRecord]
         let mayChange: Bool
         let isNurse: Bool
+        let risks: [Risk]
+    }
+
+    /// What matches an allergy comes before what was never checked.
+    private static func risks(for child: ChildRecord, _ diets: [Diet], _ visit: Visit, in tx: borrowing Transaction) throws -> [Risk] {
+        guard !child.hasLeft, diets.contains(where: { $0.kind == .allergy }) else { return [] }
+        let isDayOff = try MealCalendar.of(child.schoolID, on: visit.today, in: tx).isDayOff(visit.today, for: child.classID)
+        let served = try isDayOff ? [] : MenuOfDay.served(school: child.schoolID, day: visit.today, in: tx)
+        var foods: [(food: any Food, place: String)] = []
+        for one in try Eater.of(child, on: visit.today, in: tx).meals(of: served) {
+            for dish in one.meal.dishes { foods.append((dish, visit.tr(one.meal.kind.title))) }
+        }
+        for product in try Product.all(of: child.schoolID, in: tx) { foods.append((product, visit.tr("Buffet"))) }
+        var (matching, unchecked): ([Risk], [Risk]) = ([], [])
+        for (food, place) in foods {
+            guard let warning = AllergyWarning(food, for: diets) else { continue }
+            let risk = Risk(name: food.name, place: place, warning: warning.tag(visit))
+            if warning == .notChecked { unchecked.append(risk) } else { matching.append(risk) }
+        }
+        return matching + unchecked
     }
 
     static func noConsent(_ visit: Visit) -> String {
@@ -59,11 +90,14 @@ extension DietPage {
             }
             return try Reading(
                 child: record, diets: diets, people: Directory.people(Array(Set(diets.map(\.saidBy))), in: tx),
-                mayChange: may(.setDiet, tx), isNurse: may(.confirmDiets, tx))
+                mayChange: may(.setDiet, tx), isNurse: may(.confirmDiets, tx), risks: Self.risks(for: record, diets, visit, in: tx))
         }
         guard let read else { throw Problem.notFound }
         title = visit.tr("Diet and allergies")
         name = read.child.name?.given ?? read.child.pupilCode
+        pupil =
+            read.isNurse ? [read.child.name?.listed, read.child.className?.description].compactMap(\.self).joined(separator: ", ") : nil
+        risks = read.risks
         accent = read.child.accent.rawValue
         address = Routes.address("/canteen/children/{child}/diet", child)
         self.mayChange = read.mayChange && !isWithheld

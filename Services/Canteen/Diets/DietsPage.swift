@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// All diets and allergies of a school: what waits for the nurse first.
+/// All diets and allergies of a school, those that wait for the nurse first, and a search for any of its pupils.
 struct DietsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -15,9 +15,17 @@ struct DietsPage: Page {
         let confirmation: String?
     }
 
+    struct Pupil: Encodable, Sendable, Equatable {
+        let name: String
+        let className: String
+        let address: String
+    }
+
     static let template = "diets/index"
     let title: String
     let section = "diets"
+    let search: Field
+    let found: [Pupil]
     let waiting: [Row]
     let hasWaiting: Bool
     let known: [Row]
@@ -26,6 +34,24 @@ struct DietsPage: Page {
 }
 
 extension DietsPage {
+    static let who = Input.line(
+        "who", .tr("Surname or class"), maximumLength: 200, hint: .tr("Find a child to enter a diet or an allergy.")
+    )
+    .assisted(type: "search").or("")
+
+    /// The pupils of a class, or those whose names begin with the typed words.
+    private static func pupils(_ typed: String, among children: [ChildRecord]) -> [ChildRecord] {
+        if let name = ClassName(typed), children.contains(where: { $0.className == name }) {
+            return children.filter { $0.className == name }
+        }
+        let words = typed.foldedWords
+        guard !words.isEmpty else { return [] }
+        return children.filter { child in
+            let parts = (child.name?.full ?? child.pupilCode).foldedWords
+            return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
+        }
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let (children, diets) = try await database.read { tx -> ([ChildRecord], [UUID: [Diet]]) in
             guard let school = try Directory.schools(of: visit.viewer, .confirmDiets, in: tx).first else { throw Problem.notFound }
@@ -33,6 +59,15 @@ extension DietsPage {
             return (children, try Diet.of(children.map(\.id), on: school.zone.day(of: visit.now), in: tx))
         }
         title = visit.tr("Diets and allergies")
+        var errors = FieldErrors()
+        let typed = visit.queryReader.read(Self.who, noting: &errors) ?? ""
+        found = Self.pupils(typed, among: children).map { child in
+            Pupil(
+                name: child.name?.listed ?? child.pupilCode, className: child.className?.text ?? "",
+                address: Routes.address("/canteen/children/{child}/diet", child.id))
+        }
+        if !typed.isEmpty, found.isEmpty { errors[Self.who] = visit.tr("The school has no such pupil or class.") }
+        search = FormRenderer(for: visit, typed: visit.queryReader.form, errors: errors).field(Self.who)
         let rows = children.flatMap { child in
             (diets[child.id] ?? []).map { diet in
                 Row(

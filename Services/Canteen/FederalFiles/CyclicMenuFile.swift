@@ -54,7 +54,7 @@ struct CyclicMenuFile: Sendable {
                         dish.kilocalories ?? 0, Double(dish.price.kopecks) / 100,
                     ])
                     cells += [
-                        Cell("D\(row)", .text(FoodSection.of(dish.name, in: meal.kind))), Cell("E\(row)", .text(dish.name)),
+                        Cell("D\(row)", .text(FoodSection.of(dish, in: meal.kind))), Cell("E\(row)", .text(dish.name)),
                         Cell("K\(row)", .text(dish.recipe)),
                     ]
                     cells += values.cells(row)
@@ -110,7 +110,7 @@ extension DraftMeal {
             dishes: dishes.map {
                 ImportMenu.Dish(
                     name: $0.name, yieldGrams: $0.yieldGrams, kilocalories: $0.kilocalories, protein: $0.protein, fat: $0.fat,
-                    carbohydrates: $0.carbohydrates, recipe: $0.recipe, price: $0.price ?? .zero)
+                    carbohydrates: $0.carbohydrates, recipe: $0.recipe, price: $0.price ?? .zero, section: $0.section ?? "")
             })
     }
 }

@@ -38,7 +38,7 @@ struct DailyMenuFile: Sendable {
             cells.append(Cell("A\(row)", .text(Self.title(meal.kind))))
             for dish in meal.dishes {
                 cells += [
-                    Cell("B\(row)", .text(FoodSection.of(dish.name, in: meal.kind))), Cell("C\(row)", .text(dish.recipe)),
+                    Cell("B\(row)", .text(FoodSection.of(dish, in: meal.kind))), Cell("C\(row)", .text(dish.recipe)),
                     Cell("D\(row)", .text(dish.name)), Cell("F\(row)", .number(Double(dish.price.kopecks) / 100, decimals: 2)),
                 ]
                 let numbers = [

@@ -16,7 +16,7 @@ struct FederalMenu: Sendable, Equatable {
     let days: Days
 
     private enum Column: CaseIterable {
-        case week, weekday, meal, dish, grams, price, kilocalories, protein, fat, carbohydrates, recipe
+        case week, weekday, meal, section, dish, grams, price, kilocalories, protein, fat, carbohydrates, recipe
 
         /// How its title begins.
         var titles: [String] {
@@ -24,6 +24,7 @@ struct FederalMenu: Sendable, Equatable {
             case .week: ["неделя"]
             case .weekday: ["день недели"]
             case .meal: ["прием пищи"]
+            case .section: ["раздел"]
             case .dish: ["блюдо", "блюда"]
             case .grams: ["выход", "вес блюда"]
             case .price: ["цена"]
@@ -83,7 +84,7 @@ struct FederalMenu: Sendable, Equatable {
             let dish = DraftDish(
                 name: name, yieldGrams: cell(.grams), price: number(.price).map { Money(kopecks: Int64(($0 * 100).rounded())) },
                 kilocalories: number(.kilocalories), protein: number(.protein), fat: number(.fat), carbohydrates: number(.carbohydrates),
-                recipe: cell(.recipe))
+                recipe: cell(.recipe), section: cell(.section).isEmpty ? nil : cell(.section))
             let day = isCycle ? (week - 1) * 5 + weekday : 1
             var meals = days[day] ?? []
             if let at = meals.firstIndex(where: { $0.kind == kind }) {

@@ -1,8 +1,8 @@
 import Foundation
 
-/// The section in which the federal form of a menu wants a dish; kitchens name dishes, not sections.
+/// The column «Раздел» of the federal forms of a menu.
 enum FoodSection {
-    /// What the first fitting word decides; a dish that has none is the main one.
+    /// The first entry with a word of the dish's name gives its section. A dish without such a word is the main course.
     private static let words: [(words: [String], section: String, atBreakfast: String)] = [
         (["хлеб", "батон"], "хлеб бел.", "хлеб"), (["ржан", "черн"], "хлеб черн.", "хлеб"),
         (["чай", "кофе", "какао", "кисель", "компот", "сок", "напиток", "морс", "вода"], "напиток", "гор.напиток"),
@@ -14,6 +14,12 @@ enum FoodSection {
         (["булоч", "пирог", "пирож", "печенье", "вафл", "кекс"], "булочное", "булочное"),
         (["сгущ", "джем", "повидл", "мёд", "мед", "конфет"], "сладкое", "сладкое"),
     ]
+
+    /// The sections of the federal forms, offered while the kitchen types.
+    static let usual = Set(words.flatMap { [$0.section, $0.atBreakfast] } + ["2 блюдо"]).sorted()
+
+    /// The school's own section, or else a guess from the dish's name.
+    static func of(_ dish: ImportMenu.Dish, in meal: MealKind) -> String { dish.section.isEmpty ? of(dish.name, in: meal) : dish.section }
 
     static func of(_ dish: String, in meal: MealKind) -> String {
         let dish = dish.lowercased()

@@ -52,7 +52,7 @@ struct CycleList: Sendable {
             .init("yield_g", "выход", "выход, г", "выход блюда"), .init("price_rub", "цена", "стоимость", value: .decimal),
             .init("kcal", "калорийность", "ккал", value: .decimal), .init("protein_g", "белки", value: .decimal),
             .init("fat_g", "жиры", value: .decimal), .init("carbs_g", "углеводы", value: .decimal),
-            .init("recipe_no", "№ рецептуры", "№ рец."), .init("allergens", "аллергены"),
+            .init("recipe_no", "№ рецептуры", "№ рец."), .init("allergens", "аллергены"), .init("section", "раздел", "раздел меню"),
         ])
 
     let days: [Int: [DraftMeal]]
@@ -82,7 +82,8 @@ struct CycleList: Sendable {
             let dish = DraftDish(
                 name: name, yieldGrams: row["yield_g"], price: Money(row["price_rub"]), kilocalories: amount("kcal"),
                 protein: amount("protein_g"),
-                fat: amount("fat_g"), carbohydrates: amount("carbs_g"), recipe: row["recipe_no"], allergens: row["allergens"])
+                fat: amount("fat_g"), carbohydrates: amount("carbs_g"), recipe: row["recipe_no"], allergens: row["allergens"],
+                section: row["section"].isEmpty ? nil : row["section"])
             var meals = days[number] ?? []
             if let at = meals.firstIndex(where: { $0.kind == kind }) {
                 meals[at].dishes.append(dish)

@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import HTTPTypes
 import Kernel
 import Lists
 import Messaging
@@ -56,19 +57,16 @@ struct DraftForm {
         guard let day = reader[inputs.day], reader.has(inputs.key), let key = reader[inputs.key] else { throw Problem.badRequest }
         let typed = reader.has(inputs.drop) ? nil : try inputs.meal(in: reader)
         let twice = FieldErrors([MealInputs.whole: visit.tr("This ration has this meal already.")])
-        try await database.transaction { tx in
+        let rows = inputs.rowsOfDishes(in: reader)
+        let isDishReplaced = try await database.transaction { tx -> Bool in
             let school = try self.school(visit, in: tx)
             var draft =
                 try MenuDraft.of(school.id, on: day, in: tx)
                 ?? MenuDraft(meals: MenuOfDay.meals(school: school.id, day: day, in: tx).map(DraftMeal.init))
             let known = try KnownDishes(of: school.id, CyclicMenu.of(school.id, in: tx), before: day, in: tx)
-            // What stood there and was emptied stays empty.
-            let before = Set((draft.meals.first { $0.key == key }?.dishes ?? []).map { Ban.key($0.name) })
-            let meal = typed.map { typed -> DraftMeal in
-                var meal = typed
-                meal.dishes = typed.dishes.map { before.contains(Ban.key($0.name)) ? $0 : known.completed($0) }
-                return meal
-            }
+            let before = draft.meals.first { $0.key == key }?.dishes ?? []
+            let revision = typed.map { MealRevision($0, rows: rows, before: before, known: known) }
+            let meal = revision?.meal
             let others = draft.meals.filter { $0.key != key }
             if let meal, others.contains(where: { $0.key == meal.key }) { throw twice }
             if let at = draft.meals.firstIndex(where: { $0.key == key }) {
@@ -77,8 +75,9 @@ struct DraftForm {
                 draft.meals.append(meal)
             }
             try draft.save(school.id, on: day, by: visit.viewer.personID, in: tx, at: visit.now)
+            return revision?.isDishReplaced == true
         }
-        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "saved": "1"]))
+        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "saved": "1", "replaced": isDishReplaced ? "1" : nil]))
     }
 
     func publish(_ visit: Visit) async throws -> Answer {
@@ -97,6 +96,22 @@ struct DraftForm {
         }
         await CanteenService.ordersChanged.tell(database)
         return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "published": "1"]))
+    }
+
+    func withdraw(_ visit: Visit) async throws -> Answer {
+        guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
+        do {
+            try await database.transaction { [outbox] tx in
+                try WithdrawMenu(school: self.school(visit, in: tx).id, day: day, by: visit.viewer.personID)
+                    .run(in: tx, outbox: outbox, at: visit.now)
+            }
+        } catch WithdrawMenu.Refused.isOver {
+            throw Problem(.conflict, "The day is over; its menu stays as it was.")
+        } catch WithdrawMenu.Refused.isSold {
+            throw Problem(.conflict, "Meals of this day are sold already: its menu can be corrected, but not withdrawn.")
+        }
+        await CanteenService.ordersChanged.tell(database)
+        return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "withdrawn": "1"]))
     }
 
     func drop(_ visit: Visit) async throws -> Answer {

@@ -52,6 +52,8 @@ struct DraftPage: Page {
     let blocks: [Block]
     /// Dishes that the kitchen has written before.
     let known: [String]
+    /// The usual entries of the column «Раздел».
+    let sections = FoodSection.usual
     let hasMeals: Bool
     /// The menu of a past day cannot be changed.
     let isOver: Bool
@@ -59,6 +61,10 @@ struct DraftPage: Page {
     let hint: String?
     let canPublish: Bool
     let discards: Confirmation?
+    /// Takes the published menu back; nil if there is none, or if it must stay.
+    let withdraws: Confirmation?
+    /// Why a published menu of today can no longer be withdrawn.
+    let stays: String?
     let saved: String?
     let alarm: String?
     let upload: [Field]
@@ -72,6 +78,8 @@ extension DraftPage {
         let day = CanteenInputs.day
         let saved = Input.saved
         let published = Input.tick("published", value: "1")
+        let replaced = Input.tick("replaced", value: "1")
+        let withdrawn = Input.tick("withdrawn", value: "1")
     }
 
     static let query = Query()
@@ -111,20 +119,43 @@ extension DraftPage {
         hint = unequal.isEmpty ? nil : visit.tr("The same portion has different prices: %@.", unequal.joined(separator: ", "))
         canPublish = !isOver && read.draft != nil && hasMeals
         discards =
-            read.draft == nil || read.published.isEmpty
+            read.draft == nil
             ? nil
             : Confirmation(
-                id: "discard", button: visit.tr("Drop the draft"), heading: visit.tr("Drop what was changed?"),
-                sentence: visit.tr("The published menu stays as it is."), action: Routes.address("/canteen/kitchen/day/{day}/end", day),
-                decision: visit.tr("Drop"))
-        saved =
-            visit.isAsked(Self.query.published)
-            ? visit.tr("Published: families and classes see it") : visit.isAsked(Self.query.saved) ? visit.tr("Saved in the draft") : nil
+                id: "discard", button: visit.tr("Drop the draft"),
+                heading: read.published.isEmpty ? visit.tr("Drop the draft?") : visit.tr("Drop what was changed?"),
+                sentence: read.published.isEmpty
+                    ? visit.tr("The day is left without a menu.") : visit.tr("The published menu stays as it is."),
+                action: Routes.address("/canteen/kitchen/day/{day}/end", day), decision: visit.tr("Drop"))
+        let isCurrent = !isOver && !read.published.isEmpty
+        withdraws = isCurrent && !read.isSold ? Self.withdrawal(of: day, ordered: read.ordered, visit) : nil
+        stays =
+            isCurrent && read.isSold ? visit.tr("Meals of this day are sold already: its menu can be corrected, but not withdrawn.") : nil
+        saved = Self.done(visit)
         alarm = errors["form"] ?? errors[DraftForm.cycle.number]
         let uploaded = edited == nil ? form : fresh
         upload = [uploaded.field(DraftForm.upload.ration, id: "cycle-ration")]
         list = uploaded.field(DraftForm.upload.list)
         isUploadRefused = (upload + [list]).contains { $0.wrong != nil }
+    }
+
+    private static func withdrawal(of day: Day, ordered: Int, _ visit: Visit) -> Confirmation {
+        let gone = visit.tr("It becomes a draft again and leaves the families' pages, the tills and the files of the monitoring.")
+        let orders = visit.tr(
+            "Portions ordered: %@. They are not charged unless the day is published again. Tell the classes yourself.", ordered)
+        return Confirmation(
+            id: "withdraw", button: visit.tr("Withdraw the menu"), heading: visit.tr("Withdraw the menu of %@?", visit.format.date(day)),
+            sentence: ordered == 0 ? gone : "\(gone) \(orders)", action: Routes.address("/canteen/kitchen/day/{day}/withdrawal", day),
+            decision: visit.tr("Withdraw the menu"))
+    }
+
+    private static func done(_ visit: Visit) -> String? {
+        if visit.isAsked(query.published) { return visit.tr("Published: families and classes see it") }
+        if visit.isAsked(query.withdrawn) { return visit.tr("Withdrawn: only the kitchen sees it") }
+        if visit.isAsked(query.replaced) {
+            return visit.tr("Saved in the draft. A dish was replaced: check its portion, price, calories, recipe and allergens.")
+        }
+        return visit.isAsked(query.saved) ? visit.tr("Saved in the draft") : nil
     }
 
     static let path = "/canteen/kitchen/day"
@@ -136,6 +167,9 @@ extension DraftPage {
         let published: [DraftMeal]
         let cycle: CyclicMenu
         let known: [String]
+        let isSold: Bool
+        /// How many portions of the published menu are ordered.
+        let ordered: Int
 
         init(_ asked: Day?, _ visit: Visit, in tx: borrowing Transaction) throws {
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
@@ -145,6 +179,9 @@ extension DraftPage {
             published = try MenuOfDay.meals(school: school.id, day: day, in: tx).map(DraftMeal.init)
             cycle = try CyclicMenu.of(school.id, in: tx)
             known = try KnownDishes(of: school.id, cycle, before: day, in: tx).names
+            isSold = try WithdrawMenu.isSold(at: school.id, on: day, in: tx)
+            let pupils = try published.isEmpty ? [] : Directory.pupils(ofSchool: school.id, in: tx)
+            ordered = try pupils.isEmpty ? 0 : Places(of: pupils, school: school.id, on: day, in: tx).all.count(where: \.isOrdered)
         }
     }
 }
@@ -181,9 +218,10 @@ extension DraftPage.DishRow {
         let kilocalories = cell(inputs.kilocalories, DraftDish.possible(dish?.kilocalories))
         let (nutrients, recipe) = (cell(inputs.nutrients, dish?.nutrients), cell(inputs.recipe, dish?.recipe))
         let allergens = cell(inputs.allergens, dish?.allergens)
+        let section = cell(inputs.section, dish?.section)
         self.init(
             number: row, name: head.value, grams: grams.value, price: price.value, kilocalories: kilocalories.value,
             nutrients: nutrients.value, recipe: recipe.value, allergens: allergens.value, wrong: price.wrong,
-            wrongNutrients: nutrients.wrong, head: head, cells: [grams, price, kilocalories, nutrients, recipe, allergens])
+            wrongNutrients: nutrients.wrong, head: head, cells: [grams, price, kilocalories, nutrients, recipe, allergens, section])
     }
 }

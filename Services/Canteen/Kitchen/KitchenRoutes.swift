@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 extension CanteenRoutes {
-    /// Writing and publishing a day's menu.
+    /// Writing, publishing and withdrawing a day's menu.
     func drafts(in book: inout RouteBook) {
         let database = database
         let draft = DraftForm(database: database, outbox: outbox)
@@ -23,6 +23,7 @@ extension CanteenRoutes {
         book.form("/canteen/kitchen/cycle", .editMenu, about: .anySchool, inputs: DraftForm.upload, again: again) {
             try await draft.load($0)
         }
+        book.post(DraftPage.path + "/{day}/withdrawal", .editMenu, about: .anySchool) { try await draft.withdraw($0) }
         book.post(DraftPage.path + "/{day}/end", .editMenu, about: .anySchool) { try await draft.drop($0) }
     }
 }

@@ -2,12 +2,14 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What the kitchen has said of its dishes before: whoever writes one again types its name and price, and nothing more.
+/// The dishes of the cyclic menu and of recent days. To serve one again, the kitchen types only its name and price.
 struct KnownDishes: Sendable {
     /// How long a dish is remembered that is in no cycle, in days.
     private static let remembered = 120
 
     private let dishes: [String: DraftDish]
+    /// By meal and name: bread is «хлеб» at breakfast and «хлеб бел.» at lunch.
+    private let sections: [[String]: String]
     /// To choose from while typing.
     let names: [String]
 
@@ -30,12 +32,31 @@ struct KnownDishes: Sendable {
         // What was served last is what is known best.
         dishes = Dictionary((planned + served).map { (Ban.key($0.name), $0) }, uniquingKeysWith: { $1 })
         names = dishes.values.map(\.name).sorted()
+        var sections: [[String]: String] = [:]
+        for meal in cycle.days.sorted(by: { $0.key < $1.key }).flatMap(\.value) {
+            for dish in meal.dishes where dish.section != nil { sections[[meal.kind.rawValue, Ban.key(dish.name)]] = dish.section }
+        }
+        let named = try transaction.rows(
+            """
+            select distinct on (meal.meal, dish.name) meal.meal, dish.name, section
+            from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
+            where school_id = \(school) and day between \(day - Self.remembered) and \(day) and section <> ''
+            order by meal.meal, dish.name, day desc, meal.position
+            """, as: String.self, String.self, String.self)
+        for (meal, name, section) in named { sections[[meal, Ban.key(name)]] = section }
+        self.sections = sections
     }
 
-    /// The same dish with what was left open; its price is the day's own.
-    func completed(_ dish: DraftDish) -> DraftDish {
-        guard let known = dishes[Ban.key(dish.name)] else { return dish }
-        var dish = dish
+    func dish(named name: String) -> DraftDish? { dishes[Ban.key(name)] }
+
+    func section(of name: String, in meal: MealKind) -> String? { sections[[meal.rawValue, Ban.key(name)]] }
+}
+
+extension DraftDish {
+    /// The dish with its empty cells filled from an earlier record of it. The price is never filled in.
+    func completed(from known: DraftDish?) -> DraftDish {
+        guard let known else { return self }
+        var dish = self
         if dish.yieldGrams.isEmpty { dish.yieldGrams = known.yieldGrams }
         if dish.recipe.isEmpty { dish.recipe = known.recipe }
         if (dish.allergens ?? "").isEmpty { dish.allergens = known.allergens }
@@ -46,9 +67,7 @@ struct KnownDishes: Sendable {
         }
         return dish
     }
-}
 
-extension DraftDish {
     /// Proteins, fats and carbohydrates in grams as kitchens write them: «5,2/7,1/30».
     var nutrients: String {
         let all = [protein, fat, carbohydrates]

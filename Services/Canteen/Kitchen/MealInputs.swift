@@ -30,6 +30,9 @@ struct MealInputs: Inputs {
         let (kind, ration, shift) = try reader.read(kind, ration, shift, besides: errors)
         return DraftMeal(kind: kind, ration: ration, shift: shift, dishes: dishes)
     }
+
+    /// The row of the table in which each dish of the meal stands.
+    func rowsOfDishes(in reader: FormReader) -> [Int] { (0..<Self.rows).filter { reader[dish.name.row($0)] != "" } }
 }
 
 /// One row of the table of dishes.
@@ -42,6 +45,7 @@ struct DishInputs: Inputs {
     let nutrients = Input.line("nutrients-{row}", .tr("Proteins, fats and carbohydrates, g"), maximumLength: 100).or("")
     let recipe = Input.line("recipe-{row}", .tr("Recipe no."), maximumLength: 40).or("")
     let allergens = Input.line("allergens-{row}", .tr("Allergens"), maximumLength: 120).or("")
+    let section = Input.line("section-{row}", .tr("Section"), maximumLength: 80).assisted(suggestions: "sections").or("")
 
     /// Nil for a row without a name: emptying the name and the price takes a dish off.
     func read(row: Int, in reader: FormReader, noting errors: inout FieldErrors) -> DraftDish? {
@@ -56,6 +60,8 @@ struct DishInputs: Inputs {
             name: name ?? "", yieldGrams: reader.read(grams.row(row), noting: &errors) ?? "", price: sum,
             kilocalories: reader.read(kilocalories.row(row), noting: &errors), recipe: reader.read(recipe.row(row), noting: &errors) ?? "",
             allergens: reader.read(allergens.row(row), noting: &errors))
+        // A program that sends no section leaves it as it was.
+        if reader.has(section.row(row)) { dish.section = reader.read(section.row(row), noting: &errors) }
         if let text = reader.read(nutrients, noting: &errors), !dish.take(nutrients: text) {
             errors[nutrients] = reader.visit.tr("Three numbers, like 5,2/7,1/30.")
         }

@@ -14,6 +14,8 @@ struct DraftDish: Codable, Sendable, Equatable {
     var recipe = ""
     /// Nil in what was written before anybody asked for it.
     var allergens: String?
+    /// «Раздел» of the federal forms; nil where the school has named none.
+    var section: String?
 
     /// A sum that nobody can be asked to pay is no price.
     var hasPrice: Bool { price.map { $0 >= .zero && $0 <= .mostWritten } ?? false }
@@ -47,7 +49,8 @@ extension DraftMeal {
                 DraftDish(
                     name: $0.name, yieldGrams: $0.yieldGrams, price: $0.price, kilocalories: $0.kilocalories, protein: $0.protein,
                     fat: $0.fat,
-                    carbohydrates: $0.carbohydrates, recipe: $0.recipe, allergens: $0.allergens)
+                    carbohydrates: $0.carbohydrates, recipe: $0.recipe, allergens: $0.allergens,
+                    section: $0.section.isEmpty ? nil : $0.section)
             })
     }
 
@@ -60,7 +63,7 @@ extension DraftMeal {
                 ImportMenu.Dish(
                     name: $0.name, yieldGrams: $0.yieldGrams, kilocalories: $0.kilocalories, protein: $0.protein, fat: $0.fat,
                     carbohydrates: $0.carbohydrates, recipe: $0.recipe, price: $0.price ?? .zero,
-                    allergens: $0.allergens ?? "")
+                    allergens: $0.allergens ?? "", section: $0.section ?? "")
             })
     }
 }

@@ -51,6 +51,8 @@ struct ImportMenu {
         let price: Money
         /// «молоко, глютен»
         var allergens = ""
+        /// «Раздел» of the federal forms; empty where the school has named none.
+        var section = ""
     }
 
     /// A meal of a ration and shift.
@@ -164,7 +166,8 @@ struct ImportMenu {
         func number(_ column: String) -> Double? { DraftDish.amount(row[column]) }
         let dish = Dish(
             name: name, yieldGrams: row["yield_g"], kilocalories: number("kcal"), protein: number("protein_g"),
-            fat: number("fat_g"), carbohydrates: number("carbs_g"), recipe: row["recipe_no"], price: price, allergens: row["allergens"])
+            fat: number("fat_g"), carbohydrates: number("carbs_g"), recipe: row["recipe_no"], price: price, allergens: row["allergens"],
+            section: row["section"])
         return (day, kind, dish)
     }
 
@@ -190,7 +193,8 @@ struct ImportMenu {
             on conflict on constraint menu_one_per_day do update set version = menu.version + 1
             returning id, version
             """, as: UUID.self, Int64.self)
-        guard let (menu, version) = saved else { return }
+        guard let (menu, own) = saved else { return }
+        let version = try WithdrawMenu.resume(menu, in: transaction) ?? own
         try transaction.execute("delete from meal where menu_id = \(menu)")
         for (index, meal) in meals.enumerated() {
             let id = UUID.derived(from: menu, "\(meal.kind.rawValue)/\(meal.ration)/\(meal.shift)")
@@ -202,13 +206,13 @@ struct ImportMenu {
             try transaction.execute(
                 """
                 insert into dish (meal_id, position, name, yield_grams, kilocalories, protein_grams, fat_grams,
-                    carbohydrate_grams, recipe, price_kopecks, allergens)
-                select \(id), position, name, yield_grams, kilocalories, protein, fat, carbohydrates, recipe, price, allergens
+                    carbohydrate_grams, recipe, price_kopecks, allergens, section)
+                select \(id), position, name, yield_grams, kilocalories, protein, fat, carbohydrates, recipe, price, allergens, section
                 from unnest(\(Array(meal.dishes.indices)), \(meal.dishes.map(\.name)), \(meal.dishes.map(\.yieldGrams)),
                     \(meal.dishes.map(\.kilocalories)), \(meal.dishes.map(\.protein)), \(meal.dishes.map(\.fat)),
                     \(meal.dishes.map(\.carbohydrates)), \(meal.dishes.map(\.recipe)), \(meal.dishes.map(\.price)),
-                    \(meal.dishes.map(\.allergens)))
-                    as served (position, name, yield_grams, kilocalories, protein, fat, carbohydrates, recipe, price, allergens)
+                    \(meal.dishes.map(\.allergens)), \(meal.dishes.map(\.section)))
+                    as served (position, name, yield_grams, kilocalories, protein, fat, carbohydrates, recipe, price, allergens, section)
                 """)
         }
         let told = try MenuOfDay.told(menu, version: version, school: school, day: day, meals: meals, in: transaction)

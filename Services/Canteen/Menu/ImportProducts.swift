@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Tables
 
-/// The buffet's price list: `name,price,group`. What it does not name stays on sale.
+/// The buffet's price list: `name,price,group,allergens`. What it does not name stays on sale.
 struct ImportProducts: Sendable {
     let table: NamedRows
     let school: UUID
@@ -13,7 +13,7 @@ struct ImportProducts: Sendable {
         self.school = school
     }
 
-    /// - Returns: how many products are new or have another price, and the lines that are none.
+    /// - Returns: how many products are new or changed, and the lines that are none.
     func run(in transaction: borrowing Transaction) throws -> (changed: Int, bad: [ImportMenu.BadLine]) {
         var changed = 0
         var bad = table.damage.map { ImportMenu.BadLine(line: $0.line, why: $0.why) }
@@ -26,7 +26,13 @@ struct ImportProducts: Sendable {
                 bad.append(.init(line: row.line, why: Sentence("A product is named in up to 200 letters.")))
                 continue
             }
-            if try Product.put(row["name"], group: row["group"], price: price, school: school, in: transaction) { changed += 1 }
+            guard row["allergens"].count <= Product.longestAllergens else {
+                bad.append(.init(line: row.line, why: Sentence("Allergens are named in up to 120 letters.")))
+                continue
+            }
+            let isChanged = try Product.put(
+                row["name"], group: row["group"], price: price, allergens: row["allergens"], school: school, in: transaction)
+            if isChanged { changed += 1 }
         }
         return (changed, bad)
     }

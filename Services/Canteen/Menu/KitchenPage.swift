@@ -18,6 +18,8 @@ struct KitchenPage: Page {
         let name: String
         let group: String
         let price: String
+        /// Nil until somebody has checked.
+        let allergens: String?
         /// Where its price is changed, with everything else as it is.
         let changeAddress: String
         let endAddress: String
@@ -72,7 +74,7 @@ extension KitchenPage {
         noMenu = .empty(visit.tr("No menu for this day"), visit.tr("Write it here, or bring it in as a file."))
         products = read.products.map {
             Row(
-                name: $0.name, group: $0.group, price: visit.format.money($0.price),
+                name: $0.name, group: $0.group, price: visit.format.money($0.price), allergens: $0.contents(visit),
                 changeAddress: Routes.address("/canteen/kitchen", query: ["product": $0.id], fragment: "new"),
                 endAddress: Routes.address("/canteen/kitchen/products/{product}/end", $0.id))
         }
@@ -88,6 +90,10 @@ extension KitchenPage {
             .money(
                 "price", visit.tr("Price"), value: typed?["price"] ?? chosen.map { visit.format.amount($0.price) } ?? "",
                 wrong: errors["price"], isRequired: true),
+            .text(
+                "allergens", visit.tr("Allergens"), value: typed?["allergens"] ?? chosen?.allergens ?? "",
+                hint: visit.tr("As on the label: milk, gluten. Write «none» if there are none. Empty leaves what was known."),
+                wrong: errors["allergens"], most: Product.longestAllergens),
         ]
         menuLists = ListDoor.menus.address(of: read.school)
         priceLists = ListDoor.products.address(of: read.school)
@@ -129,12 +135,14 @@ struct KitchenForm {
         var errors = FieldErrors()
         if name.isEmpty || name.count > 80 { errors["name"] = visit.tr("A name of up to 80 letters.") }
         if price.map({ $0 <= .zero }) ?? true { errors["price"] = visit.tr("A price above zero.") }
+        let allergens = (form["allergens"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        if allergens.count > Product.longestAllergens { errors["allergens"] = visit.tr("Allergens are named in up to 120 letters.") }
         try errors.throwIfAny()
         guard let price else { throw errors }
         let group = String((form["group"] ?? "").trimmingCharacters(in: .whitespaces).prefix(80))
         try await database.transaction { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
-            _ = try Product.put(name, group: group, price: price, school: school.id, in: tx)
+            _ = try Product.put(name, group: group, price: price, allergens: allergens, school: school.id, in: tx)
         }
         return .seeOther("/canteen/kitchen")
     }

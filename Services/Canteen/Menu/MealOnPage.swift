@@ -9,6 +9,8 @@ struct MealOnPage: Encodable, Sendable, Equatable {
         let price: String
         /// Said where the child should not have it.
         let alarm: String?
+        /// For a child with an allergy: nobody has checked what is in it.
+        let isUnchecked: Bool
     }
 
     /// «Обед»: as people say it.
@@ -34,12 +36,12 @@ struct MealOnPage: Encodable, Sendable, Equatable {
         dishes = meal.dishes.map { dish in
             let grams = dish.yieldGrams.isEmpty ? nil : visit.tr("%@ g", dish.yieldGrams)
             let energy = dish.kilocalories.map { visit.tr("%@ kcal", Int($0.rounded())) }
-            let allergens = dish.allergens.isEmpty ? nil : visit.tr("contains: %@", dish.allergens)
             let touched = diets.filter { $0.isTouched(by: dish) }.map(\.what)
             return Dish(
-                name: dish.name, detail: [grams, energy, allergens].compactMap(\.self).joined(separator: " · "),
+                name: dish.name, detail: [grams, energy, dish.contents(visit)].compactMap(\.self).joined(separator: " · "),
                 price: visit.format.money(dish.price),
-                alarm: touched.isEmpty ? nil : visit.tr("allergy: %@", touched.joined(separator: ", ")))
+                alarm: touched.isEmpty ? nil : visit.tr("allergy: %@", touched.joined(separator: ", ")),
+                isUnchecked: AllergyWarning(dish, for: diets) == .notChecked)
         }
     }
 }

@@ -37,8 +37,9 @@ extension ListDoor {
         "/canteen/schools/{school}/price-lists", .editMenu, from: kitchen,
         .init(
             title: "Load prices", field: "The buffet's price list",
-            hint: "Product, price and group. What the list does not name stays on sale."),
-        kind: MenuLists.products, example: [("Название", "Булочка с маком"), ("Цена", "35,00"), ("Группа", "Выпечка")]
+            hint: "Product, price, group and allergens. What the list does not name stays on sale."),
+        kind: MenuLists.products,
+        example: [("Название", "Булочка с маком"), ("Цена", "35,00"), ("Группа", "Выпечка"), ("Аллергены", "глютен, молоко")]
     ) { table, bringing, tx, _ in
         let (changed, bad) = try ImportProducts(NamedRows(table), school: bringing.school).run(in: tx)
         bringing.done.add(table.rows.count)

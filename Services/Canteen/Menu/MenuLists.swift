@@ -15,6 +15,7 @@ enum MenuLists {
             .init("protein_g", "белки", value: .decimal), .init("fat_g", "жиры", value: .decimal),
             .init("carbs_g", "углеводы", value: .decimal),
             .init("recipe_no", "№ рецептуры", "№ рец.", value: .line), .init("allergens", "аллергены", value: .line),
+            .init("section", "раздел", "раздел меню", value: .line),
             .init("price_rub", "цена", "стоимость", value: .decimal, isRequired: true),
         ])
     static let products = TableKind(
@@ -22,6 +23,6 @@ enum MenuLists {
         [
             .init("name", "название", "наименование", "товар", value: .line, isRequired: true),
             .init("price", "цена", "стоимость", value: .decimal, isRequired: true),
-            .init("group", "группа", "раздел", value: .line),
+            .init("group", "группа", "раздел", value: .line), .init("allergens", "аллергены", value: .line),
         ])
 }

@@ -24,7 +24,7 @@ enum MenuOfDay {
         let rows = try transaction.records(
             """
             select day, meal.id, meal.meal, ration, shift, dish.name, yield_grams, kilocalories, protein_grams,
-                fat_grams, carbohydrate_grams, recipe, price_kopecks, allergens
+                fat_grams, carbohydrate_grams, recipe, price_kopecks, allergens, section
             from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
             where school_id = \(school) and day between \(first) and \(last)
             order by day, meal.position, dish.position
@@ -34,7 +34,7 @@ enum MenuOfDay {
                 name: row["name"], yieldGrams: row["yield_grams"], kilocalories: DraftDish.possible(row["kilocalories"]),
                 protein: DraftDish.possible(row["protein_grams"]), fat: DraftDish.possible(row["fat_grams"]),
                 carbohydrates: DraftDish.possible(row["carbohydrate_grams"]), recipe: row["recipe"], price: row["price_kopecks"],
-                allergens: row["allergens"])
+                allergens: row["allergens"], section: row["section"])
             return try DishOfMeal(dish, row: row)
         }
         var dishes: [UUID: [ImportMenu.Dish]] = [:]
@@ -87,7 +87,7 @@ enum MenuOfDay {
             """, as: Day?.self, Day?.self) ?? (nil, nil)
     }
 
-    /// The menu as everyone else hears of it; that of a day off has ended.
+    /// The menu as everyone else hears of it; that of a day off has ended, and so has a withdrawn one, which has no meals.
     static func told(
         _ menu: UUID, version: Int64, school: UUID, day: Day, meals: [ImportMenu.Meal], in transaction: borrowing Transaction
     ) throws -> MenuPublished {
@@ -97,7 +97,7 @@ enum MenuOfDay {
             meals: meals.map {
                 MenuMeal(meal: $0.kind.rawValue, name: $0.ration, price: $0.price, dishes: $0.dishes.map(\.name))
             }, orderUntil: try OrderRules.of(school, in: transaction).deadline(for: day, in: zone),
-            ended: try MealCalendar.of(school, on: day, in: transaction).isDayOff(day))
+            ended: try meals.isEmpty || MealCalendar.of(school, on: day, in: transaction).isDayOff(day))
     }
 
     /// The kitchen takes orders until another hour: whoever knows the menus that are to come hears them anew.
@@ -117,7 +117,10 @@ enum MenuOfDay {
     static func published(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MenuPublished] {
         try transaction.rows(
             """
-            select id, version, school_id, day from menu where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
+            select id, version, school_id, day from (
+                select id, version, school_id, day from menu
+                union all select id, version, school_id, day from withdrawn_menu w where not exists (select from menu where menu.id = w.id)
+            ) every_menu where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
             """, as: UUID.self, Int64.self, UUID.self, Day.self
         ).map { menu, version, school, day in
             try told(

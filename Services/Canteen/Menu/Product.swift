@@ -8,11 +8,14 @@ struct Product: Sendable, Equatable {
     let name: String
     let group: String
     let price: Money
+    var allergens = ""
+
+    static let longestAllergens = 120
 
     static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [Product] {
         try transaction.records(
             """
-            select id, name, product_group, price_kopecks from product where school_id = \(school) and not ended
+            select id, name, product_group, price_kopecks, allergens from product where school_id = \(school) and not ended
             order by product_group, name
             """, as: Product.self)
     }
@@ -20,8 +23,10 @@ struct Product: Sendable, Equatable {
     /// Puts a product on sale or changes its price; true when anything changed.
     ///
     /// It has one price, however its name is typed: «Чай с лимоном» and «чай  с лимоном» are the same.
+    ///
+    /// - Parameter allergens: empty leaves them as they are, so that a new price list forgets none.
     static func put(
-        _ name: String, group: String, price: Money, school: UUID, in transaction: borrowing Transaction
+        _ name: String, group: String, price: Money, allergens: String = "", school: UUID, in transaction: borrowing Transaction
     ) throws -> Bool {
         let same = try transaction.records(
             "select id, name, ended from product where school_id = \(school) order by ended, id for update"
@@ -33,10 +38,12 @@ struct Product: Sendable, Equatable {
         if !doubles.isEmpty { try transaction.execute("update product set ended = true where id = any(\(doubles))") }
         return try transaction.execute(
             """
-            insert into product as known (id, school_id, name, product_group, price_kopecks)
-            values (\(id), \(school), \(name), \(group), \(price))
-            on conflict (id) do update set product_group = excluded.product_group, price_kopecks = excluded.price_kopecks, ended = false
+            insert into product as known (id, school_id, name, product_group, price_kopecks, allergens)
+            values (\(id), \(school), \(name), \(group), \(price), \(allergens))
+            on conflict (id) do update set product_group = excluded.product_group, price_kopecks = excluded.price_kopecks, ended = false,
+                allergens = coalesce(nullif(excluded.allergens, ''), known.allergens)
             where (known.product_group, known.price_kopecks, known.ended) is distinct from (excluded.product_group, excluded.price_kopecks, false)
+                or excluded.allergens not in ('', known.allergens)
             """) == 1 || !doubles.isEmpty
     }
 
@@ -48,6 +55,6 @@ struct Product: Sendable, Equatable {
 
 extension Product: Record {
     init(row: DatabaseRow) throws {
-        try self.init(id: row["id"], name: row["name"], group: row["product_group"], price: row["price_kopecks"])
+        try self.init(id: row["id"], name: row["name"], group: row["product_group"], price: row["price_kopecks"], allergens: row["allergens"])
     }
 }

@@ -129,10 +129,18 @@ extension Portions {
     }
 
     private static func touched(_ places: [Place], _ visit: Visit) -> String? {
-        let names = places.flatMap { place in
-            place.served.meal.dishes.filter { dish in place.diets.contains { $0.isTouched(by: dish) } }.map(\.name)
+        var (matching, unchecked): ([String], [String]) = ([], [])
+        for place in places {
+            for dish in place.served.meal.dishes {
+                guard let warning = AllergyWarning(dish, for: place.diets) else { continue }
+                if warning == .notChecked { unchecked.append(dish.name) } else { matching.append(dish.name) }
+            }
         }
-        return names.isEmpty ? nil : visit.tr("Look at: %@", names.joined(separator: ", "))
+        let sentences = [
+            matching.isEmpty ? nil : visit.tr("Look at: %@", matching.joined(separator: ", ")),
+            unchecked.isEmpty ? nil : visit.tr("Allergens not checked: %@", unchecked.joined(separator: ", ")),
+        ].compactMap(\.self)
+        return sentences.isEmpty ? nil : sentences.joined(separator: ". ")
     }
 
     /// «212 × 250 г = 53 кг»; kitchens also write «90/30».

@@ -228,7 +228,8 @@ extension TillPage {
             let dishes = meal.dishes.filter { dish in read.diets.contains { $0.isTouched(by: dish) } }.map(\.name)
             return dishes.isEmpty ? nil : visit.tr("Look at: %@", dishes.joined(separator: ", "))
         }
-        return read.diets.first { $0.isTouched(by: item.name) }.map { visit.tr("allergy: %@", $0.what) }
+        let product = Product(id: item.item, name: item.name, group: item.group, price: item.price)
+        return read.diets.first { $0.isTouched(by: product) }.map { visit.tr("allergy: %@", $0.what) }
     }
 
     private struct Reading: Sendable {

@@ -1,0 +1,85 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Tables
+import Testing
+import Web
+
+@testable import Canteen
+
+@Suite("Allergens of dishes and goods", .serialized, .database(CanteenService.migrations)) struct AllergenTests {
+    let canteen = CanteenOfTests()
+
+    @Test("BY-07: food passes for an allergy only if it was checked and nothing in it matches") func warnings() {
+        func warning(_ allergy: String, _ name: String, _ allergens: String, kind: Diet.Kind = .allergy) -> AllergyWarning? {
+            let diet = Diet(
+                id: .v7(), personID: .v7(), kind: kind, what: allergy, until: nil, saidBy: .v7(), saidAt: canteen.now, isConfirmed: true)
+            return AllergyWarning(Product(id: .v7(), name: name, group: "", price: .zero, allergens: allergens), for: [diet])
+        }
+        for (name, allergens) in [("Йогурт", ""), ("Бутерброд с сыром", ""), ("Кекс", "глютен, молоко"), ("Кекс", "лактоза")] {
+            #expect(warning("молоко", name, allergens) == .matches(["молоко"]), "\(name), \(allergens)")
+        }
+        for allergens in ["", " ", "?"] { #expect(warning("молоко", "Кекс", allergens) == .notChecked) }
+        for allergens in ["нет", "Нет.", "—", "глютен"] { #expect(warning("молоко", "Кекс", allergens) == nil, "\(allergens)") }
+        #expect(warning("стол 5", "Кекс", "", kind: .diet) == nil)
+    }
+
+    @Test("BY-07: the kitchen names a product's allergens, a new price keeps them, and family and nurse read what was never checked")
+    func goods() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            let canteen = counter.canteen
+            let (cook, mother) = (try await counter.reader(canteen.cook, sections: ["menu"]), try await counter.mother())
+            let (nurse, child) = (try await counter.reader(canteen.nurse, sections: ["diets"]), "/canteen/children/\(canteen.masha.text)")
+            for (name, allergens) in [("Кекс", "глютен, молоко"), ("Чай", "нет")] {
+                #expect(
+                    try await cook.post("/canteen/kitchen/products", ["name": name, "price": "20", "allergens": allergens]).status
+                        == .seeOther)
+            }
+            let list = ImportProducts(try NamedRows(text: "name,price\nКекс,25\nЧай,20"), school: canteen.school)
+            #expect(try await canteen.database.transaction { try list.run(in: $0).changed } == 1)
+            let kitchen = try await cook.get("/canteen/kitchen")
+            PagesTests.isWhole(kitchen)
+            for words in ["содержит: глютен, молоко", "аллергенов нет", "аллергены не проверены"] {
+                #expect(kitchen.body.contains(words), "\(words)")
+            }
+            #expect(try await !mother.get("/canteen/meals").body.contains("не проверены"))
+
+            #expect(try await nurse.post("\(child)/diet", ["kind": "allergy", "what": "молоко"]).status == .seeOther)
+            #expect(try await mother.get("/canteen/meals").body.contains("аллергены не проверены"))
+            for page in [
+                try await mother.get("\(child)/bans"), try await mother.get("\(child)/diet"), try await nurse.get("\(child)/diet"),
+            ] {
+                PagesTests.isWhole(page)
+                let text = page.body.replacing(/<[^>]*>/, with: " ").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+                #expect(text.contains(/Кекс (Буфет|содержит: глютен, молоко) аллергия: молоко/))
+                #expect(text.contains(/Булочка (Буфет )?аллергены не проверены/) && !text.contains("Чай Буфет"))
+            }
+        }
+    }
+
+    @Test("BY-07: the nurse finds any child of her school by class or surname") func nurse() async throws {
+        try await Counter.story(canteen) { counter in
+            let canteen = counter.canteen
+            let timur = PersonChanged(
+                personID: canteen.timur, version: 9, name: PersonName(surname: "Ёлкин", given: "Тимур", patronymic: nil), gender: .male,
+                accent: .sea, rosterNumber: nil, schoolID: canteen.school, classID: canteen.otherClass, isPupil: true, ended: false)
+            try await canteen.database.transaction { try Directory.apply([Told(timur)], in: $0) }
+            let nurse = try await counter.reader(canteen.nurse, sections: ["diets"])
+            for (typed, children) in [("елк", [canteen.timur]), ("Тимур Ёлкин", [canteen.timur]), ("3б", [canteen.masha]), ("Сидоров", [])]
+            {
+                let page = try await nurse.get(
+                    "/canteen/diets?who=\(typed.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")")
+                PagesTests.isWhole(page)
+                #expect([canteen.masha, canteen.timur].filter { page.body.contains("/children/\($0.text)/diet") } == children, "\(typed)")
+                #expect(page.body.contains("нет такого ученика") == children.isEmpty)
+            }
+            #expect(try await nurse.get("/canteen/children/\(canteen.timur.text)/diet").body.contains("Ёлкин Тимур"))
+        }
+    }
+}
