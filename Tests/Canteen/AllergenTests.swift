@@ -29,7 +29,7 @@ import Web
         #expect(warning("стол 5", "Кекс", "", kind: .diet) == nil)
     }
 
-    @Test("BY-07: the kitchen names a product's allergens, a new price keeps them, and family and nurse read what was never checked")
+    @Test("BY-07: the kitchen names a product's allergens, a new price keeps them, and everybody reads what was never checked")
     func goods() async throws {
         try await canteen.serve()
         try await Counter.story(canteen) { counter in
@@ -52,6 +52,27 @@ import Web
 
             #expect(try await nurse.post("\(child)/diet", ["kind": "allergy", "what": "молоко"]).status == .seeOther)
             #expect(try await mother.get("/canteen/meals").body.contains("аллергены не проверены"))
+            let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
+            let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)").body
+            let tiles = till.matches(of: /<button class="tile"[\s\S]*?<\/button>/).map { String($0.output) }
+            for (name, tag) in [("Кекс", "аллергия: молоко"), ("Булочка", "аллергены не проверены"), ("Обед", "не проверены: Борщ")] {
+                #expect(tiles.first { $0.contains(name) }?.contains(tag) == true, "\(name)")
+            }
+            #expect(tiles.first { $0.contains("Чай") }?.contains("tag") == false)
+            struct Supply: Decodable {
+                struct Pupil: Decodable {
+                    let person: UUID
+                    let allergic: [UUID]
+                    let unchecked: [UUID]
+                }
+                let pupils: [Pupil]
+            }
+            let json = try await cashier.get("/canteen/till/supply", accept: "application/json").body
+            for pupil in try JSONDecoder().decode(Supply.self, from: Data(json.utf8)).pupils {
+                let isAllergic = pupil.person == canteen.masha
+                #expect(pupil.allergic == (isAllergic ? [UUID.derived(from: canteen.school, "product Кекс")] : []))
+                #expect(pupil.unchecked.contains(canteen.bun) == isAllergic && !pupil.unchecked.contains(canteen.tea))
+            }
             for page in [
                 try await mother.get("\(child)/bans"), try await mother.get("\(child)/diet"), try await nurse.get("\(child)/diet"),
             ] {

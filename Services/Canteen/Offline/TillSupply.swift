@@ -39,6 +39,10 @@ struct TillSupply: Encodable, Sendable {
         let served: [ServedMeal]
         /// Cards of his that buy nothing.
         let blockedCards: [String]
+        /// The items that match an allergy of his.
+        let allergic: [UUID]
+        /// If he has an allergy, the items whose allergens nobody has checked.
+        let unchecked: [UUID]
     }
 
     struct Place: Encodable, Sendable {
@@ -83,12 +87,14 @@ struct TillSupply: Encodable, Sendable {
         // A school has many children and few ways to eat.
         var mealsOf: [Eater: [[UUID]]] = [:]
         for eater in Set(eaters.values) { mealsOf[eater] = served.map { eater.meals(of: $0).map(\.id) } }
+        let allMeals = served.flatMap(\.self)
         at = visit.now
         self.till = till.map { Place(till: $0.id, name: $0.name) }
         lend = try OfflineRules.of(school.id, in: tx).lend
         self.days = days
         pupils = children.map { child in
             let hint = hints[child.id]
+            let marks = AllergyMarks(for: diets[child.id] ?? [], meals: allMeals, products: products)
             return Pupil(
                 person: child.id, name: child.name.map { "\($0.surname) \($0.given)" } ?? child.pupilCode,
                 className: child.className?.description ?? "", accent: child.accent.rawValue,
@@ -96,7 +102,8 @@ struct TillSupply: Encodable, Sendable {
                 limitLeft: hint?.limitLeft, aside: aside[child.id], diets: (diets[child.id] ?? []).map { $0.words(visit) },
                 banned: bans[child.id].map { bans in products.compactMap { bans.ban(on: $0)?.item } } ?? [],
                 meals: eaters[child.id].flatMap { mealsOf[$0] } ?? [],
-                served: (servings[child.id] ?? []).map { ServedMeal($0, visit) }, blockedCards: blocked[child.id] ?? [])
+                served: (servings[child.id] ?? []).map { ServedMeal($0, visit) }, blockedCards: blocked[child.id] ?? [],
+                allergic: marks.allergic, unchecked: marks.unchecked)
         }
     }
 }

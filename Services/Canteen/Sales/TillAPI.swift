@@ -69,6 +69,10 @@ struct TillAPI {
         let diets: [String]
         /// The meals that he has had today, at a till or with his class.
         let served: [ServedMeal]
+        /// The items that match an allergy of his.
+        let allergic: [UUID]
+        /// If he has an allergy, the items whose allergens nobody has checked.
+        let unchecked: [UUID]
     }
 
     /// Whom somebody may mean who has forgotten his card.
@@ -104,13 +108,16 @@ struct TillAPI {
                     heardAt: row["heard_at", as: Date.self])
             }
             let day = try Directory.zone(of: till.schoolID, in: tx).day(of: visit.now)
+            let (meals, diets) = try (MenuOfDay.served(school: till.schoolID, day: day, in: tx), Diet.of([person], on: day, in: tx)[person] ?? [])
+            let marks = AllergyMarks(for: diets, meals: meals, products: try diets.isEmpty ? [] : Product.all(of: till.schoolID, in: tx))
             return Buyer(
                 person: person, name: child.name?.listed ?? child.pupilCode, className: child.className?.description ?? "",
                 balance: hint?.balance, free: hint?.free, asOf: hint?.heardAt,
                 banned: try Self.banned(for: person, school: till.schoolID, in: tx),
-                meals: try Eater.of(child, on: day, in: tx).meals(of: MenuOfDay.served(school: till.schoolID, day: day, in: tx)).map(\.id),
-                diets: try Diet.of([person], on: day, in: tx)[person]?.map { $0.words(visit) } ?? [],
-                served: try Serving.of([person], on: day, in: tx)[person]?.map { ServedMeal($0, visit) } ?? [])
+                meals: try Eater.of(child, on: day, in: tx).meals(of: meals).map(\.id),
+                diets: diets.map { $0.words(visit) },
+                served: try Serving.of([person], on: day, in: tx)[person]?.map { ServedMeal($0, visit) } ?? [],
+                allergic: marks.allergic, unchecked: marks.unchecked)
         }
         guard let found else { throw Self.problem(.unknownCard) }
         return .json(found)

@@ -30,8 +30,9 @@ enum FindBuyer {
         }
         let words = text.folded.split(whereSeparator: \.isWhitespace)
         guard let first = words.first, first.count > 1 || digits != nil else { return .nobody }
+        let codes = RussianTyping.latinSpellings(of: text)
         let found = try Directory.pupils(ofSchool: school, in: transaction).filter { child in
-            if child.accountNumber == digits || child.pupilCode.lowercased() == first { return true }
+            if child.accountNumber == digits || child.pupilCode.lowercased() == first || codes.contains(child.pupilCode) { return true }
             guard let name = child.name else { return false }
             let parts = [name.surname, name.given].map(\.folded)
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }

@@ -43,6 +43,8 @@ struct TillPage: Page {
         let ban: String?
         /// What of it the child must not eat, as far as names and the kitchen's words tell (BY-07).
         let care: String?
+        /// For a child with an allergy: what of it nobody has checked.
+        let unchecked: String?
         /// Said on a meal that the child has had today.
         let served: String?
     }
@@ -145,7 +147,7 @@ extension TillPage {
                 child: child, matches: matches, last: last, lastBuyer: try last.flatMap { try Directory.child($0.personID, in: tx) }, hint: hint,
                 banned: Set(banned), own: own, diets: diets, served: served, items: try TillAPI.items(school: school.id, day: day, in: tx),
                 tills: try Till.all(of: school.id, in: tx), till: try Self.till(for: visit, school: school.id, in: tx),
-                servings: servings, blocked: blocked)
+                servings: servings, blocked: blocked, products: try diets.isEmpty ? [] : Product.all(of: school.id, in: tx))
         }
         title = visit.tr("Till")
         till = read.till?.name ?? visit.tr("Till")
@@ -205,6 +207,7 @@ extension TillPage {
                 // What may not be sold leaves the bill, so that the rest can be paid at once.
                 quantity: isBanned ? "" : typed?["item-\(item.item.text)"] ?? "",
                 ban: isBanned ? visit.tr("banned by the parents") : nil, care: care(for: item, read, visit),
+                unchecked: unchecked(in: item, read, visit),
                 served: isServed ? visit.tr("already had today") : nil)
         }
         let meals = read.items.filter { MealKind(rawValue: $0.group) != nil }
@@ -228,8 +231,17 @@ extension TillPage {
             let dishes = meal.dishes.filter { dish in read.diets.contains { $0.isTouched(by: dish) } }.map(\.name)
             return dishes.isEmpty ? nil : visit.tr("Look at: %@", dishes.joined(separator: ", "))
         }
-        let product = Product(id: item.item, name: item.name, group: item.group, price: item.price)
+        guard let product = read.products.first(where: { $0.id == item.item }) else { return nil }
         return read.diets.first { $0.isTouched(by: product) }.map { visit.tr("allergy: %@", $0.what) }
+    }
+
+    private static func unchecked(in item: TillAPI.Goods.Item, _ read: Reading, _ visit: Visit) -> String? {
+        if let meal = read.served.first(where: { $0.id == item.item })?.meal {
+            let dishes = meal.dishes.filter { AllergyWarning($0, for: read.diets) == .notChecked }.map(\.name)
+            return dishes.isEmpty ? nil : visit.tr("Allergens not checked: %@", dishes.joined(separator: ", "))
+        }
+        let warning = read.products.first { $0.id == item.item }.flatMap { AllergyWarning($0, for: read.diets) }
+        return warning == .notChecked ? visit.tr("allergens not checked") : nil
     }
 
     private struct Reading: Sendable {
@@ -249,6 +261,8 @@ extension TillPage {
         let servings: [Serving]
         /// The owner of the card, if it is blocked.
         let blocked: ChildRecord?
+        /// The buffet with its allergens; read only for a child with a diet.
+        let products: [Product]
     }
 }
 

@@ -300,6 +300,9 @@
         const isBanned = buyer.banned.includes(item.item);
         const tile = make("button", { type: "button", className: "tile", value: item.item, disabled: isBanned }, make("span", {}, title === words.others ? item.name : item.title), make("span", { className: "p" }, money(item.price), make("span", { className: "q", hidden: true })));
         if (isBanned) tile.firstChild.append(make("small", {}, make("span", { className: "tag tag--alarm" }, words.banned)));
+        // A supply that was stored before an upgrade has neither list.
+        if (buyer.allergic?.includes(item.item)) tile.firstChild.append(make("small", {}, make("span", { className: "tag tag--alarm" }, words.allergic)));
+        if (buyer.unchecked?.includes(item.item)) tile.firstChild.append(make("small", {}, make("span", { className: "tag tag--wait" }, words.unchecked)));
         if (had.has(item.meal)) tile.firstChild.append(make("small", {}, make("span", { className: "tag tag--wait" }, words.had)));
         tile.addEventListener("click", () => change(item.item, 1));
         return tile;
