@@ -13,10 +13,10 @@ enum Carrier: String, CaseIterable, Sendable {
     /// The school's own, for whoever has forgotten his (AX-04).
     case temporary
 
-    /// What somebody can have for good.
+    /// The kinds that are issued permanently.
     static let own = allCases.filter { $0 != .temporary }
 
-    /// What others hear of it. They know no other kinds, and it is the number that matters to them.
+    /// The kind as it is published in events, which know fewer kinds than Access does.
     var told: CardKind {
         switch self {
         case .serviceCard, .universalCard, .bankCard: .serviceCard

@@ -7,7 +7,7 @@ import Postgres
 struct ChangeCard {
     let card: UUID
     let status: CardStatus
-    /// The family or the pupil says it: what the school has blocked stays as it is.
+    /// Whether the family or the pupil asks for the change. They cannot change a card that the school has blocked.
     var isByFamily = false
 
     /// Gives the card as it is now; nil when there is no such card.

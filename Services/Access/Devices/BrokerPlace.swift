@@ -3,7 +3,7 @@ import Foundation
 /// This installation's place at the broker, whose users belong to everybody there: services, its administrator, other installations.
 struct BrokerPlace: Sendable, Equatable {
     var virtualHost = "/"
-    /// What stands before the names of all its objects; empty outside tests.
+    /// The prefix of the names of its objects on the broker; empty outside tests.
     var prefix = ""
 
     /// A device's user: a name that no service, person or other installation's device has.

@@ -46,7 +46,7 @@ struct Management: Sendable {
 
     func put(_ path: String..., body: [String: String] = [:]) async throws { _ = try await exchange(.put, path, body) }
 
-    /// What is gone already is as good as deleted.
+    /// Deleting an object that does not exist counts as success.
     func delete(_ path: String...) async throws { _ = try await exchange(.delete, path, nil) }
 
     private static let client = HTTPClient(within: .seconds(10), connectingWithin: .seconds(3), upTo: 16 << 20)

@@ -12,7 +12,7 @@ struct AnnounceForm {
     static let school = Input.identifier("school", .tr("School")).optional
     let database: Database
 
-    /// Where somebody works, class teachers too.
+    /// The schools at which the viewer works, also as a class teacher.
     static func schools(of viewer: Viewer, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         let places = try Directory.places(of: viewer, .announceVisitors, in: tx)
         return try Directory.schools(Array(Set(places.map(\.schoolID))), in: tx)

@@ -29,7 +29,7 @@ struct AnnounceVisitor: Sendable {
         throw Problem.unavailable
     }
 
-    /// He does not come after all; whoever is in the building already stays on the guard's list.
+    /// Cancels the announcement. A visitor who is already inside stays on the guard's list.
     static func cancel(_ visitor: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute("update visitor set cancelled_at = \(now) where id = \(visitor) and cancelled_at is null")
     }

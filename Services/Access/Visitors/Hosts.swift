@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whom of the staff somebody means who types a name.
+/// The staff whom a visitor may come to, looked up by a typed name.
 struct Hosts: Sendable {
     enum Found: Sendable, Equatable {
         case one(UUID), several, nobody

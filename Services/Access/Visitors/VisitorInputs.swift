@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// What is asked about a visitor.
+/// The fields that describe a visitor.
 struct VisitorInputs: Inputs {
     /// Somebody who comes for longer than a year belongs to the staff.
     private static let maximumDays = 366

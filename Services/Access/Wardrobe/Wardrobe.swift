@@ -25,7 +25,7 @@ struct Wardrobe: Sendable {
 
     let school: UUID
 
-    /// Somebody holds his card to the reader.
+    /// Gives the person a hook, or frees the one that he has.
     func touch(_ person: UUID, at now: Date, in tx: borrowing Transaction) throws -> Touched {
         // Two attendants never give the same hook: they wait here for each other.
         try tx.execute("insert into wardrobe (school_id) values (\(school)) on conflict do nothing")
@@ -57,7 +57,7 @@ struct Wardrobe: Sendable {
             """)
     }
 
-    /// What hangs there, by hook.
+    /// The coats in the wardrobe, ordered by hook.
     func coats(in tx: borrowing Transaction) throws -> [Coat] {
         try tx.records(
             "select hook, person_id, changed_at from wardrobe_coat where school_id = \(school) and hook is not null order by hook"

@@ -27,7 +27,7 @@ struct Diet: Sendable, Equatable {
             """, as: Diet.self)
     }
 
-    /// What holds for these children on a day, as far as the school may know it.
+    /// The diets of these children on a day, without those whose consent about health was withdrawn.
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [Diet]] {
         guard !children.isEmpty else { return [:] }
         let condition: SQL = """

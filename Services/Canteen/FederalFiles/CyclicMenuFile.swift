@@ -103,7 +103,7 @@ struct CyclicMenuFile: Sendable {
 }
 
 extension DraftMeal {
-    /// With what is known of it; a cyclic menu may have no prices.
+    /// The meal with zero for every missing price: a cyclic menu may have none.
     fileprivate var asIs: ImportMenu.Meal {
         ImportMenu.Meal(
             kind: kind, ration: ration, shift: shift,

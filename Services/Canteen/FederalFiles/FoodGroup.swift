@@ -26,6 +26,6 @@ enum FoodGroup: String, Sendable, CaseIterable {
         }
     }
 
-    /// Their own meals of what is served.
+    /// The served meals that pupils of this group eat.
     func meals(of served: [MenuOfDay.Served]) -> [ImportMenu.Meal] { Eater(grade: grade).meals(of: served).map(\.meal) }
 }

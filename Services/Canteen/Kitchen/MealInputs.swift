@@ -6,7 +6,7 @@ import Web
 struct MealInputs: Inputs {
     /// More dishes than this has no meal.
     static let rows = 14
-    /// Under this name stands what is wrong with the meal as a whole.
+    /// The key of errors that concern the whole meal rather than one field.
     static let whole = "meal"
 
     let day = CanteenInputs.day

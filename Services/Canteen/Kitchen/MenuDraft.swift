@@ -17,7 +17,7 @@ struct DraftDish: Codable, Sendable, Equatable {
     /// «Раздел» of the federal forms; nil where the school has named none.
     var section: String?
 
-    /// A sum that nobody can be asked to pay is no price.
+    /// Whether it has a price that is neither negative nor beyond the largest sum.
     var hasPrice: Bool { price.map { $0 >= .zero && $0 <= .mostWritten } ?? false }
 }
 

@@ -32,7 +32,7 @@ struct WeekOfFood: Sendable, Equatable {
 
     let days: [OfDay]
 
-    /// Nil where no dish says what it gives.
+    /// Nil if no dish of the week has nutrition figures.
     init?(_ days: [OfDay]) {
         guard days.contains(where: { $0.kilocalories > 0 }) else { return nil }
         self.days = days

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whose cards somebody at the school looks for.
+/// Searches a school's card holders by name, class, roster number or card.
 struct FindCards {
     /// A pupil with his cards. A member of the staff is found only by a card.
     struct Holder: Sendable {

@@ -26,12 +26,12 @@ struct SpareCard: Sendable, Equatable {
         from spare_card s left join card c on c.id = s.card_id
         """
 
-    /// Those of a school, by what is written on them.
+    /// A school's temporary cards, ordered by label.
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [SpareCard] {
         try tx.records("\(columns) where s.school_id = \(school) and not s.ended order by s.label", as: SpareCard.self)
     }
 
-    /// Those that somebody has with him.
+    /// The temporary cards that a person holds now.
     static func held(by person: UUID, in tx: borrowing Transaction) throws -> [SpareCard] {
         try tx.records("\(columns) where s.person_id = \(person) and not s.ended order by s.label", as: SpareCard.self)
     }
@@ -44,7 +44,7 @@ struct SpareCard: Sendable, Equatable {
         try tx.first("select school_id from spare_card where id = \(id) and not ended", as: UUID.self)
     }
 
-    /// The one that cannot be told from this number.
+    /// The temporary card whose number matches this one.
     static func alike(_ number: CardNumber, in tx: borrowing Transaction) throws -> UUID? {
         try tx.rows(
             "select id, value, mask from spare_card where low16 = \(number.low16) and not ended", as: UUID.self, Int64.self, Int64.self

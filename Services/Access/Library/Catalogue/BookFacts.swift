@@ -43,7 +43,7 @@ struct BookFacts: Sendable, Equatable {
     var subject: String?
     var grades: Grades?
 
-    /// What a search looks through.
+    /// The text that the catalogue's search matches: title, author, subject and ISBN.
     var words: String { Self.plain([title, author, subject ?? "", isbn ?? ""].filter { !$0.isEmpty }.joined(separator: " ")) }
 
     /// A text as the column `words` stores it: its folded words with one blank between them.

@@ -89,7 +89,7 @@ extension CataloguePage {
 }
 
 extension Visit {
-    /// What a reader tells editions apart by.
+    /// The kind, subject, grades and year of a book, in one line.
     func detail(of facts: BookFacts) -> String {
         let grades = facts.grades.map { tr("for class %@", $0.text) }
         return [kind(of: facts.kind), facts.subject, grades, facts.year.map { "\($0)" }].compactMap(\.self).joined(separator: ", ")

@@ -7,7 +7,7 @@ struct KeepBook {
     let school: UUID
     let facts: BookFacts
 
-    /// What makes two entries one book: an edition, not a title.
+    /// Identifies an edition: two entries with the same key are one book.
     struct Key: Hashable, Sendable {
         let title: String
         let author: String

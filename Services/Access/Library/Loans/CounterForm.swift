@@ -6,7 +6,7 @@ import Messaging
 import Postgres
 import Web
 
-/// What is done at the counter.
+/// Handles the library counter's forms: lending, returns, extensions and losses.
 struct CounterForm {
     struct Fields: Inputs {
         let reader = Input.identifier("reader")

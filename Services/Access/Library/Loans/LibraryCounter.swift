@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Whoever lends and takes back at a school's library, and the moment in which he does.
+/// Lends and takes back the books of a school's library, in the name of one librarian.
 ///
 /// Each step first takes the row of the school's rules: so no copy is lent twice, from however many counters, and every count agrees.
 struct LibraryCounter: Sendable {

@@ -8,7 +8,7 @@ import Web
 
 /// A reader, or his family, keeps a book longer.
 struct ProlongForm {
-    /// Says so on the page that follows.
+    /// The query parameter that makes the next page confirm the prolongation.
     static let done = Input.tick("done", value: "prolonged")
 
     let database: Database
@@ -20,7 +20,7 @@ struct ProlongForm {
         return .seeOther(isDone ? "/access/library?done=prolonged" : "/access/library")
     }
 
-    /// Somebody else's book is none.
+    /// Prolongs the viewer's own loan. Another person's loan is not found.
     func prolongOwn(_ visit: Visit) async throws -> Answer {
         let (loan, person, today, outbox) = (try visit.uuid("loan"), visit.viewer.personID, visit.today, outbox)
         let isDone = try await database.transaction { tx -> Bool in

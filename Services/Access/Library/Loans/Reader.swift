@@ -57,7 +57,7 @@ struct Reader: Sendable, Equatable {
         return try child.schoolID == school || Directory.pastClasses(of: id, in: tx).contains { $0.schoolID == school }
     }
 
-    /// What somebody at the counter has typed or held to the reader.
+    /// The result of a search for a reader.
     enum Found: Sendable, Equatable {
         case reader(Reader)
         case several([Reader])
