@@ -39,7 +39,13 @@ def test_what_is_wrong_at_registration_stands_beside_its_field(visitor, demo, gu
     page.get_by_label("Пароль ещё раз").fill("87654321")
     page.get_by_label("Дети").fill("AAAA-BBBB")
     page.get_by_label("Я согласен на обработку моих персональных данных").check()
-    submit(page, "Зарегистрироваться")
+    # The browser finds these before anything is sent.
+    register = page.get_by_role("button", name="Зарегистрироваться")
+    register.click()
+    assert page.locator("input:invalid").evaluate_all("fields => fields.map(field => field.name)") == ["login", "repeated", "phone", "email"]
+    expect(page.locator("[aria-invalid]")).to_have_count(0)
+    page.locator("main form").evaluate("form => form.noValidate = true")
+    register.click()
     for label in ("Придумайте логин", "Придумайте пароль", "Мобильный телефон", "Электронная почта", "Дети"):
         field = page.get_by_label(label)
         expect(field).to_have_attribute("aria-invalid", "true")
@@ -54,9 +60,12 @@ def test_what_is_wrong_at_registration_stands_beside_its_field(visitor, demo, gu
     page.get_by_label("Мобильный телефон").fill("+7 912 345-67-80")
     page.get_by_label("Электронная почта").fill("nina@example.org")
     page.get_by_label("Дети").fill("")
-    submit(page, "Зарегистрироваться")
+    page.locator("main form").evaluate("form => form.noValidate = true")
+    register.click()
     expect(page.get_by_label("Пароль ещё раз")).to_have_attribute("aria-invalid", "true")
-    page.get_by_label("Придумайте пароль").fill(PASSWORD)
+    # A refusal costs no password, and none stands in the page's text.
+    expect(page.get_by_label("Придумайте пароль")).to_have_value(PASSWORD)
+    assert PASSWORD not in page.content()
     page.get_by_label("Пароль ещё раз").fill(PASSWORD)
     submit(page, "Зарегистрироваться")
     expect(page.get_by_role("heading", name="Регистрация успешно завершена")).to_be_visible()

@@ -84,7 +84,7 @@ def test_consents_are_given_at_registration_counted_at_school_and_taken_back(vis
     fills(page, login=login, password=PASSWORD, repeated=PASSWORD, phone="+7 912 345-67-83", email=f"{login}@example.org")
     # Whoever does not agree is told why he cannot go on, beside the box; the browser's own check is switched off for it.
     page.locator("form").evaluate("form => form.noValidate = true")
-    submit(page, "Зарегистрироваться")
+    page.get_by_role("button", name="Зарегистрироваться").click()
     for box in ("own-consent", "child-consent"):
         expect(page.locator(f"#{box}")).to_have_attribute("aria-invalid", "true")
         expect(page.locator(f"#{box}-wrong")).to_contain_text("Без этого согласия")

@@ -38,6 +38,14 @@ struct RegistrationPage: Page {
     let heading: String
     let explanation: String
     let isGuardian: Bool
+    /// Which fields must be filled in.
+    let needed: String
+    /// `required` for parents. As a value it stays out of the OpenAPI document, which describes the form for everybody.
+    let contactAttribute: String
+    /// Whether the browser is to refuse signs in the password.
+    let forbidsSigns: Bool
+    /// Whether the form came back, and so without its passwords.
+    let isRefused: Bool
     let surname: FilledField
     let given: FilledField
     let patronymic: FilledField
@@ -60,6 +68,13 @@ struct RegistrationPage: Page {
         self.code = code.text
         codeWrong = wrong["code"].map(visit.sentence)
         isGuardian = invitation.kind.isForGuardian
+        needed =
+            isGuardian
+            ? visit.tr("Everything is required except the patronymic and the codes of other children.")
+            : visit.tr("Everything is required except phone and e-mail.")
+        contactAttribute = isGuardian ? "required" : ""
+        forbidsSigns = !invitation.allowsPasswordSigns
+        isRefused = typed != nil
         let child = invitation.childName?.listed ?? ""
         switch invitation.kind {
         case .guardian:
