@@ -28,6 +28,7 @@ extension World {
                     "person": path.contains("/merging") ? this.world.mother : this.world.child, "other": this.secondAccount,
                     "merging": this.merging, "transfer": this.transfer, "terminal": this.terminal, "role": this.role,
                     "session": this.session, "text": this.text, "upload": this.upload, "adult": this.world.mother,
+                    "parent": this.world.mother,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }

@@ -76,6 +76,10 @@ struct PersonalRecord: Sendable {
             ],
             end: .kept("The account number and the pupil code stay without a name: by law the school keeps its books, and they name nobody.")),
         PersonalRecord(
+            table: "past_class", about: ["person_id"], title: "Earlier classes",
+            columns: [.init(schoolName, "School"), .init(className, "Class"), .init("t.from_on", "First day"), .init("t.until_on", "Last day")],
+            order: "t.until_on", end: .kept("The days in classes stay without a name: the school's reports count who came and who left.")),
+        PersonalRecord(
             table: "role_held", about: ["person_id"], title: "Roles",
             columns: [
                 .init(schoolName, "School"), .init("t.role", "Role"), .init(className, "Class"), .init("t.subject", "Subject"),

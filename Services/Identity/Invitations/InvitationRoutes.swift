@@ -7,6 +7,9 @@ import Web
 
 /// Invitations by class, for the curator and the class teacher, and for the staff of a school, for the curator.
 struct InvitationRoutes: Sendable {
+    /// The pupil whose family alone the page of a class shows.
+    static let family = Input.identifier("family")
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
@@ -15,7 +18,9 @@ struct InvitationRoutes: Sendable {
             let schools = try await cabinet.database.read { try InvitationProgress.read(for: viewer, in: $0) }
             return InvitationsPage(visit, schools)
         }
-        book.page("/identity/classes/{class}/invitations", .issueInvitations, about: .schoolClass(parameter: "class")) { visit in
+        book.page(
+            "/identity/classes/{class}/invitations", .issueInvitations, about: .schoolClass(parameter: "class"), inputs: Self.family
+        ) { visit in
             try await classPage(visit)
         }
         book.post("/identity/classes/{class}/invitations", .issueInvitations, about: .schoolClass(parameter: "class")) { visit in
@@ -60,6 +65,9 @@ struct InvitationRoutes: Sendable {
             )
         }
         guard let (name, people, trail) = found else { throw Problem.notFound }
+        let asked = visit.query(Self.family)
+        let family = people.filter { $0.childID == asked }
+        guard family.isEmpty else { return ClassInvitationsPage(visit, classID: id, name: name, family, trail, isOneFamily: true) }
         return ClassInvitationsPage(visit, classID: id, name: name, people, trail)
     }
 

@@ -90,6 +90,10 @@ struct ClassInvitationsPage: Page {
     let consents: String?
     let people: [Person]
     let canIssueAny: Bool
+    /// What the button says that makes the sheets of one row; nil where the page shows one family.
+    let single: String?
+    /// The page of the whole class, where this one shows one family.
+    let wholeClass: String?
     let open: [Open]
     let hasOpen: Bool
     /// By which codes people came.
@@ -97,7 +101,9 @@ struct ClassInvitationsPage: Page {
     let hasUsed: Bool
 
     /// A class: one row per pupil, with himself and his guardians.
-    init(_ visit: Visit, classID: UUID, name: ClassName, _ people: [ClassPerson], _ trail: [CodeTrail]) {
+    init(_ visit: Visit, classID: UUID, name: ClassName, _ people: [ClassPerson], _ trail: [CodeTrail], isOneFamily: Bool = false) {
+        single = isOneFamily ? nil : visit.tr("Only this family")
+        wholeClass = isOneFamily ? Routes.address("/identity/classes/{class}/invitations", classID) : nil
         heading = visit.tr("Class %@", name.description)
         title = heading
         action = Routes.address("/identity/classes/{class}/invitations", classID)
@@ -131,7 +137,7 @@ struct ClassInvitationsPage: Page {
             return Open(id: id, who: who, until: visit.tr("good until %@", visit.lastDay(until)), origin: visit.origin(of: id, in: trail))
         }
         hasOpen = !open.isEmpty
-        used = visit.used(trail)
+        used = isOneFamily ? [] : visit.used(trail)
         hasUsed = !used.isEmpty
     }
 
@@ -141,6 +147,8 @@ struct ClassInvitationsPage: Page {
         title = heading
         action = Routes.address("/identity/schools/{school}/invitations", schoolID)
         consents = nil
+        single = visit.tr("Only this person")
+        wholeClass = nil
         progress = visit.progress(staff.count { $0.isRegistered }, of: staff.count)
         people = staff.map { person in
             Person(

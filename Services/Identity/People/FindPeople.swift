@@ -85,6 +85,8 @@ struct PersonCard: Sendable, Equatable {
     let birthDate: Day?
     let classID: UUID?
     let className: ClassName?
+    /// A pupil's first day in his class, where it is known.
+    let since: Day?
     let schoolName: String?
     let accountNumber: String?
     let pupilCode: String?
@@ -120,7 +122,7 @@ struct PersonCard: Sendable, Equatable {
         }
         return try transaction.record(
             """
-            select p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, p.birth_on, u.class_id,
+            select p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, p.birth_on, u.class_id, u.since_on,
                 coalesce(s.name, (select min(x.name) from role_held r join school x on x.id = r.school_id
                     where r.person_id = p.id and not r.ended and (\(schools.isEmpty) or x.id = any(\(schools))))) as school_name,
                 u.account_number, u.pupil_code, l.name as login, coalesce(l.must_change, false) as must_change,
@@ -132,7 +134,8 @@ struct PersonCard: Sendable, Equatable {
         ) { row in
             try PersonCard(
                 id: id, name: row.name(), kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, rosterNumber: row["roster_number"],
-                birthDate: row["birth_on"], classID: row["class_id"], className: row.optionalClassName(), schoolName: row["school_name"],
+                birthDate: row["birth_on"], classID: row["class_id"], className: row.optionalClassName(), since: row["since_on"],
+                schoolName: row["school_name"],
                 accountNumber: row["account_number"], pupilCode: row["pupil_code"], roles: roles.compactMap(Role.init(rawValue:)),
                 relatives: relatives, login: row["login"], mustChange: row["must_change"], lastSeenAt: row["last_seen_at"])
         }
@@ -162,6 +165,16 @@ enum SchoolsOf {
                     where g.guardian_id = any(\(people)) and not g.ended and not u.ended and u.school_id <> all(\(schools))
                 """,
                 as: UUID.self))
+    }
+
+    /// The schools at which a person held a role that has ended.
+    static func formerStaff(_ id: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
+        try transaction.rows(
+            """
+            select distinct r.school_id from role_held r join person p on p.id = r.person_id
+            where r.person_id = \(id) and r.ended and not p.ended order by 1
+            """,
+            as: UUID.self)
     }
 
     /// The schools a person has to do with: by learning, working, or a child.

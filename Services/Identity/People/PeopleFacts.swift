@@ -77,7 +77,10 @@ enum PeopleFacts {
         return try transaction.records(
             """
             select u.person_id, u.version, u.school_id, u.class_id, u.account_number, u.pupil_code, p.roster_number,
-                   u.ended
+                   u.ended, u.since_on,
+                   coalesce((select jsonb_agg(jsonb_build_object(
+                           'schoolID', c.school_id, 'classID', c.class_id, 'from', c.from_on, 'until', c.until_on) order by c.until_on)
+                       from past_class c where c.person_id = u.person_id), '[]'::jsonb) as past_classes
             from pupil u join person p on p.id = u.person_id
             where (\(isPage) and u.person_id > \(after)) or u.person_id = any(\(ids))
             order by u.person_id limit \(limit)
@@ -85,7 +88,8 @@ enum PeopleFacts {
         ) { row in
             try PupilChanged(
                 personID: row["person_id"], version: row["version"], schoolID: row["school_id"], classID: row["class_id"],
-                accountNumber: row["account_number"], pupilCode: row["pupil_code"], rosterNumber: row["roster_number"], ended: row["ended"])
+                accountNumber: row["account_number"], pupilCode: row["pupil_code"], rosterNumber: row["roster_number"],
+                since: row["since_on"], pastClasses: row["past_classes", as: JSON<[PastClass]>.self].value, ended: row["ended"])
         }
     }
 

@@ -87,6 +87,8 @@ struct PersonPage: Page {
     let what: String
     let facts: [Fact]
     let relatives: Relatives?
+    /// Where a pupil's parents are added and his family is invited.
+    let parents: String?
     let login: String?
     let lastSeen: String?
     let mustChange: Bool
@@ -109,6 +111,7 @@ struct PersonPage: Page {
             (visit.tr("School"), safety.roles.isEmpty ? card.schoolName : nil),
             (visit.tr("Number in the lists"), card.rosterNumber),
             (visit.tr("Born"), card.birthDate.map { visit.format.date($0, thisYear: 0) }),
+            (visit.tr("In the class since"), card.since.map { visit.format.date($0, thisYear: 0) }),
             (visit.tr("Account number"), card.accountNumber.map(AccountNumber.spaced)),
             (visit.tr("Pupil code"), card.pupilCode),
         ]
@@ -137,6 +140,7 @@ struct PersonPage: Page {
             (visit.tr("SNILS for Gosuslugi"), hasPortal ? Routes.address("/identity/people/{person}/snils", card.id) : nil),
             (visit.tr("Log of changes"), safety.mayAppoint ? Routes.address("/identity/audit", query: ["person": card.id]) : nil),
         ]
+        parents = isPupil ? Routes.address("/identity/people/{person}/parents", card.id) : nil
         links = places.compactMap { title, address in address.map { ProfileSafety.Link(title: title, address: $0) } }
         hasLinks = !links.isEmpty
     }

@@ -38,7 +38,7 @@ struct EndMissing: Sendable {
             let left = try transaction.rows(
                 """
                 update guardianship g set ended = true, ended_by = 'roster', is_primary = false from person child
-                where child.id = g.child_id and not g.ended and g.source = 'roster'
+                where child.id = g.child_id and not g.ended and g.source = 'roster' and not g.by_hand
                   and child.roster_number = any(\(roster.guardians.map(\.content.pupilNumber)))
                   and (g.guardian_id, g.child_id) not in (
                       select coalesce(n.merged_into, n.id), c.id

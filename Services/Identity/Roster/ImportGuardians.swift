@@ -62,7 +62,7 @@ struct ImportGuardians: Sendable {
         let hadGuardian: [UUID] = try transaction.rows(
             "select distinct child_id from guardianship where child_id = any(\(children))", as: UUID.self)
         let granted = try grant(good, people.ids, in: transaction)
-        let repainted = try repaint(Set(children).subtracting(hadGuardian), in: transaction)
+        let repainted = try Self.repaint(Set(children).subtracting(hadGuardian), in: transaction)
 
         // Somebody who is new has his first number anyway; for him nothing has changed yet.
         let grown = granted.subtracting(people.added)
@@ -107,11 +107,11 @@ struct ImportGuardians: Sendable {
                         \(rows.map(\.relation))::text[], \(rows.map(\.isPrimary))::boolean[])
                  as t (guardian, child, relation, is_primary)
             on conflict (guardian_id, child_id) do update set relation = excluded.relation, ended = false,
-                ended_by = null, is_primary = case when g.ended or g.source = 'family' then excluded.is_primary else g.is_primary end,
+                by_hand = false, ended_by = null, is_primary = case when g.ended or g.source = 'family' then excluded.is_primary else g.is_primary end,
                 -- Whom a family had let in and the school now names has all that its guardians have.
                 source = case when g.source = 'family' then 'roster' else g.source end, until_on = null, granted_by = null,
                 topics = case when g.source = 'family' then excluded.topics else g.topics end
-            where (g.relation is distinct from excluded.relation or g.source = 'family') and not g.ended
+            where (g.relation is distinct from excluded.relation or g.source = 'family' or g.by_hand) and not g.ended
                or g.ended and (g.ended_by = 'roster' or g.source = 'family')
             returning g.guardian_id
             """,
@@ -120,7 +120,7 @@ struct ImportGuardians: Sendable {
     }
 
     /// Children whose family has just become known get colours in which brothers and sisters differ.
-    private func repaint(_ free: Set<UUID>, in transaction: borrowing Transaction) throws -> Set<UUID> {
+    static func repaint(_ free: Set<UUID>, in transaction: borrowing Transaction) throws -> Set<UUID> {
         guard !free.isEmpty else { return [] }
         var siblings: [UUID: Set<UUID>] = [:]
         for (child, sibling) in try transaction.rows(

@@ -7,6 +7,8 @@ import Postgres
 /// A batch of `pupils.csv`: people with a place and, when they are new, with an account number and a pupil code.
 struct ImportPupils: Sendable {
     let lines: [Roster.Line<PupilLine>]
+    /// For a pupil who is entered on a page.
+    var firstDay = FirstDay.notSaid
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
@@ -46,17 +48,19 @@ struct ImportPupils: Sendable {
             return (id, place.school, place.schoolClass)
         }
         let numbers = try newNumbers(placed.count, in: transaction)
+        let firstDays = try PupilDates.ofNewcomers(to: placed.map(\.2), in: transaction)
         let moved = try transaction.rows(
             """
-            insert into pupil as u (person_id, school_id, class_id, account_number, pupil_code)
+            insert into pupil as u (person_id, school_id, class_id, account_number, pupil_code, since_on)
             select * from unnest(\(placed.map(\.0))::uuid[], \(placed.map(\.1))::uuid[], \(placed.map(\.2))::uuid[],
-                                 \(numbers.accounts)::text[], \(numbers.codes)::text[])
+                                 \(numbers.accounts)::text[], \(numbers.codes)::text[], \(placed.map { firstDays[$0.2] })::date[])
             on conflict (person_id) do update set school_id = excluded.school_id, class_id = excluded.class_id,
                 ended = false, version = u.version + 1
             where (u.school_id, u.class_id, u.ended) is distinct from (excluded.school_id, excluded.class_id, false)
             returning u.person_id
             """,
             as: UUID.self)
+        for pupil in moved { _ = try PupilDates(of: pupil).begin(firstDay, in: transaction) }
 
         step.report.pupils.added = people.added.count
         step.report.pupils.changed = people.changed.count

@@ -147,6 +147,7 @@ struct RolesPage: Page {
             "class", visit.tr("Class, for a class teacher or tutor"), value: typed["class"] ?? "", wrong: wrong["class"],
             placeholder: "7Б", most: 10)
         subject = .text("subject", visit.tr("Subject, for a teacher"), value: typed["subject"] ?? "", wrong: wrong["subject"], most: 80)
+            .askingAboutSpelling
     }
 }
 

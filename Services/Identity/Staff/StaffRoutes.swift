@@ -10,11 +10,11 @@ import Web
 struct StaffRoutes: Sendable {
     let cabinet: Cabinet
 
-    /// Of the schools a person has to do with, one that the reader administers; none for strangers.
+    /// Of the schools a person has to do with or has worked at, one that the reader administers; none for strangers.
     private static let person = RouteSubject.resolved { visit, transaction in
         let id = try visit.uuid("person")
         let mine = try SchoolsOf.keeper(visit.viewer.personID, Role.administering, in: transaction)
-        return try SchoolsOf.person(id, in: transaction).first { mine.contains($0) }.map { .school($0) }
+        return try (SchoolsOf.person(id, in: transaction) + SchoolsOf.formerStaff(id, in: transaction)).first { mine.contains($0) }.map { .school($0) }
     }
 
     private static let role = RouteSubject.resolved { visit, transaction in
@@ -82,6 +82,11 @@ struct StaffRoutes: Sendable {
         }
         guard let school = UUID(uuidString: typed["school"] ?? "") else { return try await again("school", visit.tr("Choose the school.")) }
         guard let role = Role(rawValue: typed["role"] ?? "") else { return try await again("role", visit.tr("Choose the role.")) }
+        do {
+            try await cabinet.checkSpelling(of: typed["subject"] ?? "", in: form, visit)
+        } catch let errors as FieldErrors {
+            return try await again("subject", errors["subject"] ?? "")
+        }
         let command = GiveRole(
             personID: id, school: school, role: role, className: typed["class"] ?? "", subject: typed["subject"] ?? "",
             by: visit.viewer.personID, now: visit.now)

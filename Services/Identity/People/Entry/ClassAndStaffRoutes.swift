@@ -95,6 +95,8 @@ struct ClassAndStaffRoutes: Sendable {
             inputs.phone, inputs.email, inputs.roles, inputs.className, inputs.subjects, inputs.person.number, besides: errors)
         let subjects = taught.split(separator: ",").map(\.trimmed).filter { !$0.isEmpty }
         guard let name, let gender else { throw Problem.badRequest }
+        // The question about namesakes comes second, so whoever answers it has settled the spelling.
+        if Namesake.Answer(reader[inputs.namesake]) == .notAsked { try await cabinet.checkSpelling(of: taught, in: reader.form, visit) }
         let posts = roles.flatMap { role -> [EnterStaff.Post] in
             if Role.ofClass.contains(role) { return [.init(role: role, className: className)] }
             if role == .subjectTeacher, !subjects.isEmpty { return subjects.map { .init(role: role, subject: $0) } }

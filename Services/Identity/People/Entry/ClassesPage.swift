@@ -50,7 +50,10 @@ struct LeaversPage: Page {
         let id: UUID
         let name: PersonName
         let className: ClassName?
+        /// When it was entered.
         let leftAt: Date?
+        /// His first day away, where it is known.
+        let leftOn: Day?
     }
 
     struct Person: Encodable, Sendable {
@@ -73,7 +76,8 @@ struct LeaversPage: Page {
         self.school = school.name
         self.refusal = refusal
         people = leavers.map { leaver in
-            let left = leaver.leftAt.map { visit.format.date(visit.zone.day(of: $0), thisYear: visit.today.year) }
+            let day = leaver.leftOn ?? leaver.leftAt.map { visit.zone.day(of: $0) }
+            let left = day.map { visit.format.date($0, thisYear: visit.today.year) }
             return Person(
                 id: leaver.id, name: leaver.name.listed,
                 what: [leaver.className?.description, left].compactMap(\.self).joined(separator: ", "),

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Somebody's data are corrected on a page: name, birth date, number, a pupil's class.
+/// Somebody's data are corrected on a page: name, birth date, number, a pupil's class and his first day in it.
 ///
 /// What the lists said last is left as it is, so an import that says the same once more does not undo it.
 struct CorrectPerson: Sendable {
@@ -19,6 +19,8 @@ struct CorrectPerson: Sendable {
     let number: String?
     let by: UUID
     let now: Date
+    /// Of a pupil. With a new class it is the day of the move, which is today if the form names no other day than the stored one.
+    var firstDay = FirstDay.notSaid
 
     /// - Returns: whether anything has changed.
     /// - Throws: ``EntryRefused``.
@@ -44,8 +46,17 @@ struct CorrectPerson: Sendable {
                 """)
         }
         var touched = TouchedPeople(people: [personID])
+        let dates = PupilDates(of: personID)
+        let since = try dates.since(in: transaction)
         if let moved = try move(in: transaction) {
             detail["class"] = moved
+            touched.pupils = [personID]
+            if case .on(let day) = firstDay, day != since {
+                if let since, day < since { throw EntryRefused.beforeEarlierClass }
+                _ = try dates.begin(firstDay, in: transaction)
+            }
+        } else if try isPupil(in: transaction), try dates.begin(firstDay, in: transaction) {
+            detail["first day"] = "corrected"
             touched.pupils = [personID]
         }
         guard !detail.isEmpty else { return false }
@@ -54,6 +65,10 @@ struct CorrectPerson: Sendable {
         try Audit.note(.personCorrected, by: by, about: personID, detail: detail, at: now, in: transaction)
         try touched.publish(to: outbox, in: transaction)
         return true
+    }
+
+    private func isPupil(in transaction: borrowing Transaction) throws -> Bool {
+        try transaction.first("select not ended from pupil where person_id = \(personID)", as: Bool.self) ?? false
     }
 
     /// - Returns: the new class; nil when he stays where he is.

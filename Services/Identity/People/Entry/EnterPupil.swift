@@ -16,6 +16,7 @@ struct EnterPupil: Sendable {
     let namesake: Namesake.Answer
     let by: UUID
     let now: Date
+    var firstDay = FirstDay.notSaid
 
     /// - Returns: the pupil's identifier.
     /// - Throws: ``EntryRefused``.
@@ -35,7 +36,7 @@ struct EnterPupil: Sendable {
         let line = PupilLine(
             school: school, className: ClassName(grade: grade, letter: letter),
             person: RosterPerson(number: number, name: name, gender: gender), birthDate: birthDate)
-        _ = try ImportPupils(lines: [Roster.Line(content: line, file: "", number: 0)]).run(in: transaction, outbox)
+        _ = try ImportPupils(lines: [Roster.Line(content: line, file: "", number: 0)], firstDay: firstDay).run(in: transaction, outbox)
         guard let id = try transaction.first("select id from person where roster_number = \(number)", as: UUID.self) else {
             throw EntryRefused.noSuchClass
         }

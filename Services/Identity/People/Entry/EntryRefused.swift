@@ -8,11 +8,17 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     case classNotEmpty
     case gradeUnknown
     case classKnown
+    /// A pupil who was in another class before has a known first day.
+    case firstDayNeeded
+    case beforeEarlierClass
+    case leavesBeforeComing
 
     var field: String {
         switch self {
         case .noSuchClass, .gradeUnknown, .classNotEmpty, .classKnown: "class"
         case .numberTaken: "number"
+        case .firstDayNeeded, .beforeEarlierClass: "since"
+        case .leavesBeforeComing: "left"
         case .namesakes, .notOfThisSchool: "namesake"
         }
     }
@@ -27,6 +33,9 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         case .classNotEmpty: "Somebody still learns or works in this class."
         case .gradeUnknown: "A class has a grade from 1 to 12 and a letter, like 7Б."
         case .classKnown: "The school has this class already."
+        case .firstDayNeeded: "The pupil was in a class before: write the first day in this one."
+        case .beforeEarlierClass: "The pupil came to the previous class on this day or later. Write a later day."
+        case .leavesBeforeComing: "The pupil came to the class on this day or later. Write a later day."
         }
     }
 }

@@ -14,6 +14,8 @@ struct EntryRoutes: Sendable {
     /// The pupil whom the form before this one has entered.
     static let added = Input.identifier("added")
     static let done = Input.tick("done")
+    /// A pupil's first day away; today where it is left out.
+    static let left = Input.dayOfChange("left", .tr("Left on"))
 
     let cabinet: Cabinet
 
@@ -28,18 +30,13 @@ struct EntryRoutes: Sendable {
         book.form(
             data, .managePeople, about: PeopleRoutes.person, inputs: Self.correction, again: { try await dataPage($0, errors: $1) }
         ) { try await correct($0) }
-        book.post("/identity/people/{person}/leaving", .managePeople, about: PeopleRoutes.person) { visit in
-            let command = DismissPupil(personID: try visit.uuid("person"), by: visit.viewer.personID, now: visit.now)
-            let outbox = cabinet.outbox
-            let school = try await cabinet.database.transaction { transaction -> UUID? in
-                try command.run(in: transaction, outbox)
-                return try transaction.first("select school_id from pupil where person_id = \(command.personID)", as: UUID.self)
-            }
-            guard let school else { throw Problem.notFound }
-            return .seeOther(Routes.address("/identity/schools/{school}/leavers", school))
-        }
+        book.form(
+            "/identity/people/{person}/leaving", .managePeople, about: PeopleRoutes.person, inputs: Self.left,
+            again: { try await dataPage($0, errors: $1) }
+        ) { try await dismiss($0) }
         book.page("/identity/schools/{school}/leavers", .managePeople, about: school) { try await leaversPage($0) }
         book.post("/identity/schools/{school}/leavers/{person}/return", .managePeople, about: school) { try await takeBack($0) }
+        ParentRoutes(cabinet: cabinet).add(to: &book)
     }
 
     // MARK: Pupils
@@ -77,13 +74,17 @@ struct EntryRoutes: Sendable {
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
+        var firstDay = reader.firstDay(inputs.since, noting: &errors)
+        let namesake = Namesake.Answer(reader[inputs.namesake])
+        // A return counts from today by itself, and joins a stay that ended only yesterday.
+        if case .returns = namesake, firstDay == .on(visit.today) { firstDay = .notSaid }
         let (birthDate, classID, number) = try reader.read(
             Input.birth(on: visit.today), inputs.schoolClass, inputs.person.number, besides: errors)
         guard let name, let gender else { throw Problem.badRequest }
         let command = EnterPupil(
             schoolID: try visit.uuid("school"), classID: classID, name: name, gender: gender, birthDate: birthDate, number: number,
-            namesake: Namesake.Answer(reader[inputs.namesake]), by: visit.viewer.personID, now: visit.now)
-        let id = try await take(visit) { try command.run(in: $0, $1) }
+            namesake: namesake, by: visit.viewer.personID, now: visit.now, firstDay: firstDay)
+        let id = try await cabinet.enter(for: visit) { try command.run(in: $0, $1) }
         return .seeOther(Routes.address("/identity/schools/{school}/pupils/new", command.schoolID, query: ["class": classID, "added": id]))
     }
 
@@ -109,16 +110,34 @@ struct EntryRoutes: Sendable {
         var errors = FieldErrors()
         let name = inputs.person.name(in: reader, noting: &errors)
         let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
+        let firstDay = reader.firstDay(inputs.since, noting: &errors)
         let (birthDate, number) = try reader.read(Input.birth(on: visit.today).optional, inputs.person.number, besides: errors)
         guard let name, let gender else { throw Problem.badRequest }
         let command = CorrectPerson(
             personID: try visit.uuid("person"), name: name, gender: gender, birthDate: birthDate, classID: reader[inputs.schoolClass],
-            number: number, by: visit.viewer.personID, now: visit.now)
-        _ = try await take(visit) { try command.run(in: $0, $1) }
+            number: number, by: visit.viewer.personID, now: visit.now, firstDay: firstDay)
+        _ = try await cabinet.enter(for: visit) { try command.run(in: $0, $1) }
         return .seeOther(Routes.address("/identity/people/{person}/data", command.personID, query: ["done": "yes"]))
     }
 
     // MARK: Who has left
+
+    private func dismiss(_ visit: Visit) async throws -> Answer {
+        var day: Day?
+        do {
+            day = try await visit.formReader().read(Self.left)
+        } catch is Problem {
+            // A program may send anything that is no form: it names no day.
+        }
+        let command = DismissPupil(
+            personID: try visit.uuid("person"), by: visit.viewer.personID, now: visit.now, earlierDay: day == visit.today ? nil : day)
+        let school = try await cabinet.enter(for: visit) { transaction, outbox -> UUID? in
+            try command.run(in: transaction, outbox)
+            return try transaction.first("select school_id from pupil where person_id = \(command.personID)", as: UUID.self)
+        }
+        guard let school else { throw Problem.notFound }
+        return .seeOther(Routes.address("/identity/schools/{school}/leavers", school))
+    }
 
     private func leaversPage(_ visit: Visit, refusal: String? = nil) async throws -> LeaversPage {
         let id = try visit.uuid("school")
@@ -126,7 +145,8 @@ struct EntryRoutes: Sendable {
             guard let school = try transaction.first("select name from school where id = \(id)", as: String.self) else { return nil }
             let leavers = try transaction.records(
                 """
-                select p.id, p.surname, p.given_name, c.grade, c.letter, p.ended_at
+                select p.id, p.surname, p.given_name, c.grade, c.letter, p.ended_at,
+                    (select max(k.until_on) + 1 from past_class k where k.person_id = p.id and k.class_id = u.class_id) as left_on
                 from pupil u join person p on p.id = u.person_id left join class c on c.id = u.class_id
                 where u.school_id = \(id) and u.ended and p.roster_number is not null
                 order by p.ended_at desc nulls last, p.search_name, p.id limit 300
@@ -134,7 +154,7 @@ struct EntryRoutes: Sendable {
             ) { row in
                 try LeaversPage.Leaver(
                     id: row["id"], name: PersonName(surname: row["surname"], given: row["given_name"]), className: row.optionalClassName(),
-                    leftAt: row["ended_at"])
+                    leftAt: row["ended_at"], leftOn: row["left_on"])
             }
             return (school, leavers)
         }
@@ -156,16 +176,13 @@ struct EntryRoutes: Sendable {
             throw Problem.notFound
         }
     }
+}
 
-    // MARK: All of them
-
-    /// Runs a command; what it refuses stands beside its field.
-    private func take<T: Sendable>(
-        _ visit: Visit, _ work: @escaping @Sendable (borrowing Transaction, Outbox) throws -> T
-    ) async throws -> T {
-        let outbox = cabinet.outbox
+extension Cabinet {
+    /// Runs a command that enters or changes somebody, in one transaction. What it refuses is thrown as an error beside its field.
+    func enter<T: Sendable>(for visit: Visit, _ work: @escaping @Sendable (borrowing Transaction, Outbox) throws -> T) async throws -> T {
         do {
-            return try await cabinet.database.transaction { try work($0, outbox) }
+            return try await database.transaction { [outbox] in try work($0, outbox) }
         } catch let refused as EntryRefused {
             throw FieldErrors(refused, visit)
         } catch let error as PostgresError where error.constraint == "person_roster_number_once" {

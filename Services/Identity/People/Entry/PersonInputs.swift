@@ -50,6 +50,7 @@ struct PersonInputs: Inputs {
 struct PupilInputs: Inputs {
     let person = PersonInputs()
     let schoolClass = Input.identifier("class", .tr("Class")).explained(.tr("Choose the class."))
+    let since = Input.firstDay
     let birth = Input.birth
     let namesake = Input.namesake
 }
@@ -58,16 +59,15 @@ struct PupilInputs: Inputs {
 struct CorrectionInputs: Inputs {
     let person = PersonInputs()
     let schoolClass = Input.identifier("class", .tr("Class")).optional
+    let since = Input.firstDay
     let birth = Input.birth.optional
 }
 
 /// The form of a new member of staff.
 struct StaffInputs: Inputs {
     let person = PersonInputs()
-    let phone = Input.line("phone", .tr("Mobile phone"), maximumLength: 40).assisted(type: "tel")
-        .converted(.tr("Write a number like +7 916 123-45-67."), read: { PhoneNumber($0)?.text }, written: { $0 }).optional
-    let email = Input.line("email", .tr("E-mail"), maximumLength: 254).assisted(type: "email")
-        .converted(.tr("Write an address like name@example.org."), read: { EmailAddress($0)?.text }, written: { $0 }).optional
+    let phone = Input.phone
+    let email = Input.email
     let roles = Input<Role>.choice("role", of: Role.allCases).many
         .checked(.tr("Choose what the person does at the school.")) { roles, _ in !roles.isEmpty }
     let className = Input.line("class", .tr("Class, for a class teacher or tutor"), maximumLength: 40).or("")
@@ -75,6 +75,48 @@ struct StaffInputs: Inputs {
         "subject", .tr("Subjects, for a teacher"), maximumLength: 300, hint: .tr("Several with commas between them.")
     ).or("")
     let namesake = Input.namesake
+}
+
+/// The form of a pupil's parent.
+struct ParentInputs: Inputs {
+    let person = PersonInputs()
+    let relation = Input.line("relation", .tr("Relation to the child"), maximumLength: 40, hint: .tr("Mother, father, guardian.")).optional
+    let phone = Input.phone
+    let email = Input.email
+    let namesake = Input.namesake
+}
+
+extension Input<String?> {
+    fileprivate static var phone: Input {
+        Input<String>.line("phone", .tr("Mobile phone"), maximumLength: 40).assisted(type: "tel")
+            .converted(.tr("Write a number like +7 916 123-45-67."), read: { PhoneNumber($0)?.text }, written: { $0 }).optional
+    }
+
+    fileprivate static var email: Input {
+        Input<String>.line("email", .tr("E-mail"), maximumLength: 254).assisted(type: "email")
+            .converted(.tr("Write an address like name@example.org."), read: { EmailAddress($0)?.text }, written: { $0 }).optional
+    }
+}
+
+extension Input<Day?> {
+    /// A pupil's first day in his class.
+    fileprivate static var firstDay: Input { dayOfChange("since", .tr("In the class since")) }
+
+    /// A day on which a pupil came or left. Rights and lists change at once, so it cannot be a day to come.
+    static func dayOfChange(_ name: String, _ label: Phrase) -> Input {
+        Input<Day>.day(name, label)
+            .checked(.tr("Write today or an earlier day of the pupil's school years.")) { day, visit in
+                day <= visit.today && visit.today.year - day.year < 15
+            }.optional
+    }
+}
+
+extension FormReader {
+    /// What the form says of a pupil's first day.
+    func firstDay(_ input: Input<Day?>, noting errors: inout FieldErrors) -> FirstDay {
+        guard has(input) else { return .notSaid }
+        return read(input, noting: &errors).map(FirstDay.on) ?? .beforeRecords
+    }
 }
 
 extension Input<String> {

@@ -44,6 +44,7 @@ struct PupilEntryPage: Page {
         let sentence: String
         let person: String
         let invitations: String
+        let parents: String
     }
 
     let title: String
@@ -53,6 +54,7 @@ struct PupilEntryPage: Page {
     let done: Done?
     let namesakes: NamesakeQuestion?
     let classField: Field
+    let since: Field
     let birth: Field
     let person: PersonFields
     /// Where classes are opened, for a school that has none yet.
@@ -72,7 +74,8 @@ struct PupilEntryPage: Page {
             Done(
                 sentence: visit.tr("%@ is in %@ now.", person.name.listed, person.className.description),
                 person: Routes.address("/identity/people/{person}", person.id),
-                invitations: Routes.address("/identity/classes/{class}/invitations", person.classID))
+                invitations: Routes.address("/identity/classes/{class}/invitations", person.classID, query: ["family": person.id]),
+                parents: Routes.address("/identity/people/{person}/parents", person.id))
         }
         let inputs = EntryRoutes.pupil
         self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes) {
@@ -80,6 +83,7 @@ struct PupilEntryPage: Page {
         }
         classField = form.field(
             inputs.schoolClass, visit.query(inputs.schoolClass), among: classes.map { (value: $0.id, title: $0.name.description) })
+        since = form.field(inputs.since, visit.today, hint: visit.tr("Empty for somebody who learned here before the system came."))
         birth = form.field(inputs.birth)
         person = PersonFields(form, numberHint: visit.tr("May stay empty: the next list of the school brings it."))
     }
@@ -97,10 +101,19 @@ struct PersonDataPage: Page {
     let person: PersonFields
     /// Of a pupil.
     let classField: Field?
+    let since: Field?
     let birth: Field?
     let leaving: Confirmation?
+    /// The day in the form of ``leaving``.
+    let left: Field
+    /// Whether that form came back refused.
+    let isLeaving: Bool
 
-    init(_ visit: Visit, _ card: PersonCard, gender: Gender, classes: [ListedClass], form: FormRenderer) {
+    init(_ visit: Visit, _ card: PersonCard, gender: Gender, classes: [ListedClass], form sent: FormRenderer) {
+        isLeaving = sent.errors[EntryRoutes.left] != nil
+        let fresh = FormRenderer(for: visit, typed: nil)
+        let form = isLeaving ? fresh : sent
+        left = (isLeaving ? sent : fresh).field(EntryRoutes.left, visit.today, hint: visit.tr("The first day away."))
         title = visit.tr("Correct the data")
         id = card.id
         name = card.name.full
@@ -112,6 +125,8 @@ struct PersonDataPage: Page {
         let isPupil = card.kind == .pupil
         classField =
             isPupil ? form.field(inputs.schoolClass, card.classID, among: classes.map { (value: $0.id, title: $0.name.description) }) : nil
+        let moving = visit.tr("With another class, the day of the move: today, unless you write another.")
+        since = isPupil ? form.field(inputs.since, card.since, hint: moving) : nil
         if isPupil {
             birth = form.field(EntryRoutes.pupil.birth, card.birthDate)
         } else {
@@ -122,7 +137,7 @@ struct PersonDataPage: Page {
             ? Confirmation(
                 id: "leaving", button: visit.tr("Has left the school"), heading: visit.tr("%@ leaves the school", card.name.listed),
                 sentence: visit.tr(
-                    "The pupil signs in no more and is in no list from today on. The family goes on reading what was and can take back what is left on the account."
+                    "The pupil signs in no more and stays only in the registers of earlier days. The family goes on reading what was and can take back what is left on the account."
                 ), action: Routes.address("/identity/people/{person}/leaving", card.id), decision: visit.tr("Leaves the school")) : nil
     }
 }

@@ -39,13 +39,19 @@ struct DismissPupil: Sendable {
     let personID: UUID
     let by: UUID
     let now: Date
+    /// His first day away, where that was before today.
+    var earlierDay: Day?
 
+    /// - Throws: ``EntryRefused``: the day may be before he came.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         var touched = TouchedPeople()
+        let dates = PupilDates(of: personID)
+        if let earlierDay, let since = try dates.since(in: transaction), earlierDay <= since { throw EntryRefused.leavesBeforeComing }
         // Whose affair it was is known only before.
         let school = try transaction.first("select school_id from pupil where person_id = \(personID) and not ended", as: UUID.self)
         let left = try PupilsLeave(pupils: [personID], source: .page, now: now).run(&touched, outbox, in: transaction)
         guard !left.isEmpty else { return }
+        if let earlierDay { try dates.end(before: earlierDay, in: transaction) }
         try transaction.execute("update person set rights_number = rights_number + 1 where id = \(personID)")
         try Audit.note(.personLeft, by: by, about: personID, school: school, at: now, in: transaction)
         try touched.publish(to: outbox, in: transaction)

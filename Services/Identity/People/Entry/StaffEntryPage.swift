@@ -41,7 +41,7 @@ struct StaffEntryPage: Page {
         roles = givable.map { Post(role: $0.rawValue, title: visit.tr($0.english), isTicked: ticked.contains($0)) }
         rolesWrong = form.errors[inputs.roles]
         classField = form.field(inputs.className, among: classes.map { (value: $0.name.compact, title: $0.name.description) }, blank: "—")
-        subjectField = form.field(inputs.subjects)
+        subjectField = form.field(inputs.subjects).askingAboutSpelling
         self.namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], namesakes) {
             Routes.address("/identity/people/{person}/roles", $0)
         }

@@ -1,0 +1,126 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// The school names a pupil's parent on a page. He gets what a parent in its lists gets, and stays when a complete list lacks him.
+struct EnterParent: Sendable {
+    let childID: UUID
+    let name: PersonName
+    let gender: Gender
+    let relation: String?
+    let contact: RosterContact
+    /// As the school's lists have it; nil where they do not name him yet: then one is made.
+    let number: String?
+    /// `returns` names a parent whom the school knows by another child. His name and contacts stay as they are.
+    let namesake: Namesake.Answer
+    let by: UUID
+    let now: Date
+
+    /// - Throws: ``EntryRefused``.
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+        let school = try transaction.first(
+            "select school_id from pupil where person_id = \(childID) and not ended for update", as: UUID.self)
+        guard let school else { throw EntryRefused.notOfThisSchool }
+        var touched = TouchedPeople()
+        let parent = try known(at: school, in: transaction) ?? enter(&touched, in: transaction)
+        let hadParent = try transaction.first("select exists (select from guardianship where child_id = \(childID))", as: Bool.self)
+        let granted = try transaction.execute(
+            """
+            insert into guardianship as g (guardian_id, child_id, relation, is_primary, topics, source, granted_at, by_hand)
+            values (\(parent), \(childID), \(relation),
+                not exists (select from guardianship where child_id = \(childID) and is_primary and not ended),
+                \(Topic.allCases.map(\.rawValue))::text[], 'roster', \(now), true)
+            on conflict (guardian_id, child_id) do update set relation = excluded.relation, is_primary = excluded.is_primary,
+                topics = excluded.topics, source = 'roster', granted_at = excluded.granted_at, by_hand = true, until_on = null,
+                granted_by = null, ended = false, ended_by = null
+            where g.ended or g.source = 'family'
+            """)
+        guard granted > 0 else { return }
+        if hadParent == false { touched.people.formUnion(try ImportGuardians.repaint([childID], in: transaction)) }
+        try Audit.note(.parentAdded, by: by, about: parent, school: school, at: now, in: transaction)
+        try touched.publish(to: outbox, in: transaction)
+        try RightsOf.changed([parent], in: transaction, outbox)
+    }
+
+    private func known(at school: UUID, in transaction: borrowing Transaction) throws -> UUID? {
+        guard namesake != .somebodyElse else { return nil }
+        let namesakes = try KnownParent.called(name, at: school, in: transaction)
+        guard case .returns(let id) = namesake else {
+            guard namesakes.isEmpty else { throw EntryRefused.namesakes }
+            return nil
+        }
+        guard namesakes.contains(where: { $0.id == id }) else { throw EntryRefused.notOfThisSchool }
+        return id
+    }
+
+    private func enter(_ touched: inout TouchedPeople, in transaction: borrowing Transaction) throws -> UUID {
+        let number = try number ?? MadeNumber.next(in: transaction)
+        let isTaken = try transaction.first("select exists (select from person where roster_number = \(number))", as: Bool.self)
+        guard isTaken == false, try ForgottenNumbers.among([number], in: transaction).isEmpty else { throw EntryRefused.numberTaken }
+        let person = RosterPerson(number: number, name: name, gender: gender)
+        let written = try UpsertPeople(
+            kind: "guardian", entries: [.init(number: number, name: name, gender: gender, fingerprint: person.fingerprint)]
+        ).run(in: transaction)
+        guard let id = written.ids[number] else { throw EntryRefused.numberTaken }
+        touched.people.insert(id)
+        touched.contacts = try UpsertContacts(entries: [(id, contact)]).run(in: transaction).changed
+        return id
+    }
+}
+
+/// Takes back a parent who was added on a page, with his unused codes and the adults whom he has let in.
+struct RemoveParent: Sendable {
+    let childID: UUID
+    let parentID: UUID
+    let by: UUID
+    let now: Date
+
+    /// - Returns: false where he was not added to this child on a page.
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
+        let school = try transaction.first("select school_id from pupil where person_id = \(childID) for update", as: UUID.self)
+        // Ended as by the lists, so that a list that names him later brings him back.
+        let ended = try transaction.execute(
+            """
+            update guardianship set ended = true, ended_by = 'roster', is_primary = false
+            where guardian_id = \(parentID) and child_id = \(childID) and by_hand and not ended
+            """)
+        guard ended > 0 else { return false }
+        try transaction.execute(
+            """
+            update invitation set revoked_at = \(now)
+            where person_id = \(parentID) and child_id = \(childID) and used_at is null and revoked_at is null
+            """)
+        var changed = try EndGrantsWithGiver(ended: [(parentID, childID)]).run(in: transaction)
+        changed.formUnion(try EndMissing.nameFirst(of: [childID], in: transaction) + [parentID])
+        try Audit.note(.parentRemoved, by: by, about: parentID, school: school, at: now, in: transaction)
+        try RightsOf.changed(changed, in: transaction, outbox)
+        return true
+    }
+}
+
+/// An adult with access to pupils of a school.
+struct KnownParent: Sendable {
+    let id: UUID
+    let name: PersonName
+    /// Those at this school: `Ветрова Анна`.
+    let children: [String]
+
+    /// Those with this surname and name, whatever their patronymic.
+    static func called(_ name: PersonName, at school: UUID, in transaction: borrowing Transaction) throws -> [KnownParent] {
+        let key = "\(name.surname) \(name.given)"
+        let (whole, beginning) = (SQL.folded("\(key)::text"), SQL.folded("\(FindPeople.literal(key) + " %")::text"))
+        return try transaction.records(
+            """
+            select p.id, p.surname, p.given_name, p.patronymic,
+                array_agg(c.surname || ' ' || c.given_name order by c.search_name) as children
+            from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
+                join person c on c.id = u.person_id
+            where u.school_id = \(school) and not g.ended and not p.ended and p.merged_into is null
+                and (p.search_name = \(whole) or p.search_name like \(beginning))
+            group by p.id order by p.search_name, p.id limit 12
+            """
+        ) { try KnownParent(id: $0["id"], name: $0.name(), children: $0["children"]) }
+    }
+}

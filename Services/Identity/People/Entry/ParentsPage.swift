@@ -1,0 +1,104 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The parents whom the school knows of one pupil, with the form that adds one and the way to the family's invitations.
+struct ParentsPage: Page {
+    static let template = "entry/parents"
+
+    struct Parent: Encodable, Sendable {
+        let name: String
+        let what: String
+        let address: String
+        /// For somebody who was added on this page.
+        let removal: Confirmation?
+    }
+
+    /// A parent of the same name, about whom the form asks.
+    struct Candidate: Encodable, Sendable {
+        let id: UUID
+        let name: String
+        let what: String
+    }
+
+    let title: String
+    let section = "people"
+    let child: String
+    let childAddress: String
+    let action: String
+    let done: String?
+    let parents: [Parent]
+    /// Nil for a reader who may not issue them.
+    let invitations: String?
+    let question: String?
+    let candidates: [Candidate]
+    let person: PersonFields
+    let relation: Field
+    let phone: Field
+    let email: Field
+
+    private struct Listed: Record {
+        let id: UUID
+        let name: PersonName
+        let relation: String?
+        let isByHand: Bool
+        let isRegistered: Bool
+
+        init(row: DatabaseRow) throws {
+            id = try row["id"]
+            name = try row.name()
+            relation = try row["relation"]
+            isByHand = try row["by_hand"]
+            isRegistered = try row["is_registered"]
+        }
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let (id, inputs) = (try visit.uuid("person"), ParentRoutes.inputs)
+        let form = try await FormRenderer.trimming(for: visit, errors: errors)
+        let asked = form.name(askedAbout: inputs.namesake)
+        let (pupil, listed, namesakes, invited) = try await database.read { tx -> (PersonName, [Listed], [KnownParent], UUID?) in
+            guard let pupil = try Directory.child(id, in: tx), !pupil.hasLeft, let name = pupil.name else { throw Problem.notFound }
+            let listed = try tx.records(
+                """
+                select p.id, p.surname, p.given_name, p.patronymic, g.relation, g.by_hand,
+                    exists (select from login l where l.person_id = p.id) as is_registered
+                from guardianship g join person p on p.id = g.guardian_id
+                where g.child_id = \(id) and not g.ended and not p.ended and g.source <> 'family'
+                order by g.is_primary desc, p.search_name, p.id
+                """, as: Listed.self)
+            let invited = try pupil.classID.flatMap { home in
+                try Directory.decide(visit.viewer, .issueInvitations, about: .schoolClass(home), on: visit.today, in: tx) == .allowed
+                    ? home : nil
+            }
+            return (name, listed, try asked.map { try KnownParent.called($0, at: pupil.schoolID, in: tx) } ?? [], invited)
+        }
+        title = visit.tr("Parents")
+        child = pupil.full
+        childAddress = Routes.address("/identity/people/{person}", id)
+        action = Routes.address("/identity/people/{person}/parents", id)
+        done = visit.isAsked(EntryRoutes.done) ? visit.tr("Saved. All parts of the system know it in a moment.") : nil
+        parents = listed.map { parent in
+            let removal = Confirmation(
+                id: "remove-\(parent.id.text)", button: visit.tr("Added by mistake"), heading: parent.name.full,
+                sentence: visit.tr("This person loses access to the child at once, and so do the adults whom he or she has let in."),
+                action: Routes.address("/identity/people/{person}/parents/{parent}/end", id, parent.id),
+                decision: visit.tr("Remove from the parents"))
+            let facts = [parent.relation, parent.isRegistered ? nil : visit.tr("not registered")]
+            return Parent(
+                name: parent.name.full, what: facts.compactMap(\.self).joined(separator: ", "),
+                address: Routes.address("/identity/people/{person}", parent.id), removal: parent.isByHand ? removal : nil)
+        }
+        invitations = invited.map { Routes.address("/identity/classes/{class}/invitations", $0, query: ["family": id]) }
+        question = errors[inputs.namesake]
+        candidates = namesakes.map {
+            Candidate(id: $0.id, name: $0.name.full, what: visit.tr("Children: %@", $0.children.joined(separator: "; ")))
+        }
+        person = PersonFields(form, numberHint: visit.tr("May stay empty: the next list of the school brings it."))
+        relation = form.field(inputs.relation)
+        phone = form.field(inputs.phone)
+        email = form.field(inputs.email)
+    }
+}

@@ -1,0 +1,80 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// What a form says about a pupil's first day in his class.
+enum FirstDay: Sendable, Equatable {
+    /// The form has no such field, as a program's or a list's.
+    case notSaid
+    /// He was there before the school's records began.
+    case beforeRecords
+    case on(Day)
+}
+
+/// Corrects the days of a pupil in his classes. The trigger `pupil_changes_class` dates every change today; this moves it to the day
+/// that the school names. Callers publish the pupil afterwards.
+struct PupilDates {
+    private let pupil: UUID
+
+    init(of pupil: UUID) { self.pupil = pupil }
+
+    /// The first day of pupils who come without a date, by class. It is today in a class that had pupils before today. A class that is
+    /// only being entered is left out: its pupils were there before the records began.
+    static func ofNewcomers(to classes: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Day] {
+        guard !classes.isEmpty else { return [:] }
+        let rows = try transaction.rows(
+            """
+            select c.id, (now() at time zone s.time_zone)::date from class c join school s on s.id = c.school_id
+            where c.id = any(\(Array(Set(classes)))) and exists (
+                select from pupil u
+                where u.person_id in (
+                        select person_id from pupil where class_id = c.id union all select person_id from past_class where class_id = c.id)
+                    and (u.added_on is null or u.added_on < current_date))
+            """, as: UUID.self, Day.self)
+        return Dictionary(rows, uniquingKeysWith: { $1 })
+    }
+
+    /// His first day in the present class; nil where it is not known. Locks the pupil.
+    func since(in transaction: borrowing Transaction) throws -> Day? {
+        try transaction.first("select since_on from pupil where person_id = \(pupil) for update", as: Day?.self) ?? nil
+    }
+
+    /// Sets the first day in his present class. The class before it, if he came straight from there, ends the day before.
+    ///
+    /// - Returns: whether the day has changed.
+    /// - Throws: ``EntryRefused``.
+    func begin(_ first: FirstDay, in transaction: borrowing Transaction) throws -> Bool {
+        guard first != .notSaid else { return false }
+        let present = try since(in: transaction)
+        let before = try transaction.first(
+            """
+            select c.from_on, c.until_on, c.class_id = u.class_id from past_class c join pupil u on u.person_id = c.person_id
+            where c.person_id = \(pupil) order by c.until_on desc limit 1
+            """, as: Day?.self, Day.self, Bool?.self)
+        var day: Day?
+        if case .on(let named) = first { day = named }
+        guard day != present else { return false }
+        if let (from, until, isSameClass) = before {
+            guard let named = day else { throw EntryRefused.firstDayNeeded }
+            if let from, named <= from { throw EntryRefused.beforeEarlierClass }
+            if isSameClass == true, named <= until + 1 {
+                // He was never away.
+                try transaction.execute("delete from past_class where person_id = \(pupil) and until_on = \(until)")
+                day = from
+            } else if named <= until || present == until + 1 {
+                try transaction.execute("update past_class set until_on = \(named - 1) where person_id = \(pupil) and until_on = \(until)")
+            }
+        }
+        try transaction.execute("update pupil set since_on = \(day), version = version + 1 where person_id = \(pupil)")
+        return true
+    }
+
+    /// Moves the end of the class that he has just left, so that `day` is his first day away.
+    func end(before day: Day, in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            """
+            update past_class set until_on = \(day - 1)
+            where person_id = \(pupil) and until_on >= \(day) and (from_on is null or from_on < \(day))
+            """)
+    }
+}

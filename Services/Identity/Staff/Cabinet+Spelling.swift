@@ -1,0 +1,21 @@
+import Directory
+import Events
+import Kernel
+import Postgres
+import Web
+
+extension Cabinet {
+    /// Asks once about a probable slip in a teacher's subjects, which are typed with commas between them.
+    ///
+    /// - Throws: `FieldErrors` with the question beside the field `subject`.
+    func checkSpelling(of typed: String, in form: Form, _ visit: Visit) async throws {
+        guard let asked = form["subject-asked"], asked.foldedLine != typed.foldedLine, !typed.isEmpty else { return }
+        let known = try await database.read { transaction in
+            let schools = try SchoolsOf.keeper(visit.viewer.personID, Role.administering, in: transaction)
+            return try transaction.rows(
+                "select distinct subject from role_held where school_id = any(\(schools)) and not ended and subject is not null order by 1",
+                as: String.self)
+        }
+        for subject in typed.split(separator: ",") { try visit.checkSpelling(ofSubject: subject.trimmed, in: form, among: known) }
+    }
+}
