@@ -168,7 +168,8 @@ extension ClassGroupsPage {
         let subjects = read.subjects.filter { !divided.contains($0) }
         let others = read.classes.filter { $0.id != read.record.id && $0.name.grade == read.record.name.grade }
         return [
-            subjects.isEmpty ? form.field(inputs.subject) : form.field(inputs.subject, among: subjects.map { ($0, $0) }),
+            subjects.isEmpty
+                ? form.field(inputs.subject).askingAboutSpelling : form.field(inputs.subject, among: subjects.map { ($0, $0) }),
             form.field(inputs.count, among: GroupInputs.Dividing.counts.map { ($0, "\($0)") }),
             form.field(inputs.deal),
             form.field(inputs.otherClass, among: others.map { ($0.id, $0.name.text) }, blank: form.visit.tr("no, this class alone")),

@@ -42,6 +42,7 @@ struct GroupForms {
         let (inputs, reader) = (GroupInputs.dividing, try await visit.formReader())
         let school = try await school(ofClass: schoolClass)
         let (subject, count, deal, other, from) = try reader.read(inputs.subject, inputs.count, inputs.deal, inputs.otherClass, inputs.from)
+        try await checkSpelling(ofSubject: subject, at: school, reader)
         let isByGender = deal == .byGender
         if isByGender, count != 2 { throw FieldErrors(inputs.count, visit.tr("Boys and girls are two groups.")) }
         var classes = [schoolClass]
@@ -98,6 +99,7 @@ struct GroupForms {
         let known = Set(try await database.read { try Directory.classes(ofSchool: school, in: $0) }.map(\.id))
         let classes = Set(ticked).intersection(known).sorted()
         if kind == .merged, classes.count < 2 { throw FieldErrors(inputs.classes, visit.tr("Choose at least two classes.")) }
+        try await checkSpelling(ofSubject: subject, at: school, reader)
         let id = reader.form.newID("group", of: school, token: inputs.token.name, at: visit.now)
         try await change(school) { tx in
             if try StudyGroups.found(id, kind, title, subject, classes: classes, school: school, in: tx) {
@@ -131,6 +133,7 @@ struct GroupForms {
         var errors = FieldErrors()
         let subject = group.subject ?? reader.read(inputs.subject, noting: &errors) ?? ""
         let (teacher, from) = try reader.read(inputs.teacher, inputs.from, besides: errors)
+        try await checkSpelling(ofSubject: subject, at: group.schoolID, reader)
         let staff = try await database.read { try Directory.staff(ofSchool: group.schoolID, roles: StudyGroups.teacherRoles, in: $0) }
         guard staff.contains(where: { $0.id == teacher }) else {
             throw FieldErrors(inputs.teacher, visit.tr("Choose a teacher of the school."))

@@ -155,7 +155,7 @@ extension GroupPage {
         let inputs = GroupInputs.appointing
         return [
             form.field(inputs.teacher, among: read.staff.map { ($0.id, $0.name.full) }),
-            read.record.subject == nil ? form.field(inputs.subject) : nil, form.field(inputs.from, read.day),
+            read.record.subject == nil ? form.field(inputs.subject).askingAboutSpelling : nil, form.field(inputs.from, read.day),
         ].compactMap(\.self)
     }
 

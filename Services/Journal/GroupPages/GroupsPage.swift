@@ -112,7 +112,7 @@ extension GroupsPage {
                 formID: form.text(inputs.token, UUID.v7(at: visit.now)),
                 school: read.managed.count > 1 ? school.name : nil,
                 kind: form.field(inputs.kind, id: "kind-\(school.id.text)"), name: form.field(inputs.title, id: "title-\(school.id.text)"),
-                subject: form.field(inputs.subject, id: "subject-\(school.id.text)"),
+                subject: form.field(inputs.subject, id: "subject-\(school.id.text)").askingAboutSpelling,
                 classes: read.classes.filter { $0.schoolID == school.id }.map {
                     ClassBox(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id))
                 }, wrongClasses: form.errors[inputs.classes])

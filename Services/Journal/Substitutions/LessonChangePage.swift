@@ -132,7 +132,8 @@ struct LessonFieldsOfDay {
             ($0, "\($0). \(planner.time(.init(number: $0, classes: hour.classes), on: day.day))")
         }
         let usual = [
-            form.field(inputs.teachers, teachers, among: present + nobody + staff), form.field(inputs.subject, slot?.subject),
+            form.field(inputs.teachers, teachers, among: present + nobody + staff),
+            form.field(inputs.subject, slot?.subject).askingAboutSpelling,
             form.field(inputs.rooms, room, among: roomChoices), form.field(inputs.day, day.day),
             form.field(inputs.number, number, among: numbers), form.field(inputs.remark, slot?.change?.remark),
         ]

@@ -32,6 +32,7 @@ struct LessonEdit: Sendable, Equatable {
         }
         let (teachers, subject, room, day, number, remark) = try reader.read(
             inputs.teachers, inputs.subject, inputs.rooms, inputs.day, inputs.number, inputs.remark, besides: errors)
+        try planner.checkSpelling(ofSubject: subject, on: day, reader)
         let rooms = room.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
         content = .init(subject: subject, teachers: teachers, rooms: rooms)
         place = .init(day: day, number: number)

@@ -19,6 +19,11 @@ struct BookInputs: Inputs, ReadableInput {
             kind: reader[kind] ?? .other, title: title ?? "", author: author ?? "", year: reader.read(year, noting: &errors),
             isbn: reader.read(isbn, noting: &errors), subject: reader.read(subject, noting: &errors),
             grades: reader.read(grades, noting: &errors))
+        do {
+            try reader.visit.checkSpelling(ofSubject: facts.subject ?? "", in: reader.form, among: [])
+        } catch {
+            errors[subject] = (error as? FieldErrors)?[subject]
+        }
         return errors.messages.isEmpty ? facts : nil
     }
 
@@ -26,8 +31,8 @@ struct BookInputs: Inputs, ReadableInput {
     func fields(in form: FormRenderer, _ facts: BookFacts?) -> [Field] {
         [
             form.field(title, facts?.title), form.field(author, facts?.author), form.field(kind, facts?.kind ?? .textbook),
-            form.field(subject, facts?.subject), form.field(grades, facts?.grades), form.field(year, facts?.year),
-            form.field(isbn, facts?.isbn),
+            form.field(subject, facts?.subject).askingAboutSpelling, form.field(grades, facts?.grades),
+            form.field(year, facts?.year), form.field(isbn, facts?.isbn),
         ]
     }
 }

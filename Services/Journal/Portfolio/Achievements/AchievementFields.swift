@@ -37,7 +37,7 @@ extension AchievementFields {
         title = renderer.field(
             inputs.title, achievement?.title, label: isCourse ? visit.tr("What it is called") : visit.tr("What it was"),
             hint: isCourse ? visit.tr("For example: Robotics, Music school") : visit.tr("For example: All-Russian olympiad in biology"))
-        subject = renderer.field(inputs.subject, achievement?.subject)
+        subject = renderer.field(inputs.subject, achievement?.subject).askingAboutSpelling
         // What the school has taken out of the list since stays where it stands.
         let kept = achievement?.form.flatMap { section.forms.contains($0) ? nil : [$0] } ?? []
         let forms = (section.forms + kept).map { (value: Optional($0), title: $0) }
@@ -78,6 +78,7 @@ struct AchievementText: Sendable {
     ) throws {
         let inputs = AchievementForms.inputs
         (title, subject, day, files) = try reader.read(inputs.title, inputs.subject, inputs.day, inputs.files, besides: errors)
+        try reader.visit.checkSpelling(ofSubject: subject ?? "", in: reader.form, among: [old?.subject].compactMap(\.self))
         form = reader[inputs.participation].flatMap { section.forms.contains($0) || $0 == old?.form ? $0 : nil }
         // Who no longer teaches him stays where he stands.
         let known = teachers.map(\.id) + [old?.preparedBy].compactMap(\.self)

@@ -43,6 +43,7 @@ struct LineEdit: Sendable, Equatable {
         let room: String
         (from, weekday, number, subject, room) = try reader.read(
             inputs.from, inputs.weekday, inputs.number, inputs.subject, inputs.rooms, besides: errors)
+        try planner.checkSpelling(ofSubject: subject, on: from, reader)
         rooms = room.split { $0 == "," || $0 == ";" }.map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
         self.teachers = teachers
         weeks = reader[inputs.weeks] ?? .everyWeek

@@ -53,7 +53,7 @@ struct LineFields {
         let roomHint = [visit.tr("Several with a comma."), free].compactMap(\.self).joined(separator: " ")
         all = [
             form.field(inputs.from, first), form.field(inputs.weekday, weekday, among: weekdays),
-            form.field(inputs.number, number, among: hours), form.field(inputs.subject, line?.subject),
+            form.field(inputs.number, number, among: hours), form.field(inputs.subject, line?.subject).askingAboutSpelling,
             form.field(inputs.teachers, teachers, among: teacherChoices), form.field(inputs.second, among: nobody + others),
             form.field(inputs.rooms, line?.rooms.joined(separator: ", "), hint: roomHint), form.field(inputs.weeks, cycle, among: weeks),
         ]
