@@ -19,7 +19,7 @@ import Web
     }
 
     private static func average(_ marks: [(Int, Int)]) -> Average {
-        marks.reduce(into: Average()) { $0.add($1.0, tenths: $1.1) }
+        marks.reduce(into: Average([])) { $0.add($1.0, tenths: $1.1) }
     }
 
     @Test("§ 2: an answer of 5 and a control work of 4 that weighs three times as much are 4,25, and the page says how")
@@ -31,9 +31,14 @@ import Web
         #expect(Average.explanation([], .russian) == nil && Average([Self.mark("зач"), Self.mark("5", tenths: 0)]).count == 0)
     }
 
-    @Test("FM-1: 53,5 by 11,9 is shown as 4,50 and is a 4: the fraction decides, not what is shown of it") func exactFraction() {
+    @Test("FM-1: 53,5 by 11,9 is shown as 4,49 and is a 4: the fraction decides, not what is shown of it") func exactFraction() {
         let average = Self.average([(5, 59), (4, 60)])
-        #expect(average.sum == 535 && average.weights == 119 && average.text(.russian) == "4,50")
+        #expect(average.sum == 535 && average.weights == 119 && average.text(.russian) == "4,49")
+        let marks = [Self.mark("5", tenths: 59), Self.mark("4", tenths: 60)]
+        #expect(Average.explanation(marks, .russian)?.hasSuffix("= 4,49") == true)
+        let strict = AssessmentRules(five: 467)
+        #expect(Average(marks, by: strict).text(.russian) == "4,50", "no threshold of this school")
+        #expect(Average(["5", "5", "4"].map { Self.mark($0) }, by: strict).text(.russian) == "4,66")
         #expect(AssessmentRules().mark(average) == "4")
         #expect(AssessmentRules().mark(Self.average([(5, 10), (4, 10)])) == "5", "half is up")
     }
@@ -47,6 +52,8 @@ import Web
         let (sum, weights) = (marks.reduce(0) { $0 + $1.0 * $1.1 }, marks.reduce(0) { $0 + $1.1 })
         let expected = 2 * sum >= 9 * weights ? "5" : 2 * sum >= 7 * weights ? "4" : 2 * sum >= 5 * weights ? "3" : "2"
         #expect(AssessmentRules().mark(Self.average(marks)) == expected)
+        let shown = Self.average(marks).hundredths ?? 0
+        #expect((shown >= 450 ? "5" : shown >= 350 ? "4" : shown >= 250 ? "3" : "2") == expected, "the shown number says the same")
     }
 
     @Test("FM-3: too few marks, or more than half of the lessons missed, are «н/а»; both numbers are the school's") func notAssessed() {

@@ -39,7 +39,7 @@ struct LessonStanding: Sendable {
     private let isSubstitute: Bool
     private let tasks: String
     private let taskCount: Int
-    private let givesOnes: Bool
+    private let rules: AssessmentRules
 
     init(
         _ key: LessonKey, _ subject: String, _ learners: Learners, _ calendar: SchoolCalendar, _ visit: Visit,
@@ -56,13 +56,15 @@ struct LessonStanding: Sendable {
         lock = try LessonLock(visit, learners.home, calendar, key.day, in: tx)
         tasks = learners.homeworkAddress(key.day, key.number)
         taskCount = try ExtraHomework.of(key, in: tx).count
-        givesOnes = try AssessmentRules.of(school: learners.school, in: tx).givesOnes
+        rules = try AssessmentRules.of(school: learners.school, in: tx)
     }
 
-    func average(of pupil: UUID, _ visit: Visit) -> String { marks[pupil].flatMap { Average($0).text(visit.language) } ?? "" }
+    func average(of pupil: UUID, _ visit: Visit) -> String { marks[pupil].flatMap { Average($0, by: rules).text(visit.language) } ?? "" }
 
     /// How it is reckoned; nil where nothing counts.
-    func explanation(of pupil: UUID, _ visit: Visit) -> String? { marks[pupil].flatMap { Average.explanation($0, visit.language) } }
+    func explanation(of pupil: UUID, _ visit: Visit) -> String? {
+        marks[pupil].flatMap { Average.explanation($0, visit.language, by: rules) }
+    }
 
     /// A planned control work is what the marks are for, until something else is written there.
     var offered: [String: String] { planned.map { ["work": $0, "weight": "\(ControlWork.weight)"] } ?? [:] }
@@ -75,6 +77,6 @@ struct LessonStanding: Sendable {
             planned: planned, controlWorks: isSubstitute ? nil : works, results: isSubstitute ? nil : results,
             register: TeacherAddress.register(key.classID, group: group, query: query), tasks: tasks,
             taskCount: taskCount == 0 ? nil : taskCount,
-            lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, errors, visit), givesOnes: givesOnes)
+            lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, errors, visit), givesOnes: rules.givesOnes)
     }
 }

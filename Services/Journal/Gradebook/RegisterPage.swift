@@ -150,7 +150,8 @@ extension RegisterPage {
             self.learners = learners
             let people = learners.pupils.map(\.id)
             let marks = try learners.marks(in: subject, of: period, today: visit.today, in: tx)
-            averages = marks.mapValues { Average($0) }
+            let rules = try AssessmentRules.of(school: learners.school, in: tx)
+            averages = marks.mapValues { Average($0, by: rules) }
             let part: ResultPart = period.isYear ? .year : .period(period.number)
             results = Dictionary(
                 try SubjectResult.of(people, years: [period.year], subject: subject, in: tx).filter { $0.part == part }
@@ -158,7 +159,7 @@ extension RegisterPage {
                     .filter { !roll.hasGone($0.personID, by: min(end, visit.zone.day(of: $0.at))) }
                     .map { ($0.personID, $0.value) }, uniquingKeysWith: { first, _ in first })
             releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
-            fewestMarks = try AssessmentRules.of(school: learners.school, in: tx).fewestMarks
+            fewestMarks = rules.fewestMarks
             owing = Set(marks.values.joined().filter { $0.owed != nil && $0.owed?.homework == nil }.map(\.personID))
         }
     }

@@ -1,6 +1,6 @@
 import Web
 
-/// The average of some marks as the exact fraction that it is (FM-1): what a page shows of it is rounded, what is decided by it never is.
+/// The weighted average of some marks as an exact fraction (FM-1). Proposals compare the fraction; only the shown number is rounded.
 struct Average: Sendable, Equatable {
     /// The marks, each times its weight in tenths; both in ``unit``s of them.
     private(set) var sum = 0
@@ -11,9 +11,16 @@ struct Average: Sendable, Equatable {
     /// How many marks count.
     private(set) var count = 0
 
+    /// The averages, in hundredths, from which the school proposes a better mark.
+    private var thresholds: [Int] = []
+
+    /// An average from which no mark is proposed.
     init() {}
 
-    init(_ marks: some Sequence<WorkMark>) { for mark in marks { add(mark) } }
+    init(_ marks: some Sequence<WorkMark>, by rules: AssessmentRules = AssessmentRules()) {
+        thresholds = rules.thresholds
+        for mark in marks { add(mark) }
+    }
 
     mutating func add(_ mark: WorkMark) {
         guard let number = mark.countedNumber else { return }
@@ -34,8 +41,12 @@ struct Average: Sendable, Equatable {
     /// `170/40`: sum and weights in tenths.
     var fraction: String { unit == 1 ? "\(sum)/\(weights)" : "\(Double(sum) / Double(unit))/\(Double(weights) / Double(unit))" }
 
-    /// Rounded half up, as on paper; nil where nothing counts.
-    var hundredths: Int? { weights == 0 ? nil : (sum * 200 + weights) / (2 * weights) }
+    /// Rounded half up, but never up to a threshold that the fraction does not reach: 4.495 is 4.49. Nil where nothing counts.
+    var hundredths: Int? {
+        guard weights > 0 else { return nil }
+        let rounded = (sum * 200 + weights) / (2 * weights)
+        return thresholds.contains(rounded) && !reaches(rounded) ? rounded - 1 : rounded
+    }
 
     /// Whether it is at least so many hundredths, without any rounding.
     func reaches(_ hundredths: Int) -> Bool { weights > 0 && sum * 100 >= hundredths * weights }
@@ -58,8 +69,8 @@ extension Average {
     }
 
     /// How it is reckoned, to follow with a finger: `(5 + 4 × 3) : (1 + 3) = 17 : 4 = 4,25`; nil where nothing counts.
-    static func explanation(_ marks: [WorkMark], _ language: Language) -> String? {
-        let average = Average(marks)
+    static func explanation(_ marks: [WorkMark], _ language: Language, by rules: AssessmentRules = AssessmentRules()) -> String? {
+        let average = Average(marks, by: rules)
         guard let result = average.text(language) else { return nil }
         let counted = marks.compactMap { mark in
             mark.tenths > 0 ? mark.countedNumber.map { (number: $0, weight: Self.weight(mark.tenths, by: mark.sharers, language)) } : nil

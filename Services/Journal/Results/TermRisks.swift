@@ -28,7 +28,7 @@ struct TermRisks: Sendable {
         let releases = try Releases(of: pupils, from: today, to: today, in: transaction)
         let marks = try WorkMark.of(pupils, from: period.starts, to: today, today: today, in: transaction)
         var averages: [String: [UUID: Average]] = [:]
-        for mark in marks { averages[mark.subject, default: [:]][mark.personID, default: Average()].add(mark) }
+        for mark in marks { averages[mark.subject, default: [:]][mark.personID, default: Average([], by: rules)].add(mark) }
         let isSoon = today + soon >= period.lastDay
         var found: [UUID: [Risk]] = [:]
         for (subject, own) in averages.sorted(by: { $0.key < $1.key }) {

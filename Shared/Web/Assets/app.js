@@ -317,8 +317,10 @@ for (const place of document.querySelectorAll("[data-what-if]")) {
     added.push(target.value);
     sum += target.value * weight.value * 10;
     weights += weight.value * 10;
-    // Whole numbers until the end, and half is up, as the page itself reckons.
-    result.textContent = `+ ${added.join(", ")} → ${format.format(Math.floor((sum * 200 + weights) / (2 * weights)) / 100)}`;
+    // Whole numbers until the end, as the page itself reckons: half is up, but never up to the threshold of a better mark.
+    let hundredths = Math.floor((sum * 200 + weights) / (2 * weights));
+    if (place.dataset.thresholds?.split(" ").includes(String(hundredths)) && sum * 100 < hundredths * weights) hundredths -= 1;
+    result.textContent = `+ ${added.join(", ")} → ${format.format(hundredths / 100)}`;
   });
 }
 

@@ -4,6 +4,9 @@ extension AssessmentRules {
     /// Below this average, in hundredths, a school that gives the mark proposes a 1.
     private static let two = 150
 
+    /// The averages, in hundredths, at which the proposed mark changes.
+    var thresholds: [Int] { [five, four, three] + (givesOnes ? [Self.two] : []) }
+
     /// The mark of an average: by the exact fraction, never by what is shown of it.
     func mark(_ average: Average) -> String {
         if average.reaches(three) { return average.reaches(five) ? "5" : average.reaches(four) ? "4" : "3" }

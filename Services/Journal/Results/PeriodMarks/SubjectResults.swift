@@ -97,7 +97,7 @@ struct SubjectResults: Sendable {
         setsBehaviour = group == nil && may.allows(subject: Behaviour.subject)
         standings = Dictionary(
             pupils.map { pupil in
-                let average = Average(marks[pupil.id] ?? [])
+                let average = Average(marks[pupil.id] ?? [], by: rules)
                 let missed = attended.missed[pupil.id] ?? 0
                 let proposal: String? =
                     switch chosenPart {

@@ -22,8 +22,7 @@ struct ReportCard: Sendable {
     let className: ClassName?
     /// In their alphabet; those that he learns and has no mark in as well.
     let subjects: [Subject]
-    /// Whether his school gives a 1.
-    let givesOnes: Bool
+    let rules: AssessmentRules
 
     /// - Parameter key: names the period; nil means today's.
     init(of child: UUID, period key: String?, today: Day, in tx: borrowing Transaction) throws {
@@ -33,7 +32,8 @@ struct ReportCard: Sendable {
     init(_ shown: ChildPeriod, today: Day, in tx: borrowing Transaction) throws {
         let (record, child) = (shown.child, shown.child.id)
         self.child = record
-        givesOnes = try AssessmentRules.of(school: record.schoolID, in: tx).givesOnes
+        let rules = try AssessmentRules.of(school: record.schoolID, in: tx)
+        self.rules = rules
         period = shown.period
         className = shown.className
         let marks = Dictionary(
@@ -52,7 +52,7 @@ struct ReportCard: Sendable {
         }
         subjects = names.sorted().map {
             Subject(
-                name: $0, marks: marks[$0] ?? [], gone: gone[$0] ?? [], average: Average(marks[$0] ?? []), result: results[$0])
+                name: $0, marks: marks[$0] ?? [], gone: gone[$0] ?? [], average: Average(marks[$0] ?? [], by: rules), result: results[$0])
         }
     }
 }

@@ -49,6 +49,8 @@ struct ReportCardPage: Page {
     let subjects: [Subject]
     /// Whether a 1 can be tried out as well.
     let givesOnes: Bool
+    /// `450 350 250`: the hundredths up to which a tried-out average is never rounded (FM-1).
+    let thresholds: String
     let isEmpty: Bool
     /// What all of it comes to, in a sentence.
     let summary: String
@@ -65,7 +67,8 @@ extension ReportCardPage {
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
         (period, periods, siblings, parts) = (head.period, head.periods, head.siblings, head.parts)
         subjects = card.subjects.enumerated().map { Self.subject($1, "subject-\($0)", of: card, visit) }
-        givesOnes = card.givesOnes
+        givesOnes = card.rules.givesOnes
+        thresholds = card.rules.thresholds.map(String.init).joined(separator: " ")
         let count = card.subjects.reduce(0) { $0 + $1.marks.count { $0.owed == nil } }
         isEmpty = count == 0
         let marked = card.subjects.count { !$0.marks.isEmpty }
@@ -82,7 +85,7 @@ extension ReportCardPage {
             average: subject.average.text(visit.language),
             result: subject.result.map { MarkCell($0.value, previous: $0.previous) },
             works: subject.marks.map { work($0, visit) } + subject.gone.map { gone($0, of: card.child.id, visit) },
-            explanation: Average.explanation(subject.marks, visit.language), fraction: subject.average.fraction)
+            explanation: Average.explanation(subject.marks, visit.language, by: card.rules), fraction: subject.average.fraction)
     }
 
     /// What has to be said of a mark that is not the only one for its work, or has still to come.
