@@ -54,11 +54,13 @@ def test_a_teacher_sets_the_marks_of_a_period_by_keyboard(visitor, demo, family)
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
     expect(cells.first).to_have_value("осв")
     fill = page.get_by_role("button", name=re.compile("выставить предложенные"))
-    # In the holidays the period is over, and everybody has his mark already.
-    if not all(cell.input_value() for cell in cells.all()):
+    # In the holidays the period is over, and everybody has his mark already; in its first days nobody has enough marks.
+    if fill.count():
         with page.expect_navigation():
             fill.click()
-    assert all(cells.nth(index).input_value() for index in range(count))
+    for cell in cells.all():
+        if not cell.input_value():
+            expect(page.locator("main .notice", has_text="останутся пустыми")).to_contain_text(cell.get_attribute("aria-label"))
 
 
 def test_a_test_beside_the_classwork_is_entered_with_a_thumb(visitor):

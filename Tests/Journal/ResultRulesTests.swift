@@ -70,9 +70,9 @@ import Web
         #expect(AssessmentRules.mean(["4", "4", "5", "5"]) == "5" && AssessmentRules.mean(["3", "4", "3", "3"]) == "3")
         #expect(AssessmentRules.mean(["4", "5", "5", "5", "4", "4"]) == "5", "27 : 6")
         #expect(AssessmentRules.mean(["н/а", "4"]) == "4" && AssessmentRules.mean([]) == nil && AssessmentRules.mean(["зач"]) == "зач")
-        func result(_ value: String, _ part: ResultPart, grade: Int, year: Int) -> SubjectResult {
+        func result(_ value: String, _ part: ResultPart, grade: Int, year: Int, subject: String = "Алгебра") -> SubjectResult {
             SubjectResult(
-                personID: UUID(), grade: grade, year: year, part: part, subject: "Алгебра", value: value, proposal: nil, reason: nil,
+                personID: UUID(), grade: grade, year: year, part: part, subject: subject, value: value, proposal: nil, reason: nil,
                 previous: nil, by: "", at: Date(timeIntervalSince1970: 0))
         }
         let tenth = [("4", ResultPart.period(1)), ("5", .period(2)), ("5", .year)].map { result($0.0, $0.1, grade: 10, year: 2025) }
@@ -80,6 +80,11 @@ import Web
         #expect(SubjectResults.final(tenth + eleventh, grade: 11, year: 2026) == "5")
         let ninth = [result("4", .year, grade: 9, year: 2026), result("5", .exam, grade: 9, year: 2026)]
         #expect(SubjectResults.final(ninth, grade: 9, year: 2026) == "5" && SubjectResults.final([ninth[0]], grade: 9, year: 2026) == "4")
+        #expect(SubjectResults.final([ninth[1]], grade: 9, year: 2026) == nil, "an examination alone makes no final mark")
+        for (subject, final) in [("Русский язык", "5"), ("математика", "5"), ("Биология", "4"), ("Родной русский язык", "4")] {
+            let both = ninth.map { result($0.value, $0.part, grade: 9, year: 2026, subject: subject) }
+            #expect(SubjectResults.final(both, grade: 9, year: 2026) == final, "\(subject)")
+        }
     }
 
     @Test("FM-2: a cell is a value and a reason; another judgement than the proposed one needs the reason") func entries() throws {

@@ -24,8 +24,10 @@ struct SubjectResultForm {
         let cell = Input.text("cell-{row}", maximumLength: 1000).or("")
         /// What the cell said when the page was made.
         let was = Input.text("was-cell-{row}", maximumLength: 1000).or("")
-        /// What is proposed is set where nothing stands.
+        /// Sets the proposed mark in every empty cell, except «н/а».
         let fill = Input.yesWhenSent("fill", value: "1")
+        /// The behaviour mark for every empty cell.
+        let all = Input.line("all", .tr("For everybody whose cell is empty"), maximumLength: 10).optional
     }
 
     static let inputs = Fields()
@@ -39,6 +41,9 @@ struct SubjectResultForm {
             let home = try Learners(visit, in: tx).classID
             try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(home.text), 41))")
             let read = try Self.inputs.choice.results(reader, in: tx)
+            guard read.isHead || !read.isAnothers else {
+                throw FieldErrors(["form": visit.tr("The teacher of the subject sets these marks. Nothing was saved.")])
+            }
             guard read.mayWrite else {
                 throw FieldErrors(["form": visit.tr("This part is closed. Nothing was saved; what you typed is still here.")])
             }
@@ -58,14 +63,17 @@ struct SubjectResultForm {
     private static func cells(_ reader: FormReader, _ read: SubjectResults, _ visit: Visit) throws -> [SetResults.Cell] {
         var errors = FieldErrors()
         var cells: [SetResults.Cell] = []
+        let all = reader.read(inputs.all, noting: &errors)
+        if let all, read.behaviour?.values.contains(all) != true { errors[inputs.all] = visit.tr("Choose one.") }
         for pupil in read.pupils {
             let field = inputs.cell.row(pupil.id.text)
             let known = read.results[pupil.id]?[read.part]
             let (now, was) = (known?.entry.text ?? "", reader[inputs.was.row(pupil.id.text)] ?? "")
             guard let typed = reader.has(field) ? reader.read(field, noting: &errors) : was else { continue }
             let proposal = read.standings[pupil.id]?.proposal
-            if reader.has(inputs.fill), typed.isEmpty, now.isEmpty, !read.lock.isCorrected, let proposal {
-                cells.append(.init(person: pupil.id, entry: ResultEntry(value: proposal, reason: nil), proposal: proposal))
+            let filling = all ?? (reader.has(inputs.fill) ? read.filling(pupil.id) : nil)
+            if typed.isEmpty, now.isEmpty, !read.lock.isCorrected, let filling {
+                cells.append(.init(person: pupil.id, entry: ResultEntry(value: filling, reason: nil), proposal: proposal))
                 continue
             }
             guard typed != was, typed != now else { continue }
@@ -75,9 +83,10 @@ struct SubjectResultForm {
             }
             guard let entry = try? ResultEntry(typed, by: read.rules) else {
                 errors[field] =
-                    read.rules.givesOnes
-                    ? visit.tr("5, 4, 3, 2, 1, н/а, осв, зач or незач; a reason may follow.")
-                    : visit.tr("5, 4, 3, 2, н/а, осв, зач or незач; a reason may follow.")
+                    read.behaviour.map { visit.tr("Behaviour is one of these: %@.", $0.values.joined(separator: ", ")) }
+                    ?? (read.rules.givesOnes
+                        ? visit.tr("5, 4, 3, 2, 1, н/а, осв, зач or незач; a reason may follow.")
+                        : visit.tr("5, 4, 3, 2, н/а, осв, зач or незач; a reason may follow."))
                 continue
             }
             if read.record.name.grade == 1, read.behaviour == nil, entry.value.flatMap({ Int($0) }) != nil {

@@ -41,8 +41,14 @@ struct SubjectResults: Sendable {
     /// The deputy head: closes, corrects, enters examinations.
     let isHead: Bool
 
+    /// Whether only others teach the subject. A class teacher reads such results and does not set them (FM-2).
+    let isAnothers: Bool
+
     /// Whether the reader writes there now.
-    var mayWrite: Bool { isHead || !lock.isShut && !part.isForHeads && isTime }
+    var mayWrite: Bool { isHead || !isAnothers && !lock.isShut && !part.isForHeads && isTime }
+
+    /// The proposal that «set what is proposed» takes for a pupil. «Н/а» is never set this way: the teacher types it herself.
+    func filling(_ pupil: UUID) -> String? { standings[pupil]?.proposal.flatMap { $0 == AssessmentRules.notAssessed ? nil : $0 } }
 
     var year: Int { parts.year.year }
 
@@ -57,9 +63,14 @@ struct SubjectResults: Sendable {
         let plan = try ClassPlan(record, today: visit.today, in: tx)
         let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
         let subjects = (group.map { plan.subjects(of: $0) } ?? plan.subjects).filter(may.allows(subject:))
-        // What is not taught any more still has its results; what is another's is never taken for one's own.
-        guard let chosen = subject ?? subjects.first, !chosen.isEmpty, may.allows(subject: chosen) else { throw Problem.notFound }
+        let teachers = try Directory.teachers(of: [learners.id], on: visit.today, in: tx)[learners.id] ?? []
+        let own = Set(teachers.filter { $0.personID == visit.viewer.personID }.map(\.subject))
+        // A subject that is no longer taught still has its results.
+        guard let chosen = subject ?? subjects.first(where: own.contains) ?? subjects.first, !chosen.isEmpty, may.allows(subject: chosen)
+        else { throw Problem.notFound }
         self.subject = chosen
+        isAnothers =
+            try !own.contains(chosen) && Directory.teachers(ofPlace: learners.id, on: visit.today, in: tx).contains { $0.subject == chosen }
         let grade = record.name.grade
         let periods = plan.periods
         let now = periods.period(on: visit.today)
@@ -112,13 +123,19 @@ struct SubjectResults: Sendable {
             }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// After the ninth grade the mean of year and examination (FM-6), after the eleventh that of all half-years and years of the last
-    /// two grades (FM-7).
+    /// How the names of Russian and of the mathematical subjects begin.
+    private static let subjectsWithMean = ["русский", "математика", "алгебра", "геометрия", "вероятность"]
+
+    /// The final mark to propose. After grade 9 it is the mean of year and examination in Russian and mathematics, and the year's mark in
+    /// other subjects (FM-6). After grade 11 it is the mean of all half-years and years of the last two grades (FM-7).
     static func final(_ results: [SubjectResult], grade: Int, year: Int) -> String? {
         let own = results.filter { $0.year == year }
-        guard grade == 11 else { return AssessmentRules.mean(own.filter { $0.part == .year || $0.part == .exam }.map(\.value)) }
-        let last = results.filter { $0.grade >= 10 && $0.year >= year - 1 && !$0.part.isForHeads }
-        return own.contains { $0.part == .year } ? AssessmentRules.mean(last.map(\.value)) : nil
+        guard let ofYear = own.first(where: { $0.part == .year }) else { return nil }
+        guard grade == 11 else {
+            let countsExam = subjectsWithMean.contains { ofYear.subject.lowercased().hasPrefix($0) }
+            return AssessmentRules.mean([ofYear.value] + own.filter { countsExam && $0.part == .exam }.map(\.value))
+        }
+        return AssessmentRules.mean(results.filter { $0.grade >= 10 && $0.year >= year - 1 && !$0.part.isForHeads }.map(\.value))
     }
 
     /// The lessons of a subject in some days, and how many of them each pupil missed.

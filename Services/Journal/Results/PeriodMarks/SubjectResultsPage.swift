@@ -40,6 +40,14 @@ struct SubjectResultsPage: Page {
     let mayWrite: Bool
     /// Whether there is something to propose to whoever has nothing yet.
     let mayFill: Bool
+    /// Names the pupils for whom «н/а» is proposed and nothing is set; `fill` leaves their cells empty.
+    let notAssessed: String?
+    /// The choice of one behaviour mark for every empty cell.
+    let all: Field?
+    /// What can be typed into a cell.
+    let hint: String
+    /// Behaviour has no proposals.
+    let isBehaviour: Bool
     let lock: String?
     let saved: String?
     let alarm: String?
@@ -89,7 +97,15 @@ extension SubjectResultsPage {
                 error: form.errors[cell], isLong: value.count > 3)
         }
         mayWrite = read.mayWrite
-        mayFill = read.mayWrite && !read.lock.isCorrected && rows.contains { $0.was.isEmpty && !$0.proposal.isEmpty }
+        let empty = read.mayWrite && !read.lock.isCorrected ? read.pupils.filter { read.results[$0.id]?[read.part] == nil } : []
+        mayFill = empty.contains { read.filling($0.id) != nil }
+        let names = empty.filter { read.standings[$0.id]?.proposal == AssessmentRules.notAssessed }.map(\.listedName)
+        notAssessed = names.isEmpty ? nil : names.joined(separator: ", ")
+        all = read.behaviour.flatMap { scale in
+            empty.isEmpty ? nil : form.field(inputs.all, among: scale.values.map { ($0, $0) }, blank: visit.tr("leave empty"))
+        }
+        hint = Self.hint(read, visit)
+        isBehaviour = read.behaviour != nil
         lock = Self.words(read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = errors.map { $0["form"] ?? visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.") }
@@ -107,8 +123,17 @@ extension SubjectResultsPage {
             schoolClass, group: group, query: ["subject": subject, "year": year, "part": part.key, "saved": isSaved ? 1 : nil])
     }
 
-    /// What has to be known before somebody writes there.
+    private static func hint(_ read: SubjectResults, _ visit: Visit) -> String {
+        if let scale = read.behaviour { return visit.tr("Behaviour is one of these: %@.", scale.values.joined(separator: ", ")) }
+        let words = [AssessmentRules.notAssessed, "осв", "зач", "незач"]
+        guard read.record.name.grade != 1 else { return words.joined(separator: ", ") + ". " + visit.tr("The first grade has no marks.") }
+        let values = ["5", "4", "3", "2"] + (read.rules.givesOnes ? ["1"] : []) + words
+        return values.joined(separator: ", ") + ". " + visit.tr("After the mark you can write why it is not the proposed one.")
+    }
+
+    /// Why the reader cannot write there, or that she writes corrections.
     private static func words(_ read: SubjectResults, _ visit: Visit) -> String? {
+        if read.isAnothers, !read.isHead, !read.part.isForHeads { return visit.tr("The teacher of the subject sets these marks.") }
         if read.part.isForHeads, !read.isHead { return visit.tr("The deputy head enters examinations and final marks.") }
         guard let closed = read.lock.closed else { return read.isTime ? nil : read.window.words(visit) }
         let since = visit.tr("Closed on %@ by %@.", visit.format.date(visit.zone.day(of: closed.at)), closed.by)
