@@ -51,7 +51,8 @@ struct PeriodStates: Sendable {
         schools = try Directory.schools(of: visit.viewer, .closePeriods, in: tx)
         guard let school = schools.first(where: { $0.id == asked }) ?? schools.first else { throw Problem.notFound }
         self.school = school
-        let calendar = try SchoolCalendar.of(school: school.id, in: tx)
+        let timetable = try SchoolTimetable.of(school: school.id, in: tx)
+        let calendar = timetable.calendar
         let periods = StudyPeriods(calendar, grade: nil, today: visit.today)
         let now = periods.period(on: visit.today)
         let years = Set(periods.all.map(\.year)).sorted()
@@ -89,37 +90,23 @@ struct PeriodStates: Sendable {
             let day = parts.days(of: own).countingDay(today: visit.today)
             let stays = try Directory.stays(inClasses: classes.map(\.id), in: tx).filter { $0.includes(day) }
             let pupils = Dictionary(grouping: stays, by: \.classID).mapValues { $0.map(\.personID) }
+            var missing: [Missing] = []
+            for record in classes {
+                let plan = ClassPlan(record, timetable, today: visit.today)
+                let counts = try MissingResults(plan, pupils[record.id] ?? [], own, parts.days(of: own), today: visit.today, in: tx).counts
+                missing += counts.sorted { $0.key < $1.key }.map {
+                    Missing(classID: record.id, className: record.name, subject: $0.key, count: $0.value)
+                }
+            }
             parallels.append(
                 Parallel(
                     grade: grade, part: own, title: parts.title(own, visit), classes: classes,
                     closed: closings.first { $0.key == key }.map { ($0.by, $0.at) },
                     openings: openings.filter { $0.key == key }.map { opening in
                         Opening(className: classes.first { $0.id == opening.classID }?.name, until: opening.until, reason: opening.reason)
-                    }, missing: try classes.flatMap { try Self.missing($0, pupils[$0.id] ?? [], parts, own, in: tx) }))
+                    }, missing: missing))
         }
         self.parallels = parallels
-    }
-
-    /// Who has no result in a subject in which his class was given marks.
-    private static func missing(
-        _ schoolClass: ClassRecord, _ pupils: [UUID], _ parts: ResultParts, _ part: ResultPart, in tx: borrowing Transaction
-    ) throws -> [Missing] {
-        let days = parts.days(of: part)
-        return try tx.records(
-            """
-            select subject, (
-                select count(*) from unnest(\(pupils)) as own (id) where not exists (
-                    select from result
-                    where person_id = own.id and year = \(parts.year.year) and part = \(part.key) and subject = taught.subject and not ended))
-                as missing
-            from (
-                select distinct subject from lesson
-                where class_id = \(schoolClass.id) and day between \(days.starts) and \(days.ends)
-                    and exists (select from mark where lesson_id = lesson.id and not ended)) taught
-            order by 1
-            """
-        ) { try Missing(classID: schoolClass.id, className: schoolClass.name, subject: $0["subject"], count: $0["missing"]) }
-        .filter { $0.count > 0 }
     }
 }
 

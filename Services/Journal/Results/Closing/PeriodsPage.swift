@@ -80,7 +80,7 @@ extension PeriodsPage {
         parallels = read.parallels.map { parallel in
             let isTyped = form.typed != nil && visit.query(Self.query.grade) == parallel.grade
             let count = parallel.missing.reduce(0) { $0 + $1.count }
-            let missing = count == 0 ? nil : visit.trn(count, "%d mark is missing", "%d marks are missing")
+            let missing = MissingResults.words(count, visit)
             let name = visit.tr("Grade %@", parallel.grade)
             let query: TeacherAddress.Query = ["year": year, "part": parallel.part.key, "grade": parallel.grade, "shown": read.part.key]
             return Parallel(

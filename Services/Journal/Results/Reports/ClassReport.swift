@@ -27,9 +27,10 @@ struct ClassReport: Sendable {
     let left: Int
     /// Whether a 1 has its own column: the school gives it, or somebody has one.
     let hasOnes: Bool
+    let missing: MissingResults
 
     /// Of the class as a whole: each pupil counts with his lowest mark.
-    var figures: Figures { Figures(rows.compactMap { $0.standing?.lowest }) }
+    var figures: Figures { Figures(rows.compactMap { Figures.lowest(of: $0.values.values) }) }
 
     func figures(of subject: String) -> Figures { Figures(rows.compactMap { $0.values[subject] }) }
 
@@ -37,7 +38,8 @@ struct ClassReport: Sendable {
         guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
         self.record = record
         let grade = record.name.grade
-        let periods = StudyPeriods(try SchoolCalendar.of(school: record.schoolID, in: tx), grade: grade, today: today)
+        let plan = try ClassPlan(record, today: today, in: tx)
+        let periods = plan.periods
         let now = periods.period(on: today)
         let years = Set(periods.all.map(\.year)).sorted()
         let chosenYear = year.flatMap { years.contains($0) ? $0 : nil } ?? now.year
@@ -74,6 +76,7 @@ struct ClassReport: Sendable {
                 standing: PupilStanding(own.map(\.value)), missed: missed[pupil.id]?.all ?? 0, excused: missed[pupil.id]?.excused ?? 0)
         }
         self.rows = rows
+        missing = try MissingResults(plan, pupils.map(\.id), part, days, today: today, in: tx)
         let rules = try AssessmentRules.of(school: record.schoolID, in: tx)
         hasOnes = rules.givesOnes || rows.contains { $0.values.values.contains("1") }
     }

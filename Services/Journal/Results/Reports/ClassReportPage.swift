@@ -32,6 +32,8 @@ struct ClassReportPage: Page {
     let className: String
     let part: String
     let parts: Pager
+    /// Sentences that say which results the figures lack; empty when the report is complete.
+    let gaps: [String]
     let figures: [Figure]
     let standings: [Names]
     let subjects: [String]
@@ -59,6 +61,7 @@ extension ClassReportPage {
         parts = Pager(
             visit.tr("Period"), part, before: step(at - 1), visit.tr("The period before"), after: step(at + 1), visit.tr("The period after")
         )
+        gaps = Self.gaps(report, visit)
         figures = Self.figures(report, visit)
         standings = Self.standings(report, visit)
         subjects = report.subjects
@@ -72,6 +75,18 @@ extension ClassReportPage {
         isEmpty = report.subjects.isEmpty
         sheet = Routes.address(
             "/journal/classes/{class}/report.xlsx", schoolClass, query: ["year": report.parts.year.year, "part": report.part.key])
+    }
+
+    static func gaps(_ report: ClassReport, _ visit: Visit) -> [String] {
+        let missing = report.missing
+        let subjects = missing.counts.sorted { $0.key < $1.key }.map { "\($0.key) — \($0.value)" }.joined(separator: ", ")
+        let unset = MissingResults.words(missing.total, visit).map {
+            visit.tr("The report is not complete: %@ (%@). Its figures and lists count only the marks that are set.", $0, subjects)
+        }
+        let unmarked =
+            missing.unmarked.isEmpty
+            ? nil : visit.tr("Not counted, because they have no marks in this period: %@.", missing.unmarked.joined(separator: ", "))
+        return [unset, unmarked].compactMap(\.self)
     }
 
     static func figures(_ report: ClassReport, _ visit: Visit) -> [Figure] {

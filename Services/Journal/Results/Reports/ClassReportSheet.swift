@@ -23,7 +23,7 @@ enum ClassReportSheet {
         [
             (visit.tr("Class"), .text(report.record.name.description)),
             (visit.tr("Period"), .text(report.parts.title(report.part, visit))), (visit.tr("As of"), .day(visit.today)),
-        ]
+        ] + ClassReportPage.gaps(report, visit).map { (visit.tr("What is missing"), Spreadsheet.Cell.text($0)) }
     }
 
     private static func pupils(_ report: ClassReport, _ visit: Visit) -> Spreadsheet {

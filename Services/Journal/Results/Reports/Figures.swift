@@ -14,6 +14,11 @@ struct Figures: Sendable, Equatable {
     /// Those who count.
     var total: Int { ["5", "4", "3", "2", "1", AssessmentRules.notAssessed].reduce(0) { $0 + self[$1] } }
 
+    /// What a pupil with these results counts as in the figures of his class. «Н/а» is below every mark; nil if he has neither.
+    static func lowest(of values: some Collection<String>) -> String? {
+        [AssessmentRules.notAssessed, "1", "2", "3", "4", "5"].first { values.contains($0) }
+    }
+
     private func share(_ points: Int) -> Int? { total == 0 ? nil : (points * 200 + total) / (2 * total) }
 
     /// «Успеваемость», in hundredths of a per cent; nil where nobody counts.
@@ -51,16 +56,6 @@ enum PupilStanding: Sendable, Equatable, CaseIterable {
             self = threes == 1 && marks.count > 1 ? .oneThree : .threes
         } else {
             self = count("4") == 0 ? .allFives : count("4") == 1 && marks.count > 1 ? .oneFour : .fours
-        }
-    }
-
-    /// What he counts as in the figures of his class: his lowest mark.
-    var lowest: String {
-        switch self {
-        case .allFives: "5"
-        case .oneFour, .fours: "4"
-        case .oneThree, .threes: "3"
-        case .failing: "2"
         }
     }
 }

@@ -16,6 +16,8 @@ struct TeacherReport: Sendable {
         /// Lessons by the timetable until today, and those that are written down.
         let planned: Int
         let held: Int
+        /// How many pupils have no result yet.
+        let missing: Int
     }
 
     let periods: StudyPeriods
@@ -67,11 +69,16 @@ struct TeacherReport: Sendable {
                 """, as: String.self, Int.self
             ), uniquingKeysWith: { first, _ in first })
         let days = until < period.starts ? [] : Array(period.starts...until)
+        let missing = try part.map { part in
+            let days = ResultParts(own, year: period.year, grade: schoolClass.name.grade).days(of: part)
+            return try MissingResults(plan, pupils, part, days, today: visit.today, in: tx)
+        }
         return subjects.map { subject in
             Row(
                 className: schoolClass.name, classID: schoolClass.id, subject: subject,
                 figures: Figures((results[subject] ?? []).map(\.value)),
-                planned: days.reduce(0) { $0 + plan.lessons(of: subject, on: $1).count }, held: held[subject] ?? 0)
+                planned: days.reduce(0) { $0 + plan.lessons(of: subject, on: $1).count }, held: held[subject] ?? 0,
+                missing: missing?.counts[subject] ?? 0)
         }
     }
 }
@@ -89,6 +96,8 @@ struct TeacherReportPage: Page {
         let degree: String
         /// `17 из 18`.
         let lessons: String
+        /// `не выставлено 3 оценки`; nil when none is missing.
+        let missing: String?
     }
 
     static let template = "results/teacher-report"
@@ -117,7 +126,8 @@ extension TeacherReportPage {
                 address: Routes.address("/journal/classes/{class}/results", row.classID, query: ["subject": row.subject]),
                 counts: values.map { row.figures[$0] }, average: text(row.figures.mean),
                 passed: text(row.figures.passed),
-                quality: text(row.figures.quality), degree: text(row.figures.degree), lessons: visit.tr("%@ of %@", row.held, row.planned))
+                quality: text(row.figures.quality), degree: text(row.figures.degree), lessons: visit.tr("%@ of %@", row.held, row.planned),
+                missing: MissingResults.words(row.missing, visit))
         }
         isEmpty = rows.isEmpty
         sheet = Routes.address("/journal/report.xlsx", query: ["period": report.period.key])
@@ -128,6 +138,7 @@ extension TeacherReportPage {
         let subjects = SubjectFigures(hasOnes: report.hasOnes)
         var columns = subjects.columns(visit, first: visit.tr("Class and subject"))
         columns += [.init(visit.tr("Lessons held"), width: 10), .init(visit.tr("Lessons by the timetable"), width: 12)]
+        columns.append(.init(visit.tr("Marks not set"), width: 12))
         let table = Spreadsheet(
             name: visit.tr("Report"), heading: visit.tr("Report of the teacher"),
             facts: [
@@ -136,7 +147,9 @@ extension TeacherReportPage {
             ], columns: columns,
             rows: report.rows.map { row in
                 let title = Spreadsheet.Cell.text("\(row.className.description) \(row.subject)")
-                return [title] + subjects.cells(row.figures) + [Spreadsheet.Cell.number(row.held), .number(row.planned)]
+                return [title] + subjects.cells(row.figures) + [
+                    Spreadsheet.Cell.number(row.held), .number(row.planned), .number(row.missing),
+                ]
             })
         return .bytes(try table.xlsx(), type: Spreadsheet.type)
             .with(.contentDisposition, "attachment; filename=\"report-\(report.period.key).xlsx\"")
