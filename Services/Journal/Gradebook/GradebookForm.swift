@@ -58,6 +58,7 @@ struct GradebookForm {
                 let when = day == visit.today ? visit.tr("today at %@", visit.format.time(begins)) : visit.format.longDate(day)
                 if let question = EarlyMarks.question(reader, typed, known: known, when: when) { return .refused(question) }
             }
+            if let errors = try lock.refusal(form, changing: typed.cells, known, of: key.lessonID, in: tx) { return .refused(errors) }
             var merge = LessonMerge(reader)
             let topic = merge.value(of: inputs.topic, now: written?.topic)
             let homework = merge.value(of: inputs.homework, now: written?.homework)

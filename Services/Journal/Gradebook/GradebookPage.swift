@@ -234,7 +234,7 @@ extension GradebookPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         early = EarlyMarks(reader, errors)
         alarm =
-            errors["lesson"]
+            errors["lesson"] ?? errors[LessonLock.correction]
             ?? (!errors.messages.isEmpty && early.question == nil
                 ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
                 : hasDisagreements ? visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.") : nil)

@@ -104,6 +104,11 @@ enum ResultRoutes {
         }
         book.post("/journal/schools/{school}/closings", .closePeriods, about: .school(parameter: "school")) { try await periods.close($0) }
         book.form(
+            "/journal/schools/{school}/closings/withdrawal", .closePeriods, about: .school(parameter: "school"),
+            inputs: PeriodForms.takingBack,
+            again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), errors: $1) }
+        ) { try await periods.takeBack($0) }
+        book.form(
             "/journal/schools/{school}/openings", .closePeriods, about: .school(parameter: "school"), inputs: PeriodForms.opening,
             again: { try await PeriodsPage(for: $0, database, school: $0.uuid("school"), errors: $1) }
         ) { try await periods.open($0) }

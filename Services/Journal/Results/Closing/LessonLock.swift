@@ -52,10 +52,30 @@ struct LessonLock: Sendable {
         return errors.messages.isEmpty ? nil : errors
     }
 
+    /// After a closing was taken back, refuses a form without a reason if it changes a mark that was given before that.
+    ///
+    /// - Parameter cells: the changed cells, by the work's place and pupil.
+    func refusal(
+        _ form: Form, changing cells: [Int: [UUID: CellEntry]], _ known: [UUID: LessonCells], of lesson: UUID, in tx: borrowing Transaction
+    ) throws -> FieldErrors? {
+        guard let moment = period.takenBackAt else { return nil }
+        let read = try tx.rows(
+            """
+            select person_id, place from mark
+            where lesson_id = \(lesson) and not ended
+                and (given_at <= \(moment) or exists (select from mark_change where mark_id = mark.id and changed_at <= \(moment)))
+            """, as: UUID.self, Int.self)
+        let isChanged = read.contains { pupil, place in cells[place]?[pupil].map { $0.mark != known[pupil]?.marks[place]?.value } ?? false }
+        guard isChanged else { return nil }
+        var errors = FieldErrors()
+        _ = FormReader(form, for: visit).read(Self.correction, noting: &errors)
+        return errors.messages.isEmpty ? nil : errors
+    }
+
     func reason(_ form: Form) -> String? { FormReader(form, for: visit)[Self.correction] }
 
     func field(_ typed: Form?, _ errors: FieldErrors, _ visit: Visit) -> Field? {
-        guard period.isCorrected || errors[Self.correction] != nil, mayWrite else { return nil }
+        guard period.isCorrected || errors[Self.correction] != nil || typed.flatMap(reason) != nil, mayWrite else { return nil }
         return FormRenderer(for: visit, typed: typed, errors: errors).field(Self.correction)
     }
 

@@ -5,9 +5,10 @@ import Kernel
 import Postgres
 import Web
 
-/// The deputy head closes a part of a year for a parallel, opens it again, and says by what the school assesses.
+/// The deputy head closes a part of a year for a parallel, opens it again, takes a closing back, and sets the rules of assessment.
 struct PeriodForms {
     static let opening = OpeningInputs()
+    static let takingBack = TakingBackInputs()
     static let rules = AssessmentRuleInputs()
     let database: Database
 
@@ -82,6 +83,30 @@ struct PeriodForms {
                 values (\(id), \(one.school), \(one.year), \(one.part.key), \(one.grade), \(chosen), \(until), \(reason),
                     \(visit.viewer.personID), \(name), \(visit.now))
                 on conflict (id) do update set opened_at = excluded.opened_at, ended = false
+                """)
+        }
+        return one.answer
+    }
+
+    /// Takes a closing back: the period is open without a last day, until it is closed again.
+    func takeBack(_ visit: Visit) async throws -> Answer {
+        let one = try Part(visit)
+        let reason = try await visit.formReader().read(Self.takingBack.reason)
+        try await database.transaction { tx in
+            let place: SQL = "(school_id, year, part, grade) = (\(one.school), \(one.year), \(one.part.key), \(one.grade))"
+            guard try tx.first("select grade from closed_period where \(place) for update", as: Int.self) != nil else {
+                throw Problem.badRequest
+            }
+            let isDone = try tx.first(
+                "select exists (select from period_opening where \(place) and takes_back and not ended)", as: Bool.self)
+            guard isDone != true else { return }
+            let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
+            try tx.execute(
+                """
+                insert into period_opening
+                    (id, school_id, year, part, grade, until_on, reason, opened_by, opened_by_name, opened_at, takes_back)
+                values (\(UUID.v7(at: visit.now)), \(one.school), \(one.year), \(one.part.key), \(one.grade), '2199-12-31', \(reason),
+                    \(visit.viewer.personID), \(name), \(visit.now), true)
                 """)
         }
         return one.answer

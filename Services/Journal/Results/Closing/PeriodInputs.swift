@@ -19,6 +19,11 @@ struct OpeningInputs: Inputs {
     let reason = Input.line("reason", .tr("Why it is opened"), maximumLength: 300)
 }
 
+/// Why a closing is taken back.
+struct TakingBackInputs: Inputs {
+    let reason = Input.line("reason", .tr("Why the closing is taken back"), maximumLength: 300)
+}
+
 /// By what a school assesses.
 struct AssessmentRuleInputs: Inputs {
     /// Averages, in hundredths.

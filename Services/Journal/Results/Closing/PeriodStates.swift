@@ -19,16 +19,26 @@ struct PeriodStates: Sendable {
         let reason: String
     }
 
+    struct TakenBack: Sendable {
+        let by: String
+        let at: Date
+        let reason: String
+    }
+
     struct Parallel: Sendable {
         let grade: Int
         /// Its own part that ends on the same day: the oldest have the first half-year where the others have the second quarter.
         let part: ResultPart
         let title: String
         let classes: [ClassRecord]
+        /// Nil if the closing was taken back.
         let closed: (by: String, at: Date)?
+        let takenBack: TakenBack?
         /// Those that hold today.
         let openings: [Opening]
         let missing: [Missing]
+        /// The days of its lessons that have not begun yet, one for each lesson.
+        let lessonsToCome: [Day]
 
         var isOpen: Bool { !openings.isEmpty }
     }
@@ -70,7 +80,7 @@ struct PeriodStates: Sendable {
         let openings = try tx.records(
             """
             select grade, part, class_id, until_on, reason from period_opening
-            where school_id = \(school.id) and year = \(chosenYear) and until_on >= \(visit.today) and not ended
+            where school_id = \(school.id) and year = \(chosenYear) and until_on >= \(visit.today) and not ended and not takes_back
             order by opened_at
             """
         ) { row in
@@ -79,6 +89,12 @@ struct PeriodStates: Sendable {
                 reason: row["reason", as: String.self]
             )
         }
+        let undone = try tx.records(
+            """
+            select grade, part, opened_by_name, opened_at, reason from period_opening
+            where school_id = \(school.id) and year = \(chosenYear) and takes_back and not ended
+            """
+        ) { try (key: Key(row: $0), takenBack: TakenBack(by: $0["opened_by_name"], at: $0["opened_at"], reason: $0["reason"])) }
         let end = parts.days(of: part).ends
         let byGrade = Dictionary(grouping: try Directory.classes(ofSchool: school.id, in: tx), by: \.name.grade).sorted { $0.key < $1.key }
         var parallels: [Parallel] = []
@@ -98,15 +114,30 @@ struct PeriodStates: Sendable {
                     Missing(classID: record.id, className: record.name, subject: $0.key, count: $0.value)
                 }
             }
+            let takenBack = undone.first { $0.key == key }?.takenBack
             parallels.append(
                 Parallel(
                     grade: grade, part: own, title: parts.title(own, visit), classes: classes,
-                    closed: closings.first { $0.key == key }.map { ($0.by, $0.at) },
+                    closed: closings.first { $0.key == key && takenBack == nil }.map { ($0.by, $0.at) }, takenBack: takenBack,
                     openings: openings.filter { $0.key == key }.map { opening in
                         Opening(className: classes.first { $0.id == opening.classID }?.name, until: opening.until, reason: opening.reason)
-                    }, missing: missing))
+                    }, missing: missing,
+                    lessonsToCome: classes.flatMap { Self.lessonsToCome($0.id, parts.days(of: own), timetable, visit) }))
         }
         self.parallels = parallels
+    }
+
+    private static func lessonsToCome(_ schoolClass: UUID, _ days: StudyPeriods.Period, _ timetable: SchoolTimetable, _ visit: Visit)
+        -> [Day]
+    {
+        let first = max(days.firstDay, visit.today)
+        guard first <= days.lastDay else { return [] }
+        return (first...days.lastDay).flatMap { day in
+            timetable.slots(of: schoolClass, on: day).filter { slot in
+                day > visit.today
+                    || visit.zone.date(day, timetable.bell(slot.number, of: schoolClass, on: day)?.starts ?? .midnight) > visit.now
+            }.map { _ in day }
+        }
     }
 }
 

@@ -26,6 +26,15 @@ struct PeriodsPage: Page {
         let opening: [Field]
         /// Whether the form was refused a moment ago.
         let isOpened: Bool
+        /// Nil unless the period is closed.
+        let takingBack: TakingBack?
+    }
+
+    /// The form that takes a closing back.
+    struct TakingBack: Encodable, Sendable, Equatable {
+        let address: String
+        let reason: Field
+        let isRefused: Bool
     }
 
     static let template = "results/periods"
@@ -78,7 +87,13 @@ extension PeriodsPage {
                 })
         let year = read.parts.year.year
         parallels = read.parallels.map { parallel in
-            let isTyped = form.typed != nil && visit.query(Self.query.grade) == parallel.grade
+            let isSent = form.typed != nil && visit.query(Self.query.grade) == parallel.grade
+            let isTakingBack = isSent && visit.path.hasSuffix("/withdrawal")
+            let isTyped = isSent && !isTakingBack
+            let early = parallel.lessonsToCome.max().map { last in
+                let lessons = visit.trn(parallel.lessonsToCome.count, "%d lesson is still to come", "%d lessons are still to come")
+                return visit.tr("The period is not over: %@, the last on %@.", lessons, visit.format.date(last))
+            }
             let count = parallel.missing.reduce(0) { $0 + $1.count }
             let missing = MissingResults.words(count, visit)
             let name = visit.tr("Grade %@", parallel.grade)
@@ -95,13 +110,19 @@ extension PeriodsPage {
                     ? Confirmation(
                         id: "close-\(parallel.grade)", button: visit.tr("Close"), heading: "\(name), \(parallel.title)",
                         sentence: [
-                            missing.map { $0 + "." },
+                            early, missing.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." },
                             visit.tr("Teachers will change nothing there any more; you can correct, and open it again with a reason."),
                         ].compactMap(\.self).joined(separator: " "),
                         action: Routes.address("/journal/schools/{school}/closings", school, query: query),
                         decision: visit.tr("Close the period")) : nil,
                 openingAddress: Routes.address("/journal/schools/{school}/openings", school, query: query),
-                opening: Self.opening(parallel, form.ifSent(isTyped)), isOpened: isTyped)
+                opening: Self.opening(parallel, form.ifSent(isTyped)), isOpened: isTyped,
+                takingBack: parallel.closed == nil
+                    ? nil
+                    : TakingBack(
+                        address: Routes.address("/journal/schools/{school}/closings/withdrawal", school, query: query),
+                        reason: form.ifSent(isTakingBack).field(PeriodForms.takingBack.reason, id: "back-\(parallel.grade)"),
+                        isRefused: isTakingBack))
         }
         isEmpty = parallels.isEmpty
         debts = Routes.address("/journal/schools/{school}/debts", school)
@@ -114,7 +135,11 @@ extension PeriodsPage {
 
     private static func state(_ parallel: PeriodStates.Parallel, _ visit: Visit) -> String {
         let since =
-            parallel.closed.map { visit.tr("Closed on %@ by %@.", visit.format.date(visit.zone.day(of: $0.at)), $0.by) } ?? visit.tr("open")
+            parallel.closed.map { visit.tr("Closed on %@ by %@.", visit.format.date(visit.zone.day(of: $0.at)), $0.by) }
+            ?? parallel.takenBack.map {
+                visit.tr(
+                    "Open. The closing was taken back on %@ by %@: %@.", visit.format.date(visit.zone.day(of: $0.at)), $0.by, $0.reason)
+            } ?? visit.tr("open")
         let openings = parallel.openings.map { opening in
             visit.tr(
                 "Open for %@ until %@: %@.", opening.className?.description ?? visit.tr("all classes"), visit.format.date(opening.until),

@@ -49,11 +49,13 @@ struct SubjectResultForm {
             }
             let cells = try Self.cells(reader, read, visit)
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
-            try SetResults(
-                school: read.record.schoolID, grade: read.record.name.grade, year: read.year, part: read.part,
-                title: read.parts.toldTitle(read.part), subject: read.subject, cells: cells, isCorrection: read.lock.isCorrected,
-                by: visit.viewer.personID, byName: name
-            ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
+            for (isCorrection, cells) in Dictionary(grouping: cells, by: { read.corrected.contains($0.person) }) {
+                try SetResults(
+                    school: read.record.schoolID, grade: read.record.name.grade, year: read.year, part: read.part,
+                    title: read.parts.toldTitle(read.part), subject: read.subject, cells: cells, isCorrection: isCorrection,
+                    by: visit.viewer.personID, byName: name
+                ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
+            }
             return SubjectResultsPage.address(read.record.id, group: read.group, read.subject, read.year, read.part, isSaved: true)
         }
         return .seeOther(address)
@@ -93,7 +95,8 @@ struct SubjectResultForm {
                 errors[field] = visit.tr("The first grade has no marks.")
             } else if let scale = read.behaviour, let value = entry.value, !scale.values.contains(value) {
                 errors[field] = visit.tr("Behaviour is one of these: %@.", scale.values.joined(separator: ", "))
-            } else if read.lock.isCorrected, known != nil, entry.value != known?.value, entry.reason == nil || entry.reason == known?.reason
+            } else if read.corrected.contains(pupil.id), known != nil, entry.value != known?.value,
+                entry.reason == nil || entry.reason == known?.reason
             {
                 errors[field] = visit.tr("Families know this mark: write after it why it is corrected.")
             } else if entry.departs(from: proposal), entry.reason == nil {

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -33,6 +34,8 @@ struct SubjectResults: Sendable {
     /// How many lessons there were in the part.
     let held: Int
     let lock: PeriodLock
+    /// The pupils whose result can only be corrected, with a reason that families read (BY-14).
+    let corrected: Set<UUID>
     /// When teachers set the marks of the part.
     let window: ResultWindow
     /// Whether that is now, or the deputy head has opened it again.
@@ -82,7 +85,8 @@ struct SubjectResults: Sendable {
         let chosenPart = part.flatMap { parts.all.contains($0) ? $0 : nil } ?? (chosenYear == now.year ? present : .year)
         self.part = chosenPart
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: grade).all.map { (year: year, part: $0) } }
-        lock = try PeriodLock.of(record, year: chosenYear, chosenPart.isForHeads ? .year : chosenPart, today: visit.today, in: tx)
+        let lock = try PeriodLock.of(record, year: chosenYear, chosenPart.isForHeads ? .year : chosenPart, today: visit.today, in: tx)
+        self.lock = lock
         isHead =
             try Directory.decide(visit.viewer, .closePeriods, about: .schoolClass(record.id), on: visit.today, in: tx) == .allowed
 
@@ -95,6 +99,17 @@ struct SubjectResults: Sendable {
             Dictionary(own.map { ($0.part, $0) }, uniquingKeysWith: { first, _ in first })
         }
         self.results = results
+        if let moment = lock.takenBackAt {
+            let ids = pupils.map { SubjectResult.id($0.id, chosenYear, chosenPart, chosen) }
+            corrected = Set(
+                try tx.rows(
+                    """
+                    select person_id from result where id = any(\(ids)) and not ended
+                        and exists (select from result_change where result_id = result.id and changed_at <= \(moment))
+                    """, as: UUID.self))
+        } else {
+            corrected = lock.isCorrected ? Set(pupils.map(\.id)) : []
+        }
         let marks = try assessed.marks(in: chosen, of: days, today: visit.today, in: tx)
         let attended = try Self.attended(assessed, chosen, days, in: tx)
         held = attended.held

@@ -135,6 +135,10 @@ extension SubjectResultsPage {
     private static func words(_ read: SubjectResults, _ visit: Visit) -> String? {
         if read.isAnothers, !read.isHead, !read.part.isForHeads { return visit.tr("The teacher of the subject sets these marks.") }
         if read.part.isForHeads, !read.isHead { return visit.tr("The deputy head enters examinations and final marks.") }
+        if read.lock.takenBackAt != nil, read.mayWrite, !read.corrected.isEmpty {
+            return visit.tr(
+                "The closing was taken back. If you change a mark that was set before, write the reason after it: families will read it.")
+        }
         guard let closed = read.lock.closed else { return read.isTime ? nil : read.window.words(visit) }
         let since = visit.tr("Closed on %@ by %@.", visit.format.date(visit.zone.day(of: closed.at)), closed.by)
         if let until = read.lock.openUntil {
