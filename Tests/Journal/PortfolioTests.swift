@@ -176,6 +176,25 @@ import Web
         }
     }
 
+    @Test("PF-13: an achievement keeps the points of its school year, however often the table changes") func earlierYears() async throws {
+        let table = ["section": section("olympiad"), "title": "Олимпиады", "round-1": "Школьный"]
+        try await school.story { [school] client in
+            let director = try await school.reader(school.director, client)
+            for day in ["2026-05-12", "2026-11-12"] {
+                #expect(try await director.post(adding, olympiad(["day": day, "title": "Олимпиада \(day)"])).status == .seeOther)
+            }
+            for (first, sum) in [("40", "45 баллов"), ("11", "16 баллов")] {
+                #expect(try await director.post(points, table.merging(["points-1-1": first]) { $1 }).status == .seeOther)
+                #expect(try await rating(director) == sum)
+            }
+        }
+        try await school.serve(at: School.noon.addingTimeInterval(365 * 86_400)) { [school] client in
+            let director = try await school.reader(school.director, client)
+            #expect(try await director.post(points, table.merging(["points-1-1": "100"]) { $1 }).status == .seeOther)
+            #expect(try await rating(director) == "16 баллов")
+        }
+    }
+
     @Test("PF-02: the study results come from the gradebook; the class average is not shown where it would tell of one pupil")
     func average() async throws {
         try await school.story { [school] client in

@@ -41,10 +41,10 @@ struct Achievement: Sendable, Equatable, Identifiable {
     /// Whether a teacher is to look at it.
     var isWaiting: Bool { isUnconfirmed && returned == nil }
 
-    /// The points of a round by the school's current table; zero until it is confirmed (PF-10, D-12).
+    /// The points of a round by the school's table of its year; zero until it is confirmed (PF-10, D-12).
     func points(in section: AchievementSection, round: Int) -> Int {
         guard isConfirmed, let result = results[round], result.isConfirmed else { return 0 }
-        return section.points(result.value, in: round)
+        return section.points(result.value, in: round, on: day)
     }
 
     func points(in section: AchievementSection) -> Int {

@@ -95,7 +95,7 @@ extension RoundCell {
         let choices = section.kind.results.map { one in
             Choice(
                 value: one.rawValue,
-                title: "\(PortfolioWords.result(one, in: section, visit)) (\(section.points(one, in: number)))")
+                title: "\(PortfolioWords.result(one, in: section, visit)) (\(section.points(one, in: number, on: achievement.day)))")
         }
         let words = result.map { PortfolioWords.result($0.value, in: section, visit) } ?? visit.tr("nothing yet")
         change = Change(

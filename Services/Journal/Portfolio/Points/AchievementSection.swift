@@ -34,6 +34,13 @@ struct AchievementSection: Sendable, Equatable, Identifiable {
         }
     }
 
+    /// The rounds as they were up to a school year, after which the school changed their points.
+    struct EarlierTable: Codable, Sendable, Equatable {
+        /// The calendar year in which that school year began.
+        let lastYear: Int
+        let rounds: [Round]
+    }
+
     let id: UUID
     let schoolID: UUID
     var place: Int
@@ -46,12 +53,24 @@ struct AchievementSection: Sendable, Equatable, Identifiable {
     /// Forms of participation.
     var forms: [String] = []
     var isOpen = true
+    /// The oldest first.
+    var earlier: [EarlierTable] = []
 
     /// How many rounds a section can have.
     static let maximumRounds = 5
 
-    func points(_ result: AchievementResult, in round: Int) -> Int {
-        rounds.indices.contains(round - 1) ? rounds[round - 1].points[result.rawValue] ?? 0 : 0
+    /// The points of a result by the table of the school year in which it was achieved. A round that was added later counts by the
+    /// first table that has it.
+    func points(_ result: AchievementResult, in round: Int, on day: Day) -> Int {
+        let tables = earlier.filter { $0.lastYear >= StudyPeriods.year(of: day) }.map(\.rounds) + [rounds]
+        return tables.first { $0.indices.contains(round - 1) }?[round - 1].points[result.rawValue] ?? 0
+    }
+
+    /// Leaves the old points to earlier school years, at the first change of the points in a year.
+    mutating func keepForEarlierYears(_ old: [Round], today: Day) {
+        let lastYear = StudyPeriods.year(of: today) - 1
+        guard !old.isEmpty, old.map(\.points) != rounds.map(\.points), earlier.allSatisfy({ $0.lastYear < lastYear }) else { return }
+        earlier.append(EarlierTable(lastYear: lastYear, rounds: old))
     }
 }
 
@@ -62,7 +81,7 @@ extension AchievementSection: Record {
         try self.init(
             id: row["id"], schoolID: row["school_id"], place: row["place"], title: row["title"],
             kind: Kind(rawValue: row["kind"]) ?? .rounds, isOutside: row["is_outside"], rounds: row["rounds", as: JSON<[Round]>.self].value,
-            forms: row["forms"], isOpen: row["is_open"])
+            forms: row["forms"], isOpen: row["is_open"], earlier: row["earlier", as: JSON<[EarlierTable]>.self].value)
     }
 }
 
@@ -71,7 +90,7 @@ extension AchievementSection {
     static func of(_ schools: Set<UUID>, in transaction: borrowing Transaction) throws -> [AchievementSection] {
         let stored = try transaction.records(
             """
-            select id, school_id, place, title, kind, is_outside, rounds, forms, is_open from achievement_section
+            select id, school_id, place, title, kind, is_outside, rounds, forms, is_open, earlier from achievement_section
             where school_id = any(\(Array(schools))) order by place, title, id
             """, as: AchievementSection.self)
         let known = Dictionary(grouping: stored, by: \.schoolID)
@@ -82,7 +101,7 @@ extension AchievementSection {
         try of([school], in: transaction)
     }
 
-    /// The section of an achievement, with its school's current points.
+    /// The section of an achievement.
     static func of(_ achievement: Achievement, in transaction: borrowing Transaction) throws -> AchievementSection {
         guard let section = try of(school: achievement.schoolID, in: transaction).first(where: { $0.id == achievement.sectionID }) else {
             throw Problem.notFound
@@ -93,10 +112,10 @@ extension AchievementSection {
     func save(in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
-            insert into achievement_section (id, school_id, place, title, kind, is_outside, rounds, forms, is_open)
-            values (\(id), \(schoolID), \(place), \(title), \(kind.rawValue), \(isOutside), \(JSON(rounds)), \(forms), \(isOpen))
+            insert into achievement_section (id, school_id, place, title, kind, is_outside, rounds, forms, is_open, earlier)
+            values (\(id), \(schoolID), \(place), \(title), \(kind.rawValue), \(isOutside), \(JSON(rounds)), \(forms), \(isOpen), \(JSON(earlier)))
             on conflict (id) do update set place = excluded.place, title = excluded.title, is_outside = excluded.is_outside,
-                rounds = excluded.rounds, forms = excluded.forms, is_open = excluded.is_open
+                rounds = excluded.rounds, forms = excluded.forms, is_open = excluded.is_open, earlier = excluded.earlier
             """)
     }
 }

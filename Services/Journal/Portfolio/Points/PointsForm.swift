@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The heads of a school change a section, or add one. Sums are never kept, so everybody's follow at once (PF-10, PF-13).
+/// The heads of a school change a section, or add one. New points count for this school year's achievements at once (PF-10, PF-13).
 struct PointsForm {
     let database: Database
 
@@ -39,7 +39,8 @@ struct PointsForm {
                     select coalesce(max(number), 0) from achievement_result join achievement on achievement.id = achievement_id
                     where section_id = \(old.id)
                     """, as: Int.self) ?? 0
-            let section = try Self.read(reader, old, used: used)
+            var section = try Self.read(reader, old, used: used)
+            section.keepForEarlierYears(old.rounds, today: visit.today)
             if let place { sections[place] = section } else { sections.append(section) }
             // With the first change the school has sections of its own: all that were proposed.
             for one in sections { try one.save(in: tx) }

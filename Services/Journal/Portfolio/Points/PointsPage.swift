@@ -48,7 +48,7 @@ extension PointsPage {
         title = visit.tr("Points of the portfolio")
         schoolName = record.name
         address = Routes.address("/journal/schools/{school}/portfolio-points", school)
-        saved = visit.isAsked(.saved) ? visit.tr("Saved. All sums are counted by it now.") : nil
+        saved = visit.isAsked(.saved) ? visit.tr("Saved. The achievements of this school year are counted by it now.") : nil
         let asked = form.reader?[PointsForm.inputs.section]
         forms = sections.map { SectionForm($0, form.ifSent($0.id == asked)) } + [SectionForm(nil, form.ifSent(asked == nil))]
     }

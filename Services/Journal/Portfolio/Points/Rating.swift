@@ -4,8 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the confirmed achievements of some pupils come to, by the points that their schools give today. Nothing of it is kept, so new
-/// points change every sum at once.
+/// The points of some pupils' confirmed achievements, each by its school's table of its year. Sums are computed, never stored.
 struct Rating: Sendable {
     /// Of every school in which something was achieved, and of the one that was asked for.
     let sections: [AchievementSection]
