@@ -104,6 +104,9 @@ enum JournalStates {
                     passedAt: row["passed_at"], at: row["found_at"], ended: isSettled)
             }
         },
+        .of(ControlWorkRequestChanged.self) { tx, after, limit in
+            try ControlWorkRequest.events("(\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)", in: tx)
+        },
         .of(ResultChanged.self) { tx, after, limit in
             try tx.records(
                 """

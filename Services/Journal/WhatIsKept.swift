@@ -58,6 +58,7 @@ enum WhatIsKept {
         KeptTable("closed_period", about: [], signed: ["closed_by"], .kept(classJournal)),
         KeptTable("period_opening", about: [], signed: ["opened_by"], .kept(classJournal)),
         KeptTable("control_work", about: [], signed: ["planned_by"], .kept(classJournal)),
+        KeptTable("control_work_request", about: [], signed: ["asked_by"], .kept(classJournal)),
         KeptTable("lesson", about: [], merely: ["recorded_by"], .kept(classJournal)),
         KeptTable("lesson_change", about: [], merely: ["changed_by"], .kept(classJournal)),
         KeptTable("absent_teacher", about: ["person_id"], merely: ["noted_by"], .deleted),

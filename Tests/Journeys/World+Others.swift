@@ -218,6 +218,11 @@ extension World {
                 """)
             try await database.execute(
                 """
+                insert into control_work_request (id, school_id, class_id, subject, day, number, title, reason, asked_by, asked_by_name)
+                values (\(work), \(world.school), \(world.ownClass), 'Алгебра', '2026-11-20', 1, 'Секретина', 'Секретина', \(colleague), 'Тайнова')
+                """)
+            try await database.execute(
+                """
                 insert into control_work (id, school_id, class_id, subject, day, number, title, planned_by, planned_by_name, planned_at)
                 values (\(work), \(world.school), \(world.ownClass), 'Алгебра', '2026-11-20', 1, 'Секретина', \(world.mother), 'Тайнова', now())
                 """)

@@ -49,14 +49,14 @@ enum ResultRoutes {
             "/journal/children/{child}/earlier-marks", .enterLessons, about: child, inputs: EarlierMarksForm.inputs,
             again: { try await EarlierMarksPage(for: $0, database, errors: $1) }
         ) { try await earlier.save($0) }
-        addControlWorks(to: &book, database)
+        addControlWorks(to: &book, database, outbox)
         addPeriodMarks(to: &book, database, outbox)
         addDebts(to: &book, database, outbox)
         addReports(to: &book, database)
     }
 
-    private static func addControlWorks(to book: inout RouteBook, _ database: Database) {
-        let plans = ControlWorkForms(database: database)
+    private static func addControlWorks(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+        let plans = ControlWorkForms(database: database, outbox: outbox)
         let query = ControlWorkForms.inputs.subject.and(PeriodSwitch.input).and(Input.saved)
         book.page("/journal/classes/{class}/control-works", .enterLessons, about: .schoolClass(parameter: "class"), inputs: query) {
             try await ClassControlWorksPage(for: $0, database)
@@ -79,6 +79,20 @@ enum ResultRoutes {
             again: { try await ClassControlWorksPage(for: $0, database, errors: $1) }
         ) { try await plans.plan($0) }
         book.post("/journal/groups/{group}/control-works/{work}/withdrawal", .enterLessons, about: group) { try await plans.withdraw($0) }
+        let (requests, schoolClass) = (
+            ControlWorkRequestForms(database: database, outbox: outbox), RouteSubject.schoolClass(parameter: "class")
+        )
+        book.form(
+            "/journal/classes/{class}/control-works/{work}/answer", .closePeriods, about: schoolClass,
+            inputs: ControlWorkRequestForms.inputs,
+            again: { try await ClassControlWorksPage(for: $0, database, errors: $1) }
+        ) { try await requests.answer($0) }
+        book.post("/journal/classes/{class}/control-works/{work}/request-withdrawal", .enterLessons, about: schoolClass) {
+            try await requests.withdraw($0)
+        }
+        book.post("/journal/groups/{group}/control-works/{work}/request-withdrawal", .enterLessons, about: group) {
+            try await requests.withdraw($0)
+        }
     }
 
     private static func addPeriodMarks(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

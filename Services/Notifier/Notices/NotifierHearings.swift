@@ -32,6 +32,7 @@ enum NotifierHearings {
                 try WhenMealIsNotPaid.remember(received, in: tx)
             },
             told(ComplaintAnswered.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            .batch(ControlWorkRequestChanged.self) { received, tx, _ in try WhenControlWorkIsAsked.remember(received, in: tx) },
             .batch(MenuDue.self) { received, tx, _ in try WhenMenuIsMissing.remember(received, in: tx) },
             .batch(VisitChanged.self) { received, tx, _ in try WhenVisitorComes.remember(received, in: tx) },
             told(SaleUndone.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },

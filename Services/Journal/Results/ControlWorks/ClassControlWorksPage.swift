@@ -15,6 +15,26 @@ struct ClassControlWorksPage: Page {
         let withdrawal: Confirmation?
     }
 
+    /// A request to plan a work against a norm.
+    struct Request: Encodable, Sendable, Equatable {
+        let date: String
+        let subject: String
+        let title: String
+        /// Who asks, why, and what speaks against it.
+        let note: String
+        /// That it waits, or that it was declined and why.
+        let state: String
+        /// For the deputy head.
+        let decision: Decision?
+        /// Where its teacher takes it back.
+        let withdrawal: String?
+    }
+
+    struct Decision: Encodable, Sendable, Equatable {
+        let address: String
+        let answer: Field
+    }
+
     static let template = "results/class-control-works"
     let title: String
     let section = "gradebook"
@@ -26,6 +46,9 @@ struct ClassControlWorksPage: Page {
     let subject: String
     let works: [Work]
     let isEmpty: Bool
+    let requests: [Request]
+    /// Whether the form offers to ask the deputy head: the reader cannot pass a norm, and one speaks against some lesson.
+    let mayAsk: Bool
     let address: String
     let fields: [Field]
     /// Whether there is a lesson left to plan for.
@@ -66,7 +89,7 @@ extension ClassControlWorksPage {
                 })
         self.subject = read.subject
         works = read.norms.works.filter { (read.period.starts...read.period.ends).contains($0.day) }.map { work in
-            let note = [read.group(of: work), work.by, work.reason].compactMap(\.self).joined(separator: " · ")
+            let note = [read.group(of: work.key), work.by, work.reason].compactMap(\.self).joined(separator: " · ")
             let isOwn =
                 work.by != nil && work.day >= visit.today && read.own.contains(work.subject) && work.key.groupID == read.learners.part
             return Work(
@@ -81,14 +104,34 @@ extension ClassControlWorksPage {
         }
         isEmpty = works.isEmpty
         address = TeacherAddress.controlWorks(schoolClass, group: group)
-        fields = Self.fields(read, form)
+        requests = read.requests.map { Self.request($0, read, form) }
+        let norms = read.norms
+        mayAsk = !read.mayPass && read.open.contains { !norms.objections(to: read.subject, $0).isEmpty }
+        fields = Self.fields(read, form, hasReason: read.mayPass || mayAsk)
         alarm = form.notice(besides: fields)
         mayPlan = !fields.isEmpty
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
+    private static func request(_ request: ControlWorkRequest, _ read: ControlWorkPlan, _ form: FormRenderer) -> Request {
+        let (visit, key, id) = (form.visit, request.key, request.id)
+        let objections = read.norms(of: request.subject, to: key.groupID).objections(to: request.subject, key).map { $0.short(visit) }
+        let declined = [visit.tr("The deputy head has declined"), request.answer].compactMap(\.self).joined(separator: ": ")
+        let withdrawal =
+            key.groupID.map { Routes.address("/journal/groups/{group}/control-works/{work}/request-withdrawal", $0, id) }
+            ?? Routes.address("/journal/classes/{class}/control-works/{work}/request-withdrawal", key.classID, id)
+        let decision = Decision(
+            address: Routes.address("/journal/classes/{class}/control-works/{work}/answer", key.classID, id),
+            answer: form.ifSent((try? visit.uuid("work")) == id).field(ControlWorkRequestForms.inputs.answer, id: "answer-\(id.text)"))
+        return Request(
+            date: "\(visit.format.weekday(key.day)), \(visit.format.date(key.day))", subject: request.subject, title: request.title,
+            note: ([read.group(of: key), request.teacherName, request.reason].compactMap(\.self) + objections).joined(separator: " · "),
+            state: request.isAllowed == nil ? visit.tr("Waits for the deputy head's answer") : declined,
+            decision: read.mayPass ? decision : nil, withdrawal: read.mayPass ? nil : withdrawal)
+    }
+
     /// Each lesson to choose says what speaks against it; none where no lesson is left.
-    private static func fields(_ read: ControlWorkPlan, _ form: FormRenderer) -> [Field] {
+    private static func fields(_ read: ControlWorkPlan, _ form: FormRenderer, hasReason: Bool) -> [Field] {
         guard !read.open.isEmpty else { return [] }
         let (inputs, visit, norms) = (ControlWorkForms.inputs, form.visit, read.norms)
         let lessons = read.open.map { key -> (LessonChange.Place, String) in
@@ -96,7 +139,7 @@ extension ClassControlWorksPage {
             let day = "\(visit.format.date(key.day)), \(visit.format.weekday(key.day))"
             return (key.dayAndNumber, objections.isEmpty ? day : "\(day) — \(objections)")
         }
-        return [form.field(inputs.lesson, among: lessons), form.field(inputs.title)] + (read.mayPass ? [form.field(inputs.reason)] : [])
+        return [form.field(inputs.lesson, among: lessons), form.field(inputs.title)] + (hasReason ? [form.field(inputs.reason)] : [])
     }
 }
 

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Web
 
@@ -21,6 +22,8 @@ struct ControlWorkPlan: Sendable {
     let open: [LessonKey]
     /// Whether he may plan against a norm.
     let mayPass: Bool
+    /// The open requests that the reader sees: all of the class for the deputy head, or else his own.
+    let requests: [ControlWorkRequest]
     private let plan: ClassPlan
 
     /// - Parameters:
@@ -53,19 +56,25 @@ struct ControlWorkPlan: Sendable {
             days > period.ends
             ? []
             : (days...period.ends).flatMap { plan.lessons(of: chosen, to: part, on: $0) }
-        mayPass =
+        let mayPass =
             try Directory.decide(visit.viewer, .manageTimetable, about: .schoolClass(schoolClass), on: visit.today, in: tx) == .allowed
+        self.mayPass = mayPass
+        requests = try ControlWorkRequest.open(in: schoolClass, from: visit.today, in: tx).filter {
+            mayPass ? $0.isAllowed == nil : $0.teacherID == visit.viewer.personID && $0.key.groupID == part
+        }
     }
 
     /// Who writes it, where it is not the whole class.
-    func group(of work: ControlWork) -> String? { work.key.groupID.flatMap { plan.timetable.part($0)?.title } }
+    func group(of key: LessonKey) -> String? { key.groupID.flatMap { plan.timetable.part($0)?.title } }
 
-    var norms: ControlWorkNorms {
-        ControlWorkNorms(works: works, lessons: { plan.numbers(on: $0) }, weekly: plan.lessonsAWeek(of: subject, to: learners.part))
+    var norms: ControlWorkNorms { norms(of: subject, to: learners.part) }
+
+    func norms(of subject: String, to group: UUID?) -> ControlWorkNorms {
+        ControlWorkNorms(works: works, lessons: { plan.numbers(on: $0) }, weekly: plan.lessonsAWeek(of: subject, to: group))
     }
 }
 
-/// A teacher plans a control work, or takes it back.
+/// A teacher plans a control work, asks the deputy head for one that the norms refuse, or takes one back.
 struct ControlWorkForms {
     struct Fields: Inputs {
         /// Without it, the first that he teaches there.
@@ -76,19 +85,27 @@ struct ControlWorkForms {
         let reason = Input.line(
             "reason", .tr("Why against a norm"), maximumLength: 300, hint: .tr("Only where something speaks against the day.")
         ).or("")
+        /// Sends the work to the deputy head if a norm speaks against it.
+        let ask = Input.yesWhenSent("ask", value: "1")
     }
 
     static let inputs = Fields()
     let database: Database
+    let outbox: Outbox
+
+    /// Serialises the planning of a class: of two teachers who plan for one day at once, the second sees the first one's work.
+    static func lock(_ schoolClass: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(schoolClass.text), 40))")
+    }
 
     func plan(_ visit: Visit) async throws -> Answer {
         let inputs = Self.inputs
-        let (asked, lesson, title, reason) = try await visit.formReader().read(inputs.subject, inputs.lesson, inputs.title, inputs.reason)
-        let (subject, period) = try await database.transaction { tx -> (String, String) in
+        let (asked, lesson, title, reason, asks) = try await visit.formReader().read(
+            inputs.subject, inputs.lesson, inputs.title, inputs.reason, inputs.ask)
+        let (subject, period) = try await database.transaction { [outbox] tx -> (String, String) in
             let learners = try Learners(visit, in: tx)
             let schoolClass = learners.classID
-            // Two who plan for one day at once: the second sees the first one's.
-            try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(schoolClass.text), 40))")
+            try Self.lock(schoolClass, in: tx)
             let (day, number) = (lesson.day, lesson.number)
             let plan = try ControlWorkPlan(subject: asked, on: day, visit, in: tx)
             let key = LessonKey(classID: schoolClass, day: day, number: number, groupID: learners.part)
@@ -96,6 +113,15 @@ struct ControlWorkForms {
                 throw FieldErrors(inputs.lesson, visit.tr("There is no such lesson any more: choose another."))
             }
             let objections = plan.norms.objections(to: plan.subject, key).map { $0.short(visit) }
+            let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
+            if !objections.isEmpty, !plan.mayPass, asks {
+                guard !reason.isEmpty else { throw FieldErrors(inputs.reason, visit.tr("Tell the deputy head why it has to be this day.")) }
+                try ControlWorkRequest(
+                    schoolID: plan.record.schoolID, key: key, subject: plan.subject, title: title, reason: reason,
+                    teacherID: visit.viewer.personID, teacherName: name
+                ).send(in: tx, outbox: outbox)
+                return (plan.subject, plan.period.key)
+            }
             if !objections.isEmpty, !plan.mayPass || reason.isEmpty {
                 let words = objections.joined(separator: "; ")
                 throw FieldErrors(
@@ -104,17 +130,10 @@ struct ControlWorkForms {
                         ? visit.tr("%@. Choose another day or say why it has to be this one.", words)
                         : visit.tr("%@. Choose another day; the deputy head may allow this one.", words))
             }
-            let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
-            try tx.execute(
-                """
-                insert into control_work
-                    (id, school_id, class_id, group_id, subject, day, number, title, reason, planned_by, planned_by_name, planned_at)
-                values (\(ControlWork.id(key)), \(plan.record.schoolID), \(schoolClass), \(key.groupID), \(plan.subject), \(day), \(number),
-                    \(title), \(objections.isEmpty ? nil : reason), \(visit.viewer.personID), \(name), \(visit.now))
-                on conflict (id) do update set subject = excluded.subject, title = excluded.title, reason = excluded.reason,
-                    planned_by = excluded.planned_by, planned_by_name = excluded.planned_by_name, planned_at = excluded.planned_at,
-                    ended = false
-                """)
+            let work = ControlWork(key: key, subject: plan.subject, title: title, reason: objections.isEmpty ? nil : reason, by: name)
+            try work.save(at: plan.record.schoolID, by: visit.viewer.personID, now: visit.now, in: tx)
+            // A request for this lesson needs no answer any more.
+            try ControlWorkRequest.withdraw(work.id, in: tx, outbox: outbox)
             return (plan.subject, plan.period.key)
         }
         return try Self.back(visit, subject, period: period)
@@ -142,5 +161,21 @@ struct ControlWorkForms {
         let group = try? visit.uuid("group")
         let query: TeacherAddress.Query = ["subject": subject, "saved": 1, "period": period]
         return .seeOther(TeacherAddress.controlWorks(try group ?? visit.uuid("class"), group: group, query: query))
+    }
+}
+
+extension ControlWork {
+    /// Plans it for its lesson, in place of an earlier plan.
+    func save(at school: UUID, by teacher: UUID, now: Date, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            insert into control_work
+                (id, school_id, class_id, group_id, subject, day, number, title, reason, planned_by, planned_by_name, planned_at)
+            values (\(id), \(school), \(key.classID), \(key.groupID), \(subject), \(day), \(key.number), \(title), \(reason), \(teacher),
+                \(by), \(now))
+            on conflict (id) do update set subject = excluded.subject, title = excluded.title, reason = excluded.reason,
+                planned_by = excluded.planned_by, planned_by_name = excluded.planned_by_name, planned_at = excluded.planned_at,
+                ended = false
+            """)
     }
 }

@@ -35,6 +35,22 @@ struct ErrandLine: Sendable, Equatable {
             text = errands.compactMap(\.about).joined(separator: "; ")
             action = words.tr("My visitors")
             address = "/access/visitors"
+        case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined:
+            let schoolClass = try first.classID.flatMap { try Directory.schoolClass($0, in: tx) }?.name.text ?? ""
+            title =
+                switch first.kind {
+                case .controlWorkAllowed: words.tr("%@: your control work is allowed", schoolClass)
+                case .controlWorkDeclined: words.tr("%@: your control work is not allowed", schoolClass)
+                default: words.tr("%@: a teacher asks you to allow a control work", schoolClass)
+                }
+            text = errands.compactMap(\.about).joined(separator: "; ")
+            action = words.tr("Control works")
+            // The heads answer on the page of the class, which may be closed to the teacher of a group.
+            if let group = first.groupID, first.kind != .controlWorkAsked {
+                address = Routes.address("/journal/groups/{group}/control-works", group)
+            } else {
+                address = Routes.address("/journal/classes/{class}/control-works", first.classID?.text ?? "")
+            }
         }
     }
 

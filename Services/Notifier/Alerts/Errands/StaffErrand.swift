@@ -13,6 +13,10 @@ struct StaffErrand: Sendable, Equatable {
         case missingMenu
         /// Somebody has come to one of the staff (BY-09): for him alone.
         case visitor
+        /// A teacher asks for a control work against a norm: for the heads of the school.
+        case controlWorkAsked
+        /// The answer to such a request: for the teacher.
+        case controlWorkAllowed, controlWorkDeclined
     }
 
     let id: UUID
@@ -25,8 +29,10 @@ struct StaffErrand: Sendable, Equatable {
     let until: Date?
     /// For whom it is, where it is for one person and for no role.
     let personID: UUID?
-    /// Who has come.
+    /// Who has come, or the subject and day of a control work.
     let about: String?
+    /// The group that is to write a control work; nil for a whole class.
+    var groupID: UUID?
 
     /// Whether it is for somebody who holds this role.
     func isFor(_ held: RoleHeld) -> Bool {
@@ -34,20 +40,22 @@ struct StaffErrand: Sendable, Equatable {
         switch kind {
         case .unpaidMeal: return held.role == .classTeacher && held.classID == classID
         case .missingMenu: return held.role == .kitchen && held.classID == nil
-        case .visitor: return false
+        case .controlWorkAsked: return held.role == .deputyHead || held.role == .director
+        case .visitor, .controlWorkAllowed, .controlWorkDeclined: return false
         }
     }
 
     // MARK: - Kept
 
-    private static let columns: SQL = "select id, kind, school_id, class_id, child_id, day, until, person_id, about from staff_errand"
+    private static let columns: SQL =
+        "select id, kind, school_id, class_id, child_id, day, until, person_id, about, group_id from staff_errand"
 
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [StaffErrand] {
         try transaction.records(sql) { row -> StaffErrand? in
             guard let kind = Kind(rawValue: try row["kind"]) else { return nil }
             return try StaffErrand(
                 id: row["id"], kind: kind, schoolID: row["school_id"], classID: row["class_id"], childID: row["child_id"], day: row["day"],
-                until: row["until"], personID: row["person_id"], about: row["about"])
+                until: row["until"], personID: row["person_id"], about: row["about"], groupID: row["group_id"])
         }.compactMap(\.self)
     }
 
@@ -83,7 +91,7 @@ struct StaffErrand: Sendable, Equatable {
                 order by heard_at limit 500 for update skip locked
             )
             update staff_errand set told_at = \(now) where id in (select id from taken)
-            returning id, kind, school_id, class_id, child_id, day, until, person_id, about
+            returning id, kind, school_id, class_id, child_id, day, until, person_id, about, group_id
             """, in: transaction)
     }
 }

@@ -51,17 +51,23 @@ struct TellErrands: RepeatedWork {
 
     private static func readers(of errand: StaffErrand, in tx: borrowing Transaction) throws -> [UUID] {
         if let person = errand.personID { return [person] }
-        let staff = try Directory.staff(ofSchool: errand.schoolID, roles: [.classTeacher, .kitchen], in: tx).map(\.id)
+        let staff = try Directory.staff(ofSchool: errand.schoolID, roles: [.classTeacher, .kitchen, .deputyHead, .director], in: tx)
+            .map(\.id)
         return try Directory.roles(of: Set(staff), in: tx).filter { $0.value.contains(where: errand.isFor) }.keys.sorted()
     }
 
     private static func said(_ errands: [StaffErrand], _ words: Words, in tx: borrowing Transaction) throws -> SendCopies.Said {
         let line = try ErrandLine(errands, words, in: tx)
-        let all = errands.map { "\($0.id.text) \($0.day)" }.sorted().joined(separator: " ")
+        // A request and its answer are one errand, and two letters.
+        let all = errands.map { "\($0.id.text) \($0.day) \($0.kind.rawValue)" }.sorted().joined(separator: " ")
         let id = UUID.derived(from: errands[0].schoolID, "errands \(all)")
+        let sender =
+            switch errands[0].kind {
+            case .visitor: words.tr("The entrance")
+            case .unpaidMeal, .missingMenu: words.tr("The canteen")
+            case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined: words.tr("Control works")
+            }
         return SendCopies.Said(
-            id: id, kind: .announcement, title: line.title, text: line.text,
-            from: errands[0].kind == .visitor ? words.tr("The entrance") : words.tr("The canteen"), school: errands[0].schoolID,
-            place: line.address)
+            id: id, kind: .announcement, title: line.title, text: line.text, from: sender, school: errands[0].schoolID, place: line.address)
     }
 }
