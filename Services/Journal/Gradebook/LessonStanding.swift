@@ -18,7 +18,7 @@ struct LessonStanding: Sendable {
         let register: String
         /// Where homework is given with files, or to some pupils.
         let tasks: String
-        /// How much of it there is; nil for none.
+        /// How many such tasks the lesson has; nil for none.
         let taskCount: Int?
         /// That its period is closed, and who still writes there (BY-14).
         let lock: String?
@@ -31,7 +31,7 @@ struct LessonStanding: Sendable {
 
     private let key: LessonKey
     private let subject: String
-    /// Those of the period by pupil.
+    /// The period's marks by pupil.
     private let marks: [UUID: [WorkMark]]
     private let planned: String?
     private let lock: LessonLock

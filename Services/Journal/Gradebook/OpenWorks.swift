@@ -31,10 +31,10 @@ struct OpenWorks: Encodable, Sendable, Equatable {
     let hasSeveral: Bool
     /// What the further ones are and how much they weigh.
     let fields: [Field]
-    /// The same of one more; none where a lesson can have no more.
+    /// The fields for adding a work; empty if the lesson has the maximum.
     let adding: [Field]
     let mayAdd: Bool
-    /// Whether one was typed and not taken.
+    /// Whether a new work was typed into a form that was refused.
     let isAdding: Bool
     /// What works are usually called.
     let kinds: [String]
@@ -57,7 +57,7 @@ struct OpenWorks: Encodable, Sendable, Equatable {
         isAdding = adding.contains { !$0.value.isEmpty || $0.wrong != nil }
     }
 
-    /// Those of a lesson, and those for which something was typed.
+    /// The places of the lesson's stored works and of the works that the form has cells for.
     static func places(of lesson: WrittenLesson?, _ typed: FormReader?) -> [Int] {
         let named = typed.map { GradebookForm.inputs.cells.owners(in: $0).map(\.place) } ?? []
         return Set(named).union(lesson?.works.keys.map(\.self) ?? []).union([LessonWork.first]).sorted()

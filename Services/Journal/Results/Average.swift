@@ -62,13 +62,13 @@ struct Average: Sendable, Equatable {
 
 extension Average {
 
-    /// A part of one: `1,5`, `0,33`.
+    /// A weight divided into equal parts, as text: `1,5`, `0,33`.
     private static func weight(_ tenths: Int, by parts: Int, _ language: Language) -> String {
         tenths % parts == 0
             ? language.text(tenths: tenths / parts) : text(hundredths: (tenths * 20 + parts) / (2 * parts), language)
     }
 
-    /// How it is reckoned, to follow with a finger: `(5 + 4 × 3) : (1 + 3) = 17 : 4 = 4,25`; nil where nothing counts.
+    /// The calculation written out: `(5 + 4 × 3) : (1 + 3) = 17 : 4 = 4,25`; nil where nothing counts.
     static func explanation(_ marks: [WorkMark], _ language: Language, by rules: AssessmentRules = AssessmentRules()) -> String? {
         let average = Average(marks, by: rules)
         guard let result = average.text(language) else { return nil }

@@ -11,7 +11,7 @@ struct SaveMarks {
     /// Why marks are corrected; nil where nobody has to know.
     let reason: String?
 
-    /// One mark that is to stand otherwise than it does.
+    /// One mark to add, change or remove.
     private struct Change {
         let person: UUID
         let part: Int
@@ -21,7 +21,7 @@ struct SaveMarks {
         let ended: Bool
     }
 
-    /// A pupil's only mark for a lesson's only work has had its identifier before there were others.
+    /// The mark's identifier. The first attempt at the first part of the first work keeps the released form, without a suffix.
     static func id(_ lesson: UUID, _ person: UUID, place: Int = LessonWork.first, part: Int = 1, attempt: Int = 1) -> UUID {
         .derived(from: lesson, "mark \(person)" + (place + part + attempt == 3 ? "" : " \(place)/\(part)/\(attempt)"))
     }
@@ -74,7 +74,7 @@ struct SaveMarks {
             + gone.map { Change(person: person, part: $0.part, attempt: $0.attempt, value: $0.value, comment: nil, ended: true) }
     }
 
-    /// What a mark is for and what it weighs is part of it: the others are told again.
+    /// Raises the versions of the work's other marks, so that they are published again with its new title or weight.
     func raise(except told: [UUID], in transaction: borrowing Transaction) throws -> [GivenMark] {
         try GivenMark.rows(
             """

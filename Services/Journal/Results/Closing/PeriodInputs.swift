@@ -2,12 +2,12 @@ import Foundation
 import Kernel
 import Web
 
-/// What stands behind the question mark of the page of periods, and of the forms that close and open one.
+/// The query parameters of the page of periods, and of the forms that close and open one.
 struct PeriodQuery: Inputs {
     let school = Input.identifier("school")
     let chosen = ResultPartInputs()
     let grade = Input.whole("grade", in: 0...13)
-    /// What the page showed: the oldest have other parts than the others.
+    /// The part that the page showed. It differs from `part` for grades that have half-years.
     let shown = ResultPartInputs.key("shown")
 }
 
@@ -24,7 +24,7 @@ struct TakingBackInputs: Inputs {
     let reason = Input.line("reason", .tr("Why the closing is taken back"), maximumLength: 300)
 }
 
-/// By what a school assesses.
+/// The fields of a school's rules of assessment.
 struct AssessmentRuleInputs: Inputs {
     /// Averages, in hundredths.
     let five: Input<Int>

@@ -61,7 +61,7 @@ struct PeriodLock: Sendable, Equatable {
             """, as: Bool.self) ?? false
     }
 
-    /// Of the period that a day belongs to.
+    /// The lock of the period that contains a day.
     static func of(
         _ schoolClass: ClassRecord, day: Day, _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction
     ) throws -> PeriodLock {

@@ -20,7 +20,7 @@ struct ControlWorkNorms {
 
     /// What the class writes in the school year.
     let works: [ControlWork]
-    /// What it has on a day, by number.
+    /// The numbers of the class's lessons on a day.
     let lessons: (Day) -> [Int]
     /// How many lessons a week it has of the subject that is planned.
     let weekly: Int
@@ -28,7 +28,7 @@ struct ControlWorkNorms {
     /// - Parameter lessonsAWeek: of the subject.
     static func maximum(lessonsAWeek: Int) -> Int { lessonsAWeek * weeks / 10 }
 
-    /// What speaks against one more, planned for a lesson.
+    /// The norms that one more control work in this lesson would break.
     func objections(to subject: String, _ key: LessonKey) -> [Objection] {
         let others = works.filter { $0.concerns(key, subject) }
         let own = others.filter { $0.subject == subject }

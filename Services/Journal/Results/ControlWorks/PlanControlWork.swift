@@ -15,7 +15,7 @@ struct ControlWorkPlan: Sendable {
     let period: StudyPeriods.Period
     /// The subjects in which the reader writes there.
     let own: [String]
-    /// The one that is planned now.
+    /// The subject being planned.
     let subject: String
     let works: [ControlWork]
     /// Lessons of the subject from today on, within the period.
@@ -64,7 +64,7 @@ struct ControlWorkPlan: Sendable {
         }
     }
 
-    /// Who writes it, where it is not the whole class.
+    /// The title of the lesson's group; nil for the whole class.
     func group(of key: LessonKey) -> String? { key.groupID.flatMap { plan.timetable.part($0)?.title } }
 
     var norms: ControlWorkNorms { norms(of: subject, to: learners.part) }
@@ -77,7 +77,7 @@ struct ControlWorkPlan: Sendable {
 /// A teacher plans a control work, asks the deputy head for one that the norms refuse, or takes one back.
 struct ControlWorkForms {
     struct Fields: Inputs {
-        /// Without it, the first that he teaches there.
+        /// If empty, the reader's first subject in this class.
         let subject = Input.storedName("subject").or("")
         let lesson = Input.dayAndNumber("lesson", .tr("Lesson"))
         let title = Input.line("title", .tr("What it is about"), maximumLength: 200)

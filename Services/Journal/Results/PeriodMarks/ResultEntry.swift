@@ -1,8 +1,8 @@
 import Kernel
 
-/// What is typed into one cell of results: a value, and after it why it is so.
+/// What is typed into one cell of results: a value, optionally followed by a reason.
 ///
-/// `4` · `5 олимпиада города` · `н/а` · `осв` · `зач` · `незач`, and for behaviour `обр` · `уд` · `неуд`; nothing takes a value away.
+/// `4` · `5 олимпиада города` · `н/а` · `осв` · `зач` · `незач`, and for behaviour `обр` · `уд` · `неуд`; an empty cell clears it.
 struct ResultEntry: Sendable, Equatable {
     /// Nil where nothing is to stand there.
     let value: String?
@@ -46,7 +46,7 @@ struct ResultEntry: Sendable, Equatable {
     /// As it is typed, to fill the cell with.
     var text: String { [value, reason].compactMap(\.self).joined(separator: " ") }
 
-    /// Whether it must be said why: it is another judgement than the proposed one (FM-2). A pass or a release is none.
+    /// Whether the value differs from the proposal and so needs a reason (FM-2). A pass or a release never does.
     func departs(from proposal: String?) -> Bool {
         guard let value, let proposal, value != proposal else { return false }
         func judges(_ value: String) -> Bool { Int(value) != nil || value == AssessmentRules.notAssessed }

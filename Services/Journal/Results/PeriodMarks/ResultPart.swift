@@ -19,7 +19,7 @@ enum ResultPart: Sendable, Hashable, Comparable {
         }
     }
 
-    /// As it is stored, told and named in addresses.
+    /// Its form in the database, in events and in addresses.
     var key: String {
         switch self {
         case .period(let number): "\(number)"
@@ -29,7 +29,7 @@ enum ResultPart: Sendable, Hashable, Comparable {
         }
     }
 
-    /// Whom the deputy head enters, from the protocol of an examination.
+    /// Whether only the heads enter it, from an examination's protocol.
     var isForHeads: Bool { self == .exam || self == .final }
 }
 
@@ -76,7 +76,7 @@ struct ResultParts: Sendable {
         }
     }
 
-    /// The same in Russian, as others are told; a term is called what the school calls it.
+    /// The Russian title for events. A term has the school's own name.
     func toldTitle(_ part: ResultPart) -> String {
         switch part {
         case .period: days(of: part).name

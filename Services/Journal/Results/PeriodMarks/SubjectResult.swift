@@ -50,7 +50,7 @@ struct SubjectResult: Sendable, Equatable {
     }
 }
 
-/// Sets results of one subject and part for several pupils; what stands there already is neither written nor told.
+/// Sets results of one subject and part for several pupils; unchanged ones are neither written nor published.
 struct SetResults {
     struct Cell: Sendable {
         let person: UUID
@@ -62,7 +62,7 @@ struct SetResults {
     let grade: Int
     let year: Int
     let part: ResultPart
-    /// As the others are told: `2 четверть`.
+    /// The title for events: `2 четверть`.
     let title: String
     let subject: String
     let cells: [Cell]

@@ -38,7 +38,7 @@ struct SubjectResults: Sendable {
     let corrected: Set<UUID>
     /// When teachers set the marks of the part.
     let window: ResultWindow
-    /// Whether that is now, or the deputy head has opened it again.
+    /// Whether today is within `window`, or the deputy head has opened the period.
     let isTime: Bool
     let rules: AssessmentRules
     /// The deputy head: closes, corrects, enters examinations.
@@ -55,7 +55,7 @@ struct SubjectResults: Sendable {
 
     var year: Int { parts.year.year }
 
-    /// Of those whom the path names by `{class}` or `{group}`.
+    /// Reads the results of the class or group that the request's path names.
     init(subject: String?, year: Int?, part: ResultPart?, _ visit: Visit, in tx: borrowing Transaction) throws {
         let learners = try Learners(visit, in: tx)
         let record = learners.home

@@ -62,7 +62,7 @@ enum ClassReportSheet {
 struct SubjectFigures: Sendable {
     let hasOnes: Bool
 
-    /// Whose numbers stand beside each other.
+    /// The values that each get a column with their count.
     var values: [String] { ["5", "4", "3", "2"] + (hasOnes ? ["1"] : []) + [AssessmentRules.notAssessed, "осв"] }
 
     func columns(_ visit: Visit, first: String) -> [Spreadsheet.Column] {

@@ -2,7 +2,7 @@ import Web
 
 /// The three figures by which schools measure themselves, reckoned from results and never typed in.
 ///
-/// Who is released, or has no result, does not count; who was not assessed does.
+/// A pupil who is released or has no result does not count. A pupil with «н/а» does.
 struct Figures: Sendable, Equatable {
     /// How many have each value.
     private(set) var counts: [String: Int] = [:]
@@ -11,7 +11,7 @@ struct Figures: Sendable, Equatable {
 
     subscript(value: String) -> Int { counts[value] ?? 0 }
 
-    /// Those who count.
+    /// How many pupils count.
     var total: Int { ["5", "4", "3", "2", "1", AssessmentRules.notAssessed].reduce(0) { $0 + self[$1] } }
 
     /// What a pupil with these results counts as in the figures of his class. «Н/а» is below every mark; nil if he has neither.
