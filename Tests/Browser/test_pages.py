@@ -36,7 +36,7 @@ PAGES = {
                   "/access/schools/{school}/book-lists", "/access/schools/{school}/loan-lists", "/access/classes/{class}/textbooks"],
     "curator": [
         "/", "/identity/people", "/identity/people?q=иван", "/identity/people/{child}", "/identity/people/{parent}", "/identity/people/{parent}/snils",
-        "/identity/people/{parent}/merging", "/identity/mergings", "/identity/children/{child}/contract",
+        "/identity/people/{child}/parents", "/identity/people/{parent}/merging", "/identity/mergings", "/identity/children/{child}/contract",
         "/identity/children/{child}/contract/print", "/identity/invitations", "/identity/classes/{class}/invitations", "/identity/transfers",
         "/identity/staff", "/identity/people/{parent}/roles", "/identity/audit", "/identity/guesses", "/identity/consents", "/identity/consent-texts",
         "/identity/modules", "/identity/terminals", "/access/devices", "/access/schools/{school}/visitor-term", "/notifier/messages", "/notifier/fates", "/notifier/fates?all=1",
