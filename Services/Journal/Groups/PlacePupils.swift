@@ -7,9 +7,9 @@ import Postgres
 struct PlacePupils {
     let schoolClass: UUID
     let subject: String
-    /// Only those whose place is to change.
+    /// The new group of each pupil whose group changes; nil takes him out of all.
     let places: [UUID: UUID?]
-    /// Who teaches a group from now on; only where that is to change.
+    /// The new teacher of each group whose teacher changes; nil leaves it without one.
     let teachers: [UUID: UUID?]
     let from: Day
 

@@ -49,7 +49,7 @@ struct SchoolDivisions: Sendable {
         }
     }
 
-    /// How many pupils of a class are in none or in two groups for some subject; classes without one are not there.
+    /// By class, how many pupils are in no group or in two for some subject. Classes without such pupils are left out.
     var troubles: [UUID: Int] {
         divisions.mapValues { divisions in
             Set(divisions.flatMap { $0.places.filter { $0.value.count != 1 }.keys }).count

@@ -7,7 +7,7 @@ import Postgres
 enum WholeClasses {
     /// Makes a group of every class that has none, and gives it the class's name.
     ///
-    /// - Returns: the groups that are new or other than they were.
+    /// - Returns: the groups that were created or changed.
     static func keep(_ classes: [ClassRecord], in transaction: borrowing Transaction) throws -> Set<UUID> {
         let classes = classes.sorted { $0.id < $1.id }
         let changed = try transaction.rows(

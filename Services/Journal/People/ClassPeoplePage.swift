@@ -16,7 +16,7 @@ struct ClassPeoplePage: Page {
 
     struct Pupil: Encodable, Sendable, Equatable {
         let name: String
-        /// Only parents read them.
+        /// Empty unless the reader is a parent.
         let parents: String
     }
 
@@ -28,7 +28,7 @@ struct ClassPeoplePage: Page {
     let siblings: LinkRow?
     let teachers: [Teacher]
     let hasTeachers: Bool
-    /// Over the list: pupils, for parents with their parents.
+    /// The heading of the list of pupils, which names parents too when a parent reads it.
     let heading: String
     let pupils: [Pupil]
     let size: String

@@ -9,10 +9,10 @@ struct ReportCard: Sendable {
     struct Subject: Sendable {
         let name: String
         let marks: [WorkMark]
-        /// Those that were taken away again (BY-14).
+        /// Marks that were deleted (BY-14).
         let gone: [MarkStory]
         let average: Average
-        /// What he has come to in the period; nil until his teacher has set it.
+        /// His mark for the period; nil until his teacher has set it.
         let result: SubjectResult?
     }
 
@@ -20,7 +20,7 @@ struct ReportCard: Sendable {
     let period: StudyPeriods.Period
     /// His class in that year; nil where it is not known.
     let className: ClassName?
-    /// In their alphabet; those that he learns and has no mark in as well.
+    /// In alphabetical order, including subjects in which he has no mark yet.
     let subjects: [Subject]
     let rules: AssessmentRules
 

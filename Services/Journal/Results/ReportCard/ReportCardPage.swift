@@ -25,7 +25,7 @@ struct ReportCardPage: Page {
         let name: String
         let marks: [MarkCell]
         let hasMarks: Bool
-        /// All that has happened to his marks in it (BY-14).
+        /// The address of the history of his marks in this subject (BY-14).
         let history: String
         let average: String?
         /// What the teacher has set for the period.
@@ -47,12 +47,12 @@ struct ReportCardPage: Page {
     let siblings: LinkRow?
     let parts: LinkRow
     let subjects: [Subject]
-    /// Whether a 1 can be tried out as well.
+    /// Whether the calculator of the average offers the mark 1.
     let givesOnes: Bool
     /// `450 350 250`: the hundredths up to which a tried-out average is never rounded (FM-1).
     let thresholds: String
     let isEmpty: Bool
-    /// What all of it comes to, in a sentence.
+    /// One sentence that sums up the period.
     let summary: String
     let sheet: String
 }
@@ -88,7 +88,7 @@ extension ReportCardPage {
             explanation: Average.explanation(subject.marks, visit.language, by: card.rules), fraction: subject.average.fraction)
     }
 
-    /// What has to be said of a mark that is not the only one for its work, or has still to come.
+    /// The note beside a mark that is one of several for its work, or is still owed.
     private static func standing(_ mark: WorkMark, _ visit: Visit) -> String? {
         if let owed = mark.owed {
             if let lowest = mark.missing { return visit.tr("not handed in, counts as %@", lowest) }
