@@ -17,6 +17,8 @@ struct AbsentTeacherPage: Page {
         let time: String
         let who: String
         let what: String
+        /// Whose lesson he had taken over, or which substitute does not come either.
+        let note: String?
         let field: String
         let wasField: String
         let was: String
@@ -70,14 +72,16 @@ extension AbsentTeacherPage {
                 rows: lessons.map { meeting in
                     let lesson = meeting.id
                     let input = SubstitutionForms.decisions.decision.row(lesson.text)
-                    let present = Decision(of: meeting, without: absence.person)
+                    let present = Decision(of: meeting, without: absence.person, on: day)
                     let chosen = form.text(input, present)
-                    let usual = meeting.slot.change?.was ?? .init(subject: meeting.slot.subject, teachers: [], rooms: meeting.slot.rooms)
+                    let usual = Self.content(of: meeting, for: absence.person)
                     return Row(
                         number: meeting.slot.number, time: planner.time(meeting.hour, on: day.day), who: planner.who(meeting),
-                        what: ([usual.subject] + usual.rooms).joined(separator: ", "), field: input.name,
+                        what: ([usual.subject] + usual.rooms).joined(separator: ", "),
+                        note: Self.note(meeting, day, absence.person, planner, visit), field: input.name,
                         wasField: SubstitutionForms.decisions.was.row(lesson.text).name, was: present.text,
-                        first: Self.first(present, chosen, visit), shelves: Self.shelves(meeting, day, planner, present, chosen, visit),
+                        first: Self.first(present, chosen, visit),
+                        shelves: Self.shelves(meeting, usual, day, planner, present, chosen, visit),
                         wrong: form.errors[input],
                         address: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day.day, lesson),
                         isOpen: present == .none)
@@ -91,6 +95,19 @@ extension AbsentTeacherPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
+    /// The lesson as the absent teacher was to hold it.
+    private static func content(of meeting: SchoolTimetable.Meeting, for teacher: UUID) -> LessonChange.Content {
+        meeting.isHeld(by: teacher) ? meeting.content : meeting.slot.change?.was ?? meeting.content
+    }
+
+    private static func note(
+        _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, _ teacher: UUID, _ planner: Planner, _ visit: Visit
+    ) -> String? {
+        if let other = day.absentSubstitute(in: meeting, for: teacher) { return visit.tr("%@ does not come either", planner.name(other)) }
+        guard let usual = meeting.slot.change?.was?.teachers, !usual.isEmpty, !usual.contains(teacher) else { return nil }
+        return visit.tr("substitution for: %@", usual.map(planner.name).joined(separator: ", "))
+    }
+
     private static func first(_ present: Decision, _ chosen: String, _ visit: Visit) -> [Field.Choice] {
         let all: [(Decision, String)] =
             [(.none, "not decided")] + (present == .otherwise ? [(.otherwise, "otherwise: see its own page")] : [])
@@ -99,14 +116,15 @@ extension AbsentTeacherPage {
 
     /// Whoever is free and teaches the subject first, then everybody else who is free; groups that could learn together; no lesson.
     private static func shelves(
-        _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, _ planner: Planner, _ present: Decision, _ chosen: String, _ visit: Visit
+        _ meeting: SchoolTimetable.Meeting, _ usual: LessonChange.Content, _ day: SchoolDay, _ planner: Planner, _ present: Decision,
+        _ chosen: String, _ visit: Visit
     ) -> [Shelf] {
         func choice(_ decision: Decision, _ title: String) -> Field.Choice {
             .init(decision.text, title, isChosen: decision.text == chosen)
         }
         let own = Set(meeting.lessons.map(\.key.lessonID))
-        let together = meeting.slot.change?.was?.teachers ?? meeting.slot.teachers
-        let subject = meeting.slot.change?.was?.subject ?? meeting.slot.subject
+        let (together, subject) = (usual.teachers, usual.subject)
+        let twins = day.twins(of: meeting).filter { !$0.slot.teachers.contains(where: day.absent.contains) }
         let capable = planner.timetable.teachers(of: subject, inYearWith: day.day)
         let busy = Set(day.held(at: meeting.hour, except: own).flatMap(\.slot.teachers)).union(day.absent)
         let loads = Dictionary(day.meetings.filter(\.slot.isHeld).flatMap(\.slot.teachers).map { ($0, 1) }, uniquingKeysWith: +)
@@ -122,7 +140,7 @@ extension AbsentTeacherPage {
                 choices: free.filter { capable.contains($0.person.id) }.map { choice(.teacher($0.person.id), $0.title) }),
             Shelf(
                 title: visit.tr("Groups together"),
-                choices: day.twins(of: meeting).map { choice(.together($0.lessons[0].key.lessonID), planner.words(group: $0)) }),
+                choices: twins.map { choice(.together($0.lessons[0].key.lessonID), planner.words(group: $0)) }),
             Shelf(
                 title: visit.tr("Its other teachers"),
                 choices: together.count < 2 ? [] : [choice(.others, visit.tr("they do it without him"))]),

@@ -31,8 +31,10 @@ enum Decision: Sendable, Hashable {
     }
 
     /// What was decided about a lesson of somebody who does not come.
-    init(of meeting: SchoolTimetable.Meeting, without teacher: UUID) {
-        guard let change = meeting.slot.change else {
+    ///
+    /// A lesson is undecided while he is still to hold it, and again when whoever has taken it over is absent too.
+    init(of meeting: SchoolTimetable.Meeting, without teacher: UUID, on day: SchoolDay) {
+        guard let change = meeting.slot.change, !meeting.isHeld(by: teacher), day.absentSubstitute(in: meeting, for: teacher) == nil else {
             self = .none
             return
         }
@@ -41,8 +43,6 @@ enum Decision: Sendable, Hashable {
             case .cancelled: .cancelled
             case .joined: change.joined.map { .together($0) } ?? .otherwise
             case .replaced where change.held != change.home: .otherwise
-            // Somebody else of its teachers is replaced.
-            case .replaced where change.now.teachers.contains(teacher): .none
             case .replaced: change.substitute(of: teacher).map { .teacher($0) } ?? .others
             case .otherRoom: .none
             case .added, .otherSubject, .moved: .otherwise
@@ -78,13 +78,38 @@ enum AbsentTeacherReading {
 }
 
 extension SchoolDay {
-    /// What a teacher would have on this day: also what another has taken over, and what is held at another hour or not at all.
+    /// A teacher's lessons of this day: his own, whatever has become of them, and those that he has taken over.
     func lessons(of teacher: UUID) -> [SchoolTimetable.Meeting] {
         meetings.filter { meeting in
             let slot = meeting.slot
             // What has moved within the day stands where it is held now.
             if !slot.isHeld, let change = slot.change, !change.isCancelled, change.held.day == day { return false }
-            return (slot.change?.was?.teachers ?? slot.teachers).contains(teacher)
+            if (slot.change?.was?.teachers ?? slot.teachers).contains(teacher) { return true }
+            // A group that has joined his own lesson follows the decision about that one.
+            let host = slot.change?.joined.flatMap(self.meeting)
+            return meeting.isHeld(by: teacher) && host?.isHeld(by: teacher) != true
         }
     }
+
+    /// Who has taken a lesson over from a teacher, if he does not come either.
+    func absentSubstitute(in meeting: SchoolTimetable.Meeting, for teacher: UUID) -> UUID? {
+        guard meeting.slot.isHeld else { return nil }
+        return meeting.slot.change?.substitute(of: teacher).flatMap { absent.contains($0) ? $0 : nil }
+    }
+
+    /// Adds to the changes of a lesson those of the groups that have joined it: they get its teachers, or are on their own again.
+    func withJoinedGroups(_ changes: [LessonChange]) -> [LessonChange] {
+        changes
+            + meetings.flatMap { meeting -> [LessonChange] in
+                guard let joined = meeting.slot.change?.joined, let host = changes.first(where: { $0.heldID == joined }) else { return [] }
+                return meeting.changes(on: day) { change in
+                    if host.isCancelled || host.joined != nil { change.restore() } else { change.now.teachers = host.now.teachers }
+                }
+            }
+    }
+}
+
+extension SchoolTimetable.Meeting {
+    /// Whether the lesson takes place here, with this teacher.
+    func isHeld(by teacher: UUID) -> Bool { slot.isHeld && slot.teachers.contains(teacher) }
 }

@@ -66,13 +66,15 @@ struct SubstitutionForms {
                         let own = Set(meeting.lessons.map(\.key.lessonID))
                         if !planner.mayTeach(teacher) {
                             errors[field] = visit.tr("Choose a teacher of the school.")
+                        } else if day.absent.contains(teacher) {
+                            errors[field] = visit.tr("%@ does not come either", planner.name(teacher))
                         } else if let other = day.busy(teacher, at: meeting.hour, except: own) {
                             errors[field] = planner.words(.teacher(teacher, other), visit)
                         } else if !taken.insert(Hour(day: day.day, number: meeting.slot.number, teacher: teacher)).inserted {
                             errors[field] = visit.tr("%@ has been chosen for this hour already.", planner.name(teacher))
                         }
                     }
-                    let decided = Self.changes(decision, meeting, day, without: absence.person)
+                    let decided = day.withJoinedGroups(Self.changes(decision, meeting, day, without: absence.person))
                     for change in decided { fields[change.lesson] = field.name }
                     changes += decided
                 }
@@ -88,8 +90,12 @@ struct SubstitutionForms {
     private static func changes(
         _ decision: Decision, _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, without teacher: UUID
     ) -> [LessonChange] {
+        let isHis = meeting.isHeld(by: teacher)
         switch decision {
         case .otherwise: return []
+        case .none where isHis: return []
+        case .others where isHis: return meeting.changes(on: day.day) { $0.handOver(from: teacher, to: nil) }
+        case .teacher(let other) where isHis: return meeting.changes(on: day.day) { $0.handOver(from: teacher, to: other) }
         case .none: return meeting.changes(on: day.day) { $0.giveBack(to: teacher) }
         case .cancelled: return meeting.changes(on: day.day) { $0.cancel() }
         case .others: return meeting.changes(on: day.day) { $0.replace(teacher, by: nil) }

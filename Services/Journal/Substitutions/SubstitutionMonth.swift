@@ -26,7 +26,8 @@ struct SubstitutionMonth: Sendable {
         let next = first + 31 - ((first + 31).day - 1)
         (self.first, self.next) = (first, next)
         let planner = try Planner(school, in: transaction)
-        let changes = try LessonChange.of(school: school, from: first, to: next - 1, in: transaction)
+        let changes = try Self.withoutAbsentSubstitutes(
+            try LessonChange.of(school: school, from: first, to: next - 1, in: transaction), school, in: transaction)
         // A lesson counts in the month in which it was to be.
         hours = SubstitutionHours(changes.filter { (first..<next).contains($0.home?.day ?? $0.held.day) })
         let order = Dictionary(planner.staff.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { $1 })
@@ -35,6 +36,27 @@ struct SubstitutionMonth: Sendable {
         }
         given = sorted(hours.given)
         missed = sorted(hours.missed)
+    }
+
+    /// Takes substitutes out of the lessons of days on which they were absent themselves, unless the lesson is recorded. A lesson that
+    /// is left without a substitute is undecided, and counts for nobody.
+    private static func withoutAbsentSubstitutes(
+        _ changes: [LessonChange], _ school: UUID, in transaction: borrowing Transaction
+    ) throws -> [LessonChange] {
+        let days = changes.map(\.held.day)
+        guard let first = days.min(), let last = days.max() else { return [] }
+        let absences = try AbsentTeacher.of(school: school, from: first, to: last, in: transaction)
+        let recorded = try transaction.rows("select id from lesson where id = any(\(changes.map(\.heldID)))", as: UUID.self)
+        return changes.compactMap { change in
+            let substitutes = change.now.teachers.filter { change.was?.teachers.contains($0) != true }
+            let absent = substitutes.filter { teacher in
+                absences.contains { $0.person == teacher && ($0.from...$0.until).contains(change.held.day) }
+            }
+            guard !absent.isEmpty, !recorded.contains(change.heldID) else { return change }
+            var rest = change
+            rest.now.teachers.removeAll(where: absent.contains)
+            return absent == substitutes ? nil : rest
+        }
     }
 
     /// For whoever pays the hours.

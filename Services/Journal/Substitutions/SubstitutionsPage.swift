@@ -104,14 +104,17 @@ extension SubstitutionsPage {
             guard let change = meeting.slot.change, let note = ChangeNote(meeting.slot, on: day, visit) else { return nil }
             // What has moved within the day stands where it is held.
             if !meeting.slot.isHeld, !change.isCancelled, change.held.day == day { return nil }
+            let away = meeting.slot.isHeld ? meeting.slot.teachers.filter(present.absent.contains) : []
+            let words = [note.words] + away.map { visit.tr("to be decided: %@ does not come", planner.name($0)) }
             return Row(
                 number: meeting.slot.number, time: planner.time(meeting.hour, on: day), who: planner.who(meeting),
-                usual: change.was.map(planner.words) ?? "", held: meeting.slot.isHeld ? planner.words(change.now) : "", note: note.words,
+                usual: change.was.map(planner.words) ?? "", held: meeting.slot.isHeld ? planner.words(change.now) : "",
+                note: words.filter { !$0.isEmpty }.joined(separator: "; "),
                 address: lesson(meeting), isOff: note.isOff)
         }
         hasRows = !rows.isEmpty
         missing = absences.map { absence in
-            let open = present.lessons(of: absence.person).count { Decision(of: $0, without: absence.person) == .none }
+            let open = present.lessons(of: absence.person).count { Decision(of: $0, without: absence.person, on: present) == .none }
             return Missing(
                 name: planner.name(absence.person),
                 days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),

@@ -23,13 +23,13 @@ extension SubstitutionForms {
                 throw FieldErrors(Self.firstDayBack, visit.tr("Within two months of the first day."))
             }
             let lessons = days.filter { $0.day >= first }.flatMap { day in
-                day.lessons(of: absence.person).map { (day: day.day, meeting: $0) }
+                day.lessons(of: absence.person).map { (day: day, meeting: $0) }
             }
             let given = lessons.filter { $0.meeting.slot.change?.isWithout(absence.person) ?? false }
             // Whoever has marked somebody in a lesson has held it.
             let held = try Self.marked(given.filter(\.meeting.slot.isHeld).flatMap { $0.meeting.lessons.map(\.key.lessonID) }, in: tx)
             let changes = given.filter { lesson in !lesson.meeting.lessons.contains { held.contains($0.key.lessonID) } }.flatMap {
-                $0.meeting.changes(on: $0.day) { $0.giveBack(to: absence.person) }
+                $0.day.withJoinedGroups($0.meeting.changes(on: $0.day.day) { $0.giveBack(to: absence.person) })
             }
             try keep(changes, school, visit, in: tx)
             return try AbsentTeacher.end(absence, before: first, in: tx)

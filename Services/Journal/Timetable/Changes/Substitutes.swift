@@ -17,6 +17,11 @@ extension LessonChange {
     mutating func replace(_ teacher: UUID, by other: UUID?) {
         // Another decision about the whole lesson is taken back; what was said of his colleagues stays.
         if let home, let was, isCancelled || joined != nil || held != home || was.subject != now.subject { restore() }
+        handOver(from: teacher, to: other)
+    }
+
+    /// Changes only who teaches. The hour, the subject and the room stay as they were decided.
+    mutating func handOver(from teacher: UUID, to other: UUID?) {
         let present = now.teachers.contains(teacher) ? teacher : substitute(of: teacher)
         let place = present.flatMap { now.teachers.firstIndex(of: $0) }
         let wanted = other.flatMap { $0 == present || !now.teachers.contains($0) ? $0 : nil }

@@ -1,0 +1,89 @@
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Journal
+
+@Suite("A substitute falls ill", .serialized, .database(JournalService.migrations)) struct AbsentSubstituteTests {
+    private let divided = DividedClass()
+    private var school: School { divided.school }
+    private var root: String { "/journal/schools/\(school.school.text)" }
+
+    /// Notes an absence of one day, and gives its page with the fields of its lessons.
+    private func absent(_ teacher: UUID, on day: String, _ deputy: Browser) async throws -> (page: String, fields: [String]) {
+        let page = try #require(try await deputy.post("\(root)/absent-teachers", ["teacher": teacher.text, "from": day]).location)
+        return (page, try await deputy.get(page).body.matches(of: /name="(do-[0-9a-f-]+)"/).map { String($0.output.1) })
+    }
+
+    private func teachersOfChanges() async throws -> [[UUID]] {
+        try await school.database.rows("select teacher_ids from lesson_change where not is_cancelled order by lesson_id", as: [UUID].self)
+    }
+
+    @Test("LS-13: the lessons that she had taken over are to be decided again, and are not among her hours") func again() async throws {
+        try await divided.open()
+        try await school.serve { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            let first = try await absent(divided.ivanova, on: "2026-11-25", deputy)
+            let field = try #require(first.fields.first)
+            #expect(try await deputy.post(first.page, [field: "teacher-\(school.stranger.text)"]).status == .seeOther)
+            let (board, hours) = ("\(root)/substitutions?day=2026-11-25", "\(root)/substitution-hours?month=2026-11-01")
+            #expect(try await deputy.get(hours).body.contains("Чужих"))
+            #expect(try await !deputy.get(board).body.contains("не решено"))
+
+            let second = try await absent(school.stranger, on: "2026-11-25", deputy)
+            #expect(second.fields == [field])
+            for page in [first.page, second.page, board] { #expect(try await deputy.get(page).body.contains("1 не решён"), "\(page)") }
+            #expect(try await deputy.get(first.page).body.contains("Чужих тоже отсутствует"))
+            #expect(try await deputy.get(board).body.contains("Чужих отсутствует"))
+            #expect(try await !deputy.get(hours).body.contains("Чужих"))
+            #expect(try await deputy.post(second.page, [field: "teacher-\(divided.ivanova.text)"]).status == .unprocessableContent)
+            #expect(try await deputy.post(second.page, [field: ""]).status == .seeOther)
+            #expect(try await teachersOfChanges() == [[school.stranger]], "nothing was decided")
+
+            for _ in 1...2 { #expect(try await deputy.post(second.page, [field: "teacher-\(divided.petrova.text)"]).status == .seeOther) }
+            #expect(try await teachersOfChanges() == [[divided.petrova]])
+            #expect(try await !deputy.get(board).body.contains("не реш"))
+        }
+    }
+
+    @Test("LS-13: a group that had joined hers follows her substitute, and is undecided again when her lesson is cancelled")
+    func joined() async throws {
+        try await divided.open()
+        try await school.serve { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            let first = try await absent(divided.ivanova, on: "2026-11-24", deputy)
+            let together = try #require(try await deputy.get(first.page).body.firstMatch(of: /value="(together-[0-9a-f-]+)"/)?.output.1)
+            _ = try await deputy.post(first.page, [try #require(first.fields.first): String(together)])
+            let second = try await absent(divided.petrova, on: "2026-11-24", deputy)
+            let field = try #require(second.fields.first)
+            #expect(second.fields.count == 1)
+            #expect(try await deputy.get(first.page).body.contains("1 не решён"))
+            #expect(try await deputy.post(second.page, [field: "teacher-\(school.stranger.text)"]).status == .seeOther)
+            #expect(try await teachersOfChanges() == [[school.stranger], [school.stranger]])
+            #expect(try await !deputy.get(first.page).body.contains("1 не решён"))
+            #expect(try await deputy.post(second.page, [field: "cancelled"]).status == .seeOther)
+            #expect(try await teachersOfChanges() == [])
+            #expect(try await deputy.get(first.page).body.contains("1 не решён"))
+        }
+    }
+
+    @Test("LS-13: a lesson that was moved to the day of her absence is undecided, and stays there with its substitute")
+    func moved() async throws {
+        try await divided.open()
+        try await school.serve { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            let lesson = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
+            let move = ["subject": "Биология", "teacher": divided.ivanova.text, "day": "2026-11-26", "number": "3", "room": "12"]
+            #expect(try await deputy.post("\(root)/substitutions/2026-11-25/\(lesson.text)", move).status == .seeOther)
+            let ill = try await absent(divided.ivanova, on: "2026-11-26", deputy)
+            #expect(try await deputy.get(ill.page).body.contains("1 не решён"))
+            _ = try await deputy.post(ill.page, [try #require(ill.fields.first): "teacher-\(school.stranger.text)"])
+            #expect(try await ShownTimetable.read(deputy, "?week=2026-11-23").lessons(on: "26") == ["3 Биология И. П. Чужих · 12"])
+        }
+    }
+}
