@@ -154,3 +154,19 @@ def test_a_copy_lives_a_week(visitor, guardian):
     expect(page.locator("main")).to_contain_text("Этой страницы на устройстве нет")
     assert page.evaluate(KEPT) == []
     forgive(phone)
+
+
+def test_the_diary_of_every_child_is_there(visitor, guardian):
+    parent = guardian(2)
+    first, second = parent.children
+    phone = remembering(visitor, parent)
+    page = phone.page
+    phone.context.set_offline(True)
+    # By the address that the home page links to, and then by the switch between the children.
+    page.goto(f"/journal/diary?child={second.id}")
+    expect(page.locator("main .title-bar")).to_contain_text(second.given)
+    for child in (first, second):
+        page.locator(f"main a[href='/journal/children/{child.id}/diary']").click()
+        expect(page.locator("main .title-bar")).to_contain_text(child.given)
+    phone.context.set_offline(False)
+    forgive(phone)

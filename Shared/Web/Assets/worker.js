@@ -108,7 +108,9 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     const own = await held(), address = new URL(request.url);
     // What was said after a form is said once.
     address.searchParams.delete("done");
-    const found = await own?.cache.match(address, anyway);
+    // A section that is asked for one child leads to that child's page, and the copy is kept under the page's address.
+    const [, section, child] = `${address.pathname}${address.search}`.match(/^\/journal\/(diary|absence)\?child=([0-9a-f-]+)$/) || [];
+    const found = await own?.cache.match(child ? `/journal/children/${child}/${section}` : address, anyway);
     if (!found || found.status > 299 || request.mode !== "navigate") return found;
     const text = await found.text();
     return new Response(text.replace("<body", `<body data-copy="${found.headers.get(keptAt)}"`), { headers: found.headers });
