@@ -113,7 +113,10 @@ struct GroupForms {
     func rename(_ visit: Visit) async throws -> Answer {
         let group = try await group(visit)
         let title = try await visit.formReader().read(GroupInputs.title)
-        try await change(group.schoolID) { try StudyGroups.rename(group.id, title, in: $0) }
+        try await change(group.schoolID) { [outbox] tx in
+            try StudyGroups.rename(group.id, title, in: tx)
+            try AnnounceClubDays(school: group.schoolID).run(at: visit.now, in: tx, outbox: outbox)
+        }
         return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1]))
     }
 

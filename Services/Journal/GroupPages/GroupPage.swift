@@ -43,6 +43,10 @@ struct GroupPage: Page {
     /// The fields that appoint a teacher; empty when the reader may not, or the school has no teachers.
     let naming: [Field]
     let hasNaming: Bool
+    /// Where a teacher who is not on the list is entered; nil when the reader may not do that.
+    let newTeacher: String?
+    /// Nil for a class and its parts, whose hours are in the timetable.
+    let weekly: GroupHours?
     /// From which class pupils are added; none where nobody is added by hand.
     let homes: LinkRow?
     /// The class that was chosen.
@@ -120,6 +124,10 @@ extension GroupPage {
         mayManage = read.mayManage
         naming = read.staff.isEmpty ? [] : Self.naming(read, form.ifSent(visit.path.hasSuffix("/teachers")))
         hasNaming = !naming.isEmpty
+        newTeacher = read.mayEnterStaff ? Routes.address("/identity/schools/{school}/staff/new", record.schoolID) : nil
+        weekly = read.hours.map { hours in
+            GroupHours(hours, on: read.day, mayChange: read.mayChangeHours, form.ifSent(visit.path.hasSuffix("/hours")))
+        }
         self.homes =
             read.mayManage && isListed
             ? LinkRow(
@@ -179,6 +187,10 @@ extension GroupPage {
         let contracted: Set<UUID>
         /// Whether the group belongs to a running programme, and so cannot be closed here.
         let isOfProgramme: Bool
+        let mayEnterStaff: Bool
+        /// Nil for a class and its parts.
+        let hours: [ClubTimetable.Hours]?
+        let mayChangeHours: Bool
 
         init(_ group: UUID, _ viewer: Viewer, _ today: Day, home: UUID?, in tx: borrowing Transaction) throws {
             guard let record = try Directory.group(group, in: tx) else { throw Problem.notFound }
@@ -194,6 +206,10 @@ extension GroupPage {
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
             mayManage = powers.may(.manageGroups, group)
             mayWrite = powers.may(.enterLessons, group)
+            mayEnterStaff =
+                try mayManage && Directory.decide(viewer, .administer, about: .school(record.schoolID), on: today, in: tx) == .allowed
+            hours = try ClubLessons.kinds.contains(record.kind) ? ClubTimetable.of(groups: [group], in: tx).hours[group] ?? [] : nil
+            mayChangeHours = try mayManage && ClubTimetable.hasOwnHours(record, in: tx)
             staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: StudyGroups.teacherRoles, in: tx) : []
             let isListed = !record.kind.takesWholeClasses && record.kind != .subgroup
             choosable = mayManage && isListed ? all.filter { record.classIDs.isEmpty || record.classIDs.contains($0.id) } : []

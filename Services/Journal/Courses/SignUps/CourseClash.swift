@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// A lesson or another course that a pupil already has at the hours of a course (CO-4).
+/// A lesson, a club or another course that a pupil already has at the hours of a course (CO-4).
 struct CourseClash: Sendable, Equatable {
     let time: WeeklyTime
     let what: String
@@ -12,7 +12,7 @@ struct CourseClash: Sendable, Equatable {
     /// `В это время вы заняты: среда, 14:00–14:45, Алгебра.`
     func sentence(_ visit: Visit) -> String { visit.tr("You are busy at that time: %@, %@.", time.text(visit), what) }
 
-    /// A weekly lesson of the pupil at the course's hours. Changes of single days are ignored.
+    /// A weekly lesson, club or programme of the pupil at the course's hours. Changes of single days are ignored.
     static func withLessons(
         of pupil: ChildRecord, _ offer: CourseOffer, _ period: CourseOffer.Period, in transaction: borrowing Transaction
     ) throws -> CourseClash? {
@@ -30,7 +30,11 @@ struct CourseClash: Sendable, Equatable {
                 }
             }
         }
-        return nil
+        let clubs = try OwnClubs.of(pupil.id, from: period.from, to: period.until, in: transaction)
+        let met = (period.from...period.until).lazy.flatMap(clubs.meetings(on:)).first { meeting in
+            meeting.source != .courseOffer && offer.times.contains(where: meeting.time.meets)
+        }
+        return met.map { CourseClash(time: $0.time, what: $0.group.title) }
     }
 
     /// Another course that he has or waits for.

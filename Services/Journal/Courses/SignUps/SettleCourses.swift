@@ -42,6 +42,7 @@ struct SettleCourses {
             count += 1
         }
         try SignUpStates.tell(in: transaction, outbox: outbox)
+        if count > 0 { try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox) }
         return count
     }
 

@@ -40,6 +40,12 @@ struct CalendarLink: Sendable, Equatable {
 
     static func end(_ id: UUID, of child: UUID, for person: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("update calendar_link set ended = true where id = \(id) and child_id = \(child) and person_id = \(person)")
+        try forgetEvents(ofEndedLinksOf: person, in: transaction)
+    }
+
+    private static func forgetEvents(ofEndedLinksOf person: UUID, in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            "delete from calendar_event where link_id in (select id from calendar_link where person_id = \(person) and ended)")
     }
 
     static let hearing = Hearing(
@@ -55,10 +61,11 @@ struct CalendarLink: Sendable, Equatable {
             update calendar_link set ended = true
             where person_id = \(ended.personID) and not ended and (created_at <= \(ended.at) or session_id = any(\(ended.sessionIDs)))
             """)
+        try forgetEvents(ofEndedLinksOf: ended.personID, in: transaction)
     }
 
-    /// Whose calendar is read by an address: the child, as long as its owner may see him.
-    static func read(_ secret: String, at now: Date, in transaction: borrowing Transaction) throws -> ChildRecord? {
+    /// The address with this secret and its child, as long as its owner may see the child. Locks the address until the transaction ends.
+    static func read(_ secret: String, at now: Date, in transaction: borrowing Transaction) throws -> (link: UUID, child: ChildRecord)? {
         guard
             let (id, person, child) = try transaction.first(
                 "select id, person_id, child_id from calendar_link where secret_hash = sha256(convert_to(\(secret), 'UTF8')) and not ended",
@@ -68,6 +75,6 @@ struct CalendarLink: Sendable, Equatable {
         let today = try Directory.zone(of: record.schoolID, in: transaction).day(of: now)
         guard try Directory.decide(owner, .readCalendar, about: .child(child), on: today, in: transaction) == .allowed else { return nil }
         try transaction.execute("update calendar_link set read_at = \(now) where id = \(id)")
-        return record
+        return (id, record)
     }
 }

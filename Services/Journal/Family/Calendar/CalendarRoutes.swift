@@ -33,16 +33,18 @@ enum CalendarRoutes {
     private static func calendar(_ visit: Visit, _ database: Database) async throws -> Answer {
         let secret = try visit.parameter("secret")
         let calendar = try await database.transaction { tx -> ICalendar? in
-            guard let child = try CalendarLink.read(secret, at: visit.now, in: tx), let schoolClass = child.classID, !child.hasLeft else {
+            guard let (link, child) = try CalendarLink.read(secret, at: visit.now, in: tx), let schoolClass = child.classID, !child.hasLeft
+            else {
                 return nil
             }
             let zone = try Directory.zone(of: child.schoolID, in: tx)
             let today = zone.day(of: visit.now)
             let school = try SchoolEvents.of(child, schoolClass, on: today, zone, holidays: visit.tr("Holidays"), in: tx)
             let meals = try MealCutOff.of(child.schoolID, from: today, through: today + SchoolEvents.ahead, in: tx)
+            let events = school + meals.map { $0.event(visit, in: zone) }
             return ICalendar(
                 name: [child.name?.given, child.className?.text].compactMap(\.self).joined(separator: ", "),
-                events: school + meals.map { $0.event(visit, in: zone) })
+                events: try EventSequences.numbered(events, link: link, on: today, in: tx))
         }
         guard let calendar else { throw Problem.notFound }
         return .bytes(Data(calendar.text(at: visit.now).utf8), type: "text/calendar; charset=utf-8")

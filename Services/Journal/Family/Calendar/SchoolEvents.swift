@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What of a child's school days stands in the family's calendar: lessons with changes, rooms and homework, control works, days off.
+/// The events of a child's calendar: lessons with their changes, rooms, homework and control works; clubs; days off.
 enum SchoolEvents {
     /// How many days back and ahead.
     static let (back, ahead) = (7, 35)
@@ -35,7 +35,14 @@ enum SchoolEvents {
                     isCancelled: lesson.isCancelled)
             }
         }
-        return lessons + daysOff(timetable.calendar, from: from, holidays: holidays)
+        let own = try OwnClubs.of(child.id, from: from, to: to, in: transaction)
+        let clubs = (from...to).flatMap(own.meetings(on:)).map { meeting in
+            ICalendar.Event(
+                id: meeting.id.text,
+                time: .from(zone.date(meeting.day, meeting.time.starts), to: zone.date(meeting.day, meeting.time.ends)),
+                title: meeting.group.title, place: meeting.room)
+        }
+        return lessons + clubs + daysOff(timetable.calendar, from: from, holidays: holidays)
     }
 
     /// Holidays of the calendar, and the days between two terms.

@@ -56,6 +56,8 @@ struct DiaryPage: Page {
         /// Homework for a day on which its subject is not taught.
         let due: [Task]
         let absenceNotes: [NotesInShort.Line]
+        /// Clubs, courses and programmes.
+        let afterLessons: [DiaryClubs.Row]
     }
 
     /// What is due on the next school day, at one look.
@@ -110,10 +112,11 @@ extension DiaryPage {
             let saturday = monday + 6
             // Remarks and absences are topics of their own: the one decision is asked anew for them.
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: today, in: tx)
+            let clubs = try DiaryClubs(of: child, from: monday, to: saturday, seesAbsence: powers.may(.seeAttendance, child), in: tx)
             guard let schoolClass = record.classID else {
                 return Reading(
                     child: record, places: nil, timetables: [:], written: [:], cells: [:], remarks: [], siblings: [], due: [:], groups: nil,
-                    next: nil, hasClubs: false, releases: .none, powers: powers)
+                    next: nil, hasClubs: false, clubs: clubs, releases: .none, powers: powers)
             }
             // Old weeks of a pupil who has moved are those of his old class.
             let places = try PastPlaces.of(child, present: .init(schoolID: record.schoolID, classID: schoolClass), in: tx)
@@ -142,13 +145,15 @@ extension DiaryPage {
                 siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx), due: due,
                 groups: groups, next: next,
                 hasClubs: try Directory.groups(of: child, on: today, in: tx).contains { ClubLessons.kinds.contains($0.kind) },
+                clubs: clubs,
                 releases: try Releases(of: [child], from: monday, to: saturday, in: tx), powers: powers,
                 notes: try NotesInShort(of: record, monday...saturday, powers, today: today, in: tx))
         }
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, word: visit.tr("done"))
-        let last = read.slots(on: monday + 5).isEmpty ? 5 : 6
+        let lastOfClubs = [7, 6].first { !read.clubs.rows(on: monday + ($0 - 1), visit).isEmpty }
+        let last = lastOfClubs ?? (read.slots(on: monday + 5).isEmpty ? 5 : 6)
         let days = (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
             let day = monday + offset
             let classID = read.places?.place(on: day).classID ?? child
@@ -165,23 +170,25 @@ extension DiaryPage {
                 title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
                 hasLessons: !rows.isEmpty, short: read.short(on: day, in: classID, visit), remarks: said(true),
                 comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day),
-                absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit))
+                absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit),
+                afterLessons: read.clubs.rows(on: day, visit))
         }
         let half = (days.count + 1) / 2
         title = visit.tr("Diary")
         name = read.child.name?.given ?? read.child.pupilCode
         className = read.child.className?.description ?? ""
         accent = read.child.accent.rawValue
-        func address(_ child: UUID, _ week: Day) -> String {
+        func address(_ child: UUID, _ week: Day?) -> String {
             Routes.address("/journal/children/{child}/diary", child, query: ["week": week])
         }
         weeks = Pager(
             visit.tr("Week"), visit.format.days(monday, monday + (days.count - 1)), before: address(child, monday - 7),
             visit.tr("The week before"), after: address(child, monday + 7), visit.tr("The week after"))
-        siblings = ChildSwitch.row(read.siblings, current: child, visit) { address($0, monday) }
+        // The present week is linked without its date: that is the address that a device keeps for use offline.
+        siblings = ChildSwitch.row(read.siblings, current: child, visit) { address($0, monday == today.monday ? nil : monday) }
         left = Array(days.prefix(half))
         right = Array(days.dropFirst(half))
-        isEmpty = days.allSatisfy { !$0.hasLessons }
+        isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty }
         let isParent = read.siblings.contains { $0.id == child }
         absence = read.powers.may(.sendAbsenceNotes, child) ? Routes.address("/journal/children/{child}/absence", child) : nil
         statistics = read.child.classID == nil ? nil : Routes.address("/journal/children/{child}/statistics", child)
@@ -212,6 +219,7 @@ extension DiaryPage {
         let groups: OwnGroups?
         let next: (day: Day, tasks: [DueHomework.Task])?
         let hasClubs: Bool
+        let clubs: DiaryClubs
         let releases: Releases
         let powers: Powers
         var notes = NotesInShort()

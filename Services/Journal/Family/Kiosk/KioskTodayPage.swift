@@ -21,6 +21,8 @@ struct KioskTodayPage: Page {
     /// What rings today alone.
     let short: String?
     let lessons: [Row]
+    /// Clubs, courses and programmes.
+    let afterLessons: [Row]
     let noLessons: StateBlock?
 
     init(for visit: Visit, _ guest: KioskGuest, _ database: Database) async throws {
@@ -44,6 +46,10 @@ struct KioskTodayPage: Page {
                 number: slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "", subject: slot.subject, room: slot.room,
                 isNow: bell.map { $0.starts <= time && time < $0.ends } ?? false)
         }
-        noLessons = lessons.isEmpty ? .empty(visit.tr("No lessons today"), visit.tr("Have a good day.")) : nil
+        let clubs = try await database.read { try OwnClubs.of(guest.pupil, from: today, to: today, in: $0) }
+        afterLessons = clubs.meetings(on: today).map {
+            Row(number: ClubLessons.number, time: $0.hours, subject: $0.group.title, room: $0.room, isNow: $0.isRunning(at: time, on: today))
+        }
+        noLessons = lessons.isEmpty && afterLessons.isEmpty ? .empty(visit.tr("No lessons today"), visit.tr("Have a good day.")) : nil
     }
 }

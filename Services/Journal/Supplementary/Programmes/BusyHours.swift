@@ -4,10 +4,10 @@ import Kernel
 import Postgres
 import Web
 
-/// What a child has in his week already: lessons of his class, and other groups like those of programmes (DO-4).
+/// What a child has in his week already: lessons of his class, programmes, clubs and courses (DO-4).
 struct BusyHours: Sendable {
     private struct Hour: Sendable {
-        /// The group of a programme; nil for a lesson.
+        /// Nil for a lesson of the class.
         let group: UUID?
         let weekday: Int
         let starts: TimeOfDay
@@ -20,7 +20,7 @@ struct BusyHours: Sendable {
     /// Two weeks, for some lessons are held in every other one.
     private static let days = 14
 
-    static func of(_ child: UUID, on today: Day, in transaction: borrowing Transaction) throws -> BusyHours {
+    static func of(_ child: UUID, for viewer: Viewer, on today: Day, in transaction: borrowing Transaction) throws -> BusyHours {
         var hours = try transaction.records(
             """
             select t.group_id, t.weekday, t.starts_at, t.ends_at, p.title
@@ -45,6 +45,14 @@ struct BusyHours: Sendable {
                     guard let bell = timetable.bell(slot.number, of: schoolClass, on: day) else { continue }
                     hours.append(Hour(group: nil, weekday: day.weekday, starts: bell.starts, ends: bell.ends, what: slot.subject))
                 }
+            }
+        }
+        if try Directory.decide(viewer, .seeDiary, about: .child(child), on: today, in: transaction) == .allowed {
+            let clubs = try OwnClubs.of(child, from: today, to: today + days, in: transaction)
+            for meeting in (0..<days).flatMap({ clubs.meetings(on: today + $0) }) where meeting.source != .programme {
+                let time = meeting.time
+                hours.append(
+                    Hour(group: meeting.group.id, weekday: time.weekday, starts: time.starts, ends: time.ends, what: meeting.group.title))
             }
         }
         return BusyHours(hours: hours)

@@ -102,6 +102,7 @@ struct ProgrammeForms {
                 try StudyGroups.rename(id, title, in: tx)
             }
             try GroupStates.tell(in: tx, outbox: outbox)
+            try AnnounceClubDays(school: programme.organisationID).run(at: visit.now, in: tx, outbox: outbox)
             return Self.saved(programme)
         }
     }

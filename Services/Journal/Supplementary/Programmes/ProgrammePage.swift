@@ -65,7 +65,7 @@ extension ProgrammePage {
                 programme: programme, organisation: organisation,
                 organisationName: try Organisation.names(of: [organisation.id], in: tx)[organisation.id] ?? "",
                 groups: try ProgrammeGroup.of([id], on: visit.today, in: tx), chosen: chosen,
-                busy: try chosen.id.map { try BusyHours.of($0, on: visit.today, in: tx) },
+                busy: try chosen.id.map { try BusyHours.of($0, for: visit.viewer, on: visit.today, in: tx) },
                 mean: try MeanRating.of(id, visit, in: tx))
         }
         let (programme, organisation, chosen) = (read.programme, read.organisation, read.chosen)

@@ -18,6 +18,14 @@ struct TimetablePage: Page {
         let change: ChangeNote?
     }
 
+    /// A meeting of a club, a course or a programme.
+    struct Club: Encodable, Sendable, Equatable {
+        let time: String
+        let subject: String
+        let detail: String
+        let isNow: Bool
+    }
+
     struct DayPart: Encodable, Sendable, Equatable {
         let title: String
         let date: String
@@ -28,6 +36,7 @@ struct TimetablePage: Page {
         let off: String?
         /// What it calls the bells of a short day.
         let short: String?
+        let afterLessons: [Club]
     }
 
     /// Classes, teachers or rooms to choose from.
@@ -120,7 +129,14 @@ extension TimetablePage {
         ].filter { !$0.choices.isEmpty }
         hasShelves = !shelves.isEmpty
         let time = visit.zone.timeOfDay(of: visit.now)
-        let last = [7, 6].first { read.lessons[monday + ($0 - 1)]?.isEmpty == false } ?? 5
+        func clubs(on day: Day) -> [Club] {
+            (read.clubs?.meetings[day] ?? []).map { meeting in
+                Club(
+                    time: meeting.hours, subject: meeting.group.title, detail: read.clubs?.detail(of: meeting, for: choice) ?? "",
+                    isNow: meeting.isRunning(at: time, on: today))
+            }
+        }
+        let last = [7, 6].first { read.lessons[monday + ($0 - 1)]?.isEmpty == false || !clubs(on: monday + ($0 - 1)).isEmpty } ?? 5
         let days = (0..<last).map { offset -> DayPart in
             let day = monday + offset
             let timetable = read.timetable(on: day)
@@ -135,7 +151,8 @@ extension TimetablePage {
             let special = timetable?.calendar.unusual[day]
             return DayPart(
                 title: format.weekdayTitle(day), date: format.date(day), isToday: day == today, lessons: rows, hasLessons: !rows.isEmpty,
-                off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, short: rows.isEmpty ? nil : timetable?.shortDay(day))
+                off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, short: rows.isEmpty ? nil : timetable?.shortDay(day),
+                afterLessons: clubs(on: day))
         }
         weeks = Pager(
             visit.tr("Week"), format.days(monday, monday + (days.count - 1)), before: address(choice, monday - 7, read.school),
@@ -143,7 +160,7 @@ extension TimetablePage {
         let half = (days.count + 1) / 2
         left = Array(days.prefix(half))
         right = Array(days.dropFirst(half))
-        isEmpty = days.allSatisfy { !$0.hasLessons }
+        isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty }
         holidays = (read.timetable?.calendar.holidays(inYearWith: monday) ?? []).map { holidays in
             let length = holidays.first.days(until: holidays.last) + 1
             return Holiday(

@@ -17,6 +17,8 @@ struct TimetableReading: Sendable {
     let teachers: [PersonRecord]
     let rooms: [String]
     private(set) var lessons: [Day: [SchoolTimetable.Meeting]] = [:]
+    /// Nil for somebody who belongs to no school yet.
+    private(set) var clubs: ClubsOfWeek?
     /// On days on which the child was at another school, that school's.
     private var elsewhere: [Day: SchoolTimetable] = [:]
     /// Whether the reader makes the timetable.
@@ -51,7 +53,8 @@ struct TimetableReading: Sendable {
         }
         let timetable = try SchoolTimetable.of(school: named, in: tx)
         let used = timetable.lines(inYearWith: max(monday, today))
-        let taught = Set(used.flatMap(\.teachers)).union(timetable.substitutes(from: monday, to: monday + 6))
+        var clubs = try ClubsOfWeek(school: named, monday: monday, in: tx)
+        let taught = Set(used.flatMap(\.teachers)).union(timetable.substitutes(from: monday, to: monday + 6)).union(clubs.taught)
         let classes = try Directory.classes(ofSchool: named, in: tx)
         var own: [TimetableChoice] = children.filter { !$0.hasLeft && $0.classID != nil }.map { .child($0.id) }
         if taught.contains(viewer.personID) { own.append(.teacher(viewer.personID)) }
@@ -62,8 +65,10 @@ struct TimetableReading: Sendable {
         self.own = own
         self.classes = classes
         teachers = try Directory.people(Array(taught), in: tx).values.sorted { ($0.name.listed, $0.id) < ($1.name.listed, $1.id) }
-        rooms = Set(used.flatMap(\.rooms)).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
+        rooms = Set(used.flatMap(\.rooms)).union(clubs.rooms).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         if case .teacher(let id) = choice, !taught.contains(id) { throw Problem.notFound }
+        try clubs.choose(choice, for: viewer, today: today, in: tx)
+        self.clubs = clubs
         if case .child(let id) = choice, let child = children.first(where: { $0.id == id }), let present = child.classID {
             // Old weeks of a pupil who has moved are those of his old class.
             let places = try PastPlaces.of(id, present: .init(schoolID: named, classID: present), in: tx)

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Web
 
-/// When a course meets in each week.
+/// When a club or a course meets in each week.
 struct WeeklyTime: Sendable, Hashable, Codable {
     /// 1 for Monday.
     let weekday: Int
@@ -20,7 +20,7 @@ struct WeeklyTime: Sendable, Hashable, Codable {
 
     // MARK: - Typed
 
-    /// How many times a week a course can meet.
+    /// How many times a week a group can meet.
     private static let maximumCount = 7
 
     private static let names = [

@@ -1,0 +1,54 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Publishes the changed days of a school's clubs, courses and programmes, for this week and the next seven days.
+///
+/// A group's day is a `ClassDayChanged` with the group in place of the class. It names no pupils: consumers know the members.
+struct AnnounceClubDays {
+    let school: UUID
+
+    func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        // Taken before reading, so that two runs never give out the same version.
+        try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
+        let timetable = try ClubTimetable.of(school: school, in: transaction)
+        let groups = timetable.groups.filter { !$0.isClosed }.map(\.id)
+        guard !groups.isEmpty else { return }
+        let today = try Directory.zone(of: school, in: transaction).day(of: now)
+        let (from, to) = (today.monday, today + 7)
+        let rows = try transaction.rows(
+            "select id, version, lessons from class_day where class_id = any(\(groups)) and day between \(from) and \(to)",
+            as: UUID.self, Int64.self, JSON<[LessonSlot]>.self)
+        let known = Dictionary(rows.map { id, version, lessons in (id, (version: version, lessons: lessons.value)) }) { $1 }
+        var changed: [ClassDayChanged] = []
+        for day in from...to {
+            let meetings = Dictionary(grouping: timetable.meetings(on: day) { !$0.isClosed }, by: \.group.id)
+            for group in groups {
+                let id = UUID.derived(from: group, "day \(day)")
+                let lessons = (meetings[group] ?? []).map(Self.slot)
+                guard lessons != known[id]?.lessons ?? [] else { continue }
+                let version = (known[id]?.version ?? 0) + 1
+                changed.append(
+                    ClassDayChanged(classDayID: id, classID: group, schoolID: school, day: day, version: version, lessons: lessons))
+            }
+        }
+        for one in changed {
+            try transaction.execute(
+                """
+                insert into class_day (id, class_id, school_id, day, version, lessons)
+                values (\(one.classDayID), \(one.classID), \(school), \(one.day), \(one.version), \(JSON(one.lessons)))
+                on conflict (id) do update set version = excluded.version, lessons = excluded.lessons
+                """)
+        }
+        try outbox.publish(changed, in: transaction)
+    }
+
+    private static func slot(_ meeting: ClubTimetable.Meeting) -> LessonSlot {
+        LessonSlot(
+            lessonID: meeting.id, number: ClubLessons.number, startsAt: meeting.time.starts, endsAt: meeting.time.ends,
+            subject: meeting.group.title, room: meeting.room, isCancelled: false, isClub: true, groupID: meeting.group.id)
+    }
+}

@@ -1,0 +1,150 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// When clubs, courses and groups of programmes meet (DO-4). Each of the three stores its hours in its own table; this reads them all.
+struct ClubTimetable: Sendable {
+    /// Where a group's hours are written.
+    enum Source: Sendable { case groupPage, courseOffer, programme }
+
+    /// A group's weekly hours within some days.
+    struct Hours: Sendable, Equatable {
+        let source: Source
+        let times: [WeeklyTime]
+        let room: String?
+        let from: Day
+        /// Nil while they go on.
+        let until: Day?
+
+        func hold(on day: Day) -> Bool { from <= day && day <= (until ?? day) }
+    }
+
+    struct Group: Sendable {
+        let id: UUID
+        let schoolID: UUID
+        let title: String
+        let isClosed: Bool
+    }
+
+    struct Meeting: Sendable {
+        let group: Group
+        let source: Source
+        let day: Day
+        /// 0 for the group's first meeting of the day.
+        let index: Int
+        let time: WeeklyTime
+        let room: String?
+
+        /// Stays the same when the hour or the room changes. A day's first meeting has the identifier of its lesson in the journal.
+        var id: UUID {
+            let lesson = ClubLessons.key(group.id, day).lessonID
+            return index == 0 ? lesson : .derived(from: lesson, "meeting \(index)")
+        }
+
+        /// `15:00–15:45`.
+        var hours: String { "\(time.starts.text)–\(time.ends.text)" }
+
+        func isRunning(at moment: TimeOfDay, on today: Day) -> Bool { day == today && time.starts <= moment && moment < time.ends }
+    }
+
+    let groups: [Group]
+    /// By group, the earliest first.
+    let hours: [UUID: [Hours]]
+    /// By school.
+    private let calendars: [UUID: SchoolCalendar]
+
+    /// All clubs, courses and groups of programmes of a school, closed ones included.
+    static func of(school: UUID, in transaction: borrowing Transaction) throws -> ClubTimetable {
+        try ClubTimetable(where: "school_id = \(school)", in: transaction)
+    }
+
+    /// Those of these groups that are clubs, courses or groups of programmes.
+    static func of(groups: [UUID], in transaction: borrowing Transaction) throws -> ClubTimetable {
+        try ClubTimetable(where: "id = any(\(groups))", in: transaction)
+    }
+
+    private init(where condition: SQL, in transaction: borrowing Transaction) throws {
+        groups = try transaction.records(
+            """
+            select id, school_id, title, ended from study_group
+            where \(condition) and kind = any(\(ClubLessons.kinds.map(\.rawValue))) order by title, id
+            """
+        ) { try Group(id: $0["id"], schoolID: $0["school_id"], title: $0["title"], isClosed: $0["ended"]) }
+        hours = groups.isEmpty ? [:] : try Self.hours(of: groups.map(\.id), in: transaction)
+        var calendars: [UUID: SchoolCalendar] = [:]
+        for school in Set(groups.map(\.schoolID)) { calendars[school] = try SchoolCalendar.of(school: school, in: transaction) }
+        self.calendars = calendars
+    }
+
+    private static func hours(of groups: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Hours]] {
+        let clubs = try transaction.records(
+            """
+            select group_id, times, room, from_on, lead(from_on) over (partition by group_id order by from_on) - 1 as until_on
+            from club_hours where group_id = any(\(groups)) order by from_on
+            """
+        ) { row -> (group: UUID, hours: Hours) in
+            let times = try row["times", as: JSON<[WeeklyTime]>.self].value
+            return try (
+                row["group_id"], Hours(source: .groupPage, times: times, room: row["room"], from: row["from_on"], until: row["until_on"])
+            )
+        }
+        let courses = try transaction.records(
+            """
+            select p.group_id, o.times, p.from_on, p.until_on
+            from study_group g join course_offer o on o.school_id = g.school_id join course_period p on p.offer_id = o.id and p.group_id = g.id
+            where g.id = any(\(groups)) and g.kind = \(GroupKind.course.rawValue)
+            """
+        ) { row -> (group: UUID, hours: Hours) in
+            let times = try row["times", as: JSON<[WeeklyTime]>.self].value
+            return try (row["group_id"], Hours(source: .courseOffer, times: times, room: nil, from: row["from_on"], until: row["until_on"]))
+        }
+        let programmes = try transaction.records(
+            """
+            select g.id, g.starts_on, g.ends_on, t.weekday, t.starts_at, t.ends_at
+            from programme_group g join programme_time t on t.group_id = g.id where g.id = any(\(groups)) order by t.weekday, t.starts_at
+            """
+        ) { row -> (group: UUID, hours: Hours) in
+            let time = try WeeklyTime(weekday: row["weekday"], starts: row["starts_at"], ends: row["ends_at"])
+            return try (row["id"], Hours(source: .programme, times: [time], room: nil, from: row["starts_on"], until: row["ends_on"]))
+        }
+        return Dictionary(grouping: clubs + courses + programmes, by: \.group).mapValues { $0.map(\.hours) }
+    }
+
+    /// The meetings of a day, in the order in which they begin.
+    func meetings(on day: Day, where fits: (Group) -> Bool) -> [Meeting] {
+        groups.filter(fits).flatMap { group -> [Meeting] in
+            let held = (hours[group.id] ?? []).filter { $0.hold(on: day) }.flatMap { hours in
+                let followed = weekday(followedOn: day, by: group, hours.source)
+                return hours.times.filter { $0.weekday == followed }.map { (time: $0, hours: hours) }
+            }
+            return held.enumerated().map { index, one in
+                Meeting(group: group, source: one.hours.source, day: day, index: index, time: one.time, room: one.hours.room)
+            }
+        }.sorted { ($0.time.starts, $0.group.title) < ($1.time.starts, $1.group.title) }
+    }
+
+    /// The weekday whose hours a group keeps on a day; nil when it does not meet.
+    ///
+    /// Clubs and courses follow their school's terms and moved days. A programme meets in the holidays too, as does every group of an
+    /// organisation without terms. No group meets on a day off of its organisation.
+    private func weekday(followedOn day: Day, by group: Group, _ source: Source) -> Int? {
+        guard let calendar = calendars[group.schoolID] else { return day.weekday }
+        if source != .programme, !calendar.terms.isEmpty { return calendar.weekday(followedOn: day) }
+        return calendar.unusual[day].map { $0.worksAs == nil } == true ? nil : day.weekday
+    }
+
+    /// Gives a club new weekly hours from a day on. Earlier days keep theirs.
+    static func set(_ times: [WeeklyTime], room: String?, of group: UUID, from day: Day, in transaction: borrowing Transaction) throws {
+        try transaction.execute("delete from club_hours where group_id = \(group) and from_on >= \(day)")
+        try transaction.execute(
+            "insert into club_hours (group_id, from_on, times, room) values (\(group), \(day), \(JSON(times)), \(room))")
+    }
+
+    /// Whether a group's hours are written on its own page: it is a club or course that belongs to no course offer.
+    static func hasOwnHours(_ group: GroupRecord, in transaction: borrowing Transaction) throws -> Bool {
+        guard group.kind == .club || group.kind == .course else { return false }
+        return try !(hours(of: [group.id], in: transaction)[group.id] ?? []).contains { $0.source != .groupPage }
+    }
+}

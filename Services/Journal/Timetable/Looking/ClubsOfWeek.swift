@@ -1,0 +1,57 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// The meetings of clubs, courses and programmes in the timetable of a child, a teacher or a room. A class as a whole has none.
+struct ClubsOfWeek: Sendable {
+    private let timetable: ClubTimetable
+    private let week: ClosedRange<Day>
+    private var teachers: [GroupPeople.Teacher]
+    private var names: [UUID: String] = [:]
+    private(set) var meetings: [Day: [ClubTimetable.Meeting]] = [:]
+
+    init(school: UUID, monday: Day, in transaction: borrowing Transaction) throws {
+        timetable = try ClubTimetable.of(school: school, in: transaction)
+        week = monday...(monday + 6)
+        teachers = try GroupPeople.teachers(of: timetable.groups.map(\.id), in: transaction)
+    }
+
+    /// Whoever teaches, or has taught, one of the school's groups that has hours.
+    var taught: Set<UUID> { Set(teachers.filter { timetable.hours[$0.groupID] != nil }.map(\.personID)) }
+
+    var rooms: Set<String> {
+        Set(timetable.groups.filter { !$0.isClosed }.flatMap { timetable.hours[$0.id] ?? [] }.compactMap(\.room))
+    }
+
+    /// Reads the meetings of the chosen timetable.
+    mutating func choose(_ choice: TimetableChoice, for viewer: Viewer, today: Day, in transaction: borrowing Transaction) throws {
+        switch choice {
+        case .child(let child):
+            guard try Directory.decide(viewer, .seeDiary, about: .child(child), on: today, in: transaction) == .allowed else { return }
+            let own = try OwnClubs.of(child, from: week.lowerBound, to: week.upperBound, in: transaction)
+            // His groups may be those of other organisations.
+            teachers = try GroupPeople.teachers(of: own.groups.map(\.id), in: transaction)
+            for day in week { meetings[day] = own.meetings(on: day) }
+        case .teacher(let teacher):
+            for day in week {
+                let own = Set(teachers.filter { $0.personID == teacher && $0.isThere(on: day) }.map(\.groupID))
+                meetings[day] = timetable.meetings(on: day) { own.contains($0.id) }
+            }
+        case .room(let room):
+            for day in week { meetings[day] = timetable.meetings(on: day) { !$0.isClosed }.filter { $0.room == room } }
+        case .schoolClass, .nobody: return
+        }
+        let shown = Set(meetings.values.joined().map(\.group.id))
+        let people = Set(teachers.filter { shown.contains($0.groupID) }.map(\.personID))
+        names = try Directory.people(Array(people), in: transaction).mapValues(\.name.initials)
+    }
+
+    /// The teachers and the room of a meeting, without the one whose timetable this is.
+    func detail(of meeting: ClubTimetable.Meeting, for choice: TimetableChoice) -> String {
+        let teaching = teachers.filter { $0.groupID == meeting.group.id && $0.isThere(on: meeting.day) && choice != .teacher($0.personID) }
+        let room = meeting.room.flatMap { choice == .room($0) ? nil : $0 }
+        return [teaching.compactMap { names[$0.personID] }.joined(separator: ", "), room ?? ""].filter { !$0.isEmpty }.joined(
+            separator: " · ")
+    }
+}
