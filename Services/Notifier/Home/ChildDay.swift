@@ -127,7 +127,10 @@ struct ChildDay: Sendable {
     let notices: [Notice]
     /// What the parents' notes cover of the day; empty for the pupil, and without the topic of attendance.
     let absences: [WhenAbsenceIsTold.Lessons]
+    /// What the child has at his school, its clubs included.
     let lessons: [LessonSlot]
+    /// Programmes of other organisations. The school's gates say nothing about them.
+    let elsewhere: [LessonSlot]
     let termName: String?
     /// Counts from 1; nil where the school says no terms.
     let termWeek: Int?
@@ -143,6 +146,8 @@ struct ChildDay: Sendable {
     let works: [(day: Day, lesson: LessonSlot)]
 
     var isToday: Bool { zone.day(of: now) == day }
+    /// Lessons and clubs wherever they are held, in the order in which they begin.
+    var timetable: [LessonSlot] { (lessons + elsewhere).sorted { $0.startsAt < $1.startsAt } }
     var isWoman: Bool { child.gender == .female }
     var name: String { child.name?.given ?? child.accountNumber }
 
@@ -163,7 +168,10 @@ struct ChildDay: Sendable {
         absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
         let days = material.days(of: child.classID)
         let today = days.first { $0.day == day }
-        lessons = material.own(today?.lessons ?? [], of: child.id).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
+        // A child's clubs are part of his diary.
+        let clubs = sharing.diary ? material.clubs(of: child, atSchool: true) : []
+        lessons = (material.own(today?.lessons ?? [], of: child.id) + clubs).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
+        elsewhere = sharing.diary ? material.clubs(of: child, atSchool: false) : []
         let term = today ?? days.first
         termName = term?.termName
         // The week of the term, counted from the Monday of the week in which it began.
@@ -235,7 +243,7 @@ struct ChildDay: Sendable {
             uniquingKeysWith: { first, _ in first })
         let commented = Set(notices.compactMap { notice -> String? in if case .comment(let subject, _) = notice.facts { subject } else { nil } })
         return DayLine(
-            lessons: lessons.map { lesson in
+            lessons: timetable.map { lesson in
                 let attendance = lesson.isClub ? nil : absent[lesson.number]
                 let presence: DayLine.Lesson.Presence =
                     attendance.map { $0.state == .late ? .late($0.minutesLate ?? 1) : .missed } ?? .there

@@ -36,6 +36,8 @@ struct DayMaterial: Sendable {
     /// The groups of each child beside his class, with what is learned there.
     private let groups: [UUID: [UUID: String]]
     private let absences: [UUID: [WhenAbsenceIsTold.Lessons]]
+    /// By group, the day's meetings of clubs, courses and programmes, and the school or organisation that holds them.
+    private let clubs: [UUID: (school: UUID?, meetings: [LessonSlot])]
     private let accounts: [UUID: Account]
     private let meals: [UUID: Money]
     private let zones: [UUID: SchoolZone]
@@ -75,6 +77,11 @@ struct DayMaterial: Sendable {
         works = Dictionary(grouping: planned, by: { classID, _, _ in classID })
             .mapValues { $0.map { _, day, lesson in (day: day, lesson: lesson.value) } }
         groups = try Directory.groups(beside: ids, on: day, in: tx)
+        let groupIDs = Array(Set(groups.values.flatMap(\.keys)))
+        let clubDays = try groupIDs.isEmpty ? [] : tx.rows(
+            "select class_id, school_id, lessons from class_day where class_id = any(\(groupIDs)) and day = \(day)",
+            as: UUID.self, UUID?.self, JSON<[LessonSlot]>.self)
+        clubs = Dictionary(clubDays.map { group, school, lessons in (group, (school: school, meetings: lessons.value)) }) { $1 }
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
         for (group, subject, given, text) in try tx.rows(
             """
@@ -143,6 +150,11 @@ struct DayMaterial: Sendable {
     func own(_ lessons: [LessonSlot], of child: UUID) -> [LessonSlot] {
         let own = groups[child] ?? [:]
         return lessons.filter { lesson in lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject) }
+    }
+
+    /// The day's meetings of the groups to which a child belongs on that day, at his own school or elsewhere.
+    func clubs(of child: ChildRecord, atSchool: Bool) -> [LessonSlot] {
+        (groups[child.id] ?? [:]).keys.sorted().compactMap { clubs[$0] }.filter { ($0.school == child.schoolID) == atSchool }.flatMap(\.meetings)
     }
 
     /// What was set last for a child in a subject, be it by his class's teacher or by that of his group.

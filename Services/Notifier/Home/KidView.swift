@@ -70,9 +70,10 @@ struct KidView: Encodable, Sendable {
     let sentence: String
 
     private static func drawing(of day: ChildDay, _ words: Words) -> String {
-        let told = day.notices.reversed().map {
+        let happened = day.notices.reversed().map {
             words.format.time($0.at) + " " + words.line($0, isWoman: day.isWoman, showsMoney: day.showsAmounts)
         }
+        let told = happened + day.timetable.filter(\.isClub).map { "\($0.startsAt.text)–\($0.endsAt.text) \($0.subject)" }
         return day.line.svg(
             id: "dl-\(day.child.id.text)", title: words.tr("The line of the day: %@, %@", day.name, words.format.longDate(day.day)),
             words: told.isEmpty ? words.tr("Nothing has happened yet.") : told.joined(separator: ". ") + ".",
@@ -99,7 +100,7 @@ struct KidView: Encodable, Sendable {
             nextTitle = next.day == day.day ? words.tr("Next lesson, %@", next.lesson.startsAt.text)
                 : Self.capital(format.weekday(next.day)) + ", " + next.lesson.startsAt.text
             nextWord = next.lesson.subject
-            let club = next.day == day.day ? day.lessons.last { $0.isClub && $0.startsAt > next.lesson.startsAt } : nil
+            let club = next.day == day.day ? day.timetable.last { $0.isClub && $0.startsAt > next.lesson.startsAt } : nil
             let works = day.works.filter { $0.day == next.day }.map(\.lesson.subject)
             nextNote = [
                 works.isEmpty ? nil : words.tr("control work: %@", works.joined(separator: ", ")),
@@ -122,8 +123,9 @@ struct KidView: Encodable, Sendable {
                 isRemark: notice.kind == .remark, link: Self.link(notice, of: day, words))
         }
         isQuiet = log.isEmpty
-        quiet = day.lessons.isEmpty ? words.tr("A free day: nothing is expected.")
-            : day.sharing.attendance && !day.isExcused ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
+        quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
+            : day.sharing.attendance && !day.isExcused && !day.lessons.isEmpty
+            ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
             : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary
         more = day.homework.isEmpty ? words.tr("The whole day and homework") : words.trn(day.homework.count, "The whole day; homework in one subject", "The whole day; homework in %d subjects")

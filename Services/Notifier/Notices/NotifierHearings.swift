@@ -136,17 +136,21 @@ enum NotifierHearings {
         let events = newest.map(\.value)
         try tx.execute(
             """
-            insert into class_day as known (class_id, day, lessons, term_name, term_starts, version)
+            insert into class_day as known (class_id, day, lessons, term_name, term_starts, version, school_id)
             select * from unnest(\(events.map(\.classID)), \(events.map(\.day)),
                 \(events.map { JSON($0.ended ? [] : $0.lessons.map(\.nameless)) }),
-                \(events.map(\.termName)), \(events.map(\.termStarts)), \(newest.map(\.version)))
+                \(events.map(\.termName)), \(events.map(\.termStarts)), \(newest.map(\.version)), \(events.map(\.schoolID)))
             on conflict (class_id, day) do update set lessons = excluded.lessons, term_name = excluded.term_name,
                 term_starts = case when excluded.term_name = known.term_name
                     then coalesce(excluded.term_starts, known.term_starts) else excluded.term_starts end,
-                version = excluded.version
+                version = excluded.version, school_id = excluded.school_id
             where excluded.version > known.version
             """)
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)
+        // The day of a club has no term and no other lessons, and concerns the club's members.
+        for event in events where event.termName == nil && event.lessons.allSatisfy(\.isClub) {
+            LiveFeed.touch(try Directory.members(of: event.classID, on: event.day, in: tx).map(\.id))
+        }
     }
 
     static func remember(lessons: [Received<LessonRecorded>], in tx: borrowing Transaction) throws {
