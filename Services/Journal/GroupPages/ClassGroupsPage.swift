@@ -57,6 +57,8 @@ struct ClassGroupsPage: Page {
         let teachers: [Naming]
         let from: Field
         let isOpen: Bool
+        /// Nil once the groups have their own lessons, and for a reader who does not make the timetable.
+        var undivided: DivideLessonsOffer?
     }
 
     static let template = "groups/class"
@@ -99,9 +101,17 @@ extension ClassGroupsPage {
         hasTeachings = !teachings.isEmpty
         mayManage = read.mayManage
         let isDividing = visit.path.hasSuffix("/divisions")
+        let isDividingLessons = visit.path.hasSuffix("/divided-lessons")
         let placed = isDividing ? nil : form.reader?[GroupInputs.placing.subject]
         divisions = read.divisions.enumerated().map { index, division in
-            Self.division(division, index, read, form.ifSent(placed == division.subject))
+            let isSent = placed == division.subject
+            var shown = Self.division(division, index, read, form.ifSent(isSent && !isDividingLessons))
+            shown.undivided = read.undivided[division.subject].map { lessons in
+                DivideLessonsOffer(
+                    lessons, of: schoolClass, id: shown.id, named: read.named(lessons.groups), choices: read.choices(for: lessons),
+                    form.ifSent(isSent && isDividingLessons))
+            }
+            return shown
         }
         place = Routes.address("/journal/classes/{class}/groups", schoolClass)
         divide = Routes.address("/journal/classes/{class}/divisions", schoolClass)
@@ -197,6 +207,8 @@ extension ClassGroupsPage {
         let open: Set<UUID>
         /// The first day of the school year.
         let begin: Day
+        /// By subject, the divisions whose lessons the reader can divide.
+        let undivided: [String: DivideLessons]
 
         init(_ schoolClass: UUID, _ viewer: Viewer, _ today: Day, in tx: borrowing Transaction) throws {
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
@@ -207,7 +219,15 @@ extension ClassGroupsPage {
             pupils = try Directory.pupils(of: schoolClass, in: tx)
             divisions = try SchoolDivisions(record.schoolID, only: schoolClass, on: day, in: tx).divisions[schoolClass] ?? []
             teachers = try Directory.teachers(of: [schoolClass] + divisions.flatMap { $0.groups.map(\.id) }, on: day, in: tx)
-            people = try Directory.people(Array(Set(teachers.values.joined().map(\.personID))), in: tx)
+            var undivided: [String: DivideLessons] = [:]
+            if try Directory.decide(viewer, .manageTimetable, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed {
+                for division in divisions {
+                    undivided[division.subject] = try DivideLessons(division.subject, of: schoolClass, on: today, in: tx)
+                }
+            }
+            self.undivided = undivided
+            let teaching = teachers.values.joined().map(\.personID) + undivided.values.flatMap(\.lines).flatMap(\.teachers)
+            people = try Directory.people(Array(Set(teaching)), in: tx)
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
             mayManage = powers.may(.manageGroups, schoolClass)
             open = Set(powers.groups(for: .seeGroups))
@@ -216,6 +236,16 @@ extension ClassGroupsPage {
                 try mayManage
                 ? tx.rows(
                     "select distinct subject from timetable_line where school_id = \(record.schoolID) order by 1", as: String.self) : []
+        }
+
+        /// The teacher of each of these groups that has one.
+        func named(_ groups: [GroupRecord]) -> [UUID: UUID] {
+            groups.reduce(into: [:]) { $0[$1.id] = teachers[$1.id]?.first?.personID }
+        }
+
+        /// The staff, and the present teachers of the lessons whatever their roles.
+        func choices(for lessons: DivideLessons) -> [PersonRecord] {
+            staff + Set(lessons.lines.flatMap(\.teachers)).subtracting(staff.map(\.id)).sorted().compactMap { people[$0] }
         }
 
         func names(of people: [UUID]) -> String {

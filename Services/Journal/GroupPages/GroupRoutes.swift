@@ -24,6 +24,10 @@ enum GroupRoutes {
         }
         book.form("/journal/classes/{class}/divisions", .manageGroups, about: schoolClass, inputs: GroupInputs.dividing, again: classAgain)
         { try await forms.divide($0) }
+        book.form(
+            "/journal/classes/{class}/divided-lessons", .manageTimetable, about: schoolClass, inputs: DivideLessonsForm.inputs,
+            again: classAgain
+        ) { try await DivideLessonsForm(database: database, outbox: outbox).save($0) }
 
         book.page("/journal/groups/{group}", .seeGroups, about: group, inputs: GroupInputs.offeredClass.and(Input.saved)) {
             try await GroupPage(for: $0, database)
@@ -31,6 +35,9 @@ enum GroupRoutes {
         let groupAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await GroupPage(for: visit, database, errors: errors) }
         book.form("/journal/groups/{group}", .manageGroups, about: group, inputs: GroupInputs.title, again: groupAgain) {
             try await forms.rename($0)
+        }
+        book.form("/journal/groups/{group}/hours", .manageGroups, about: group, inputs: ClubHoursForm.inputs, again: groupAgain) {
+            try await ClubHoursForm(database: database, outbox: outbox).save($0)
         }
         book.form("/journal/groups/{group}/teachers", .manageGroups, about: group, inputs: GroupInputs.appointing, again: groupAgain) {
             try await forms.appoint($0)

@@ -55,15 +55,30 @@ struct DueHomework: Sendable {
                     || part != nil && groups.learns(pupil, in: part, task.subject, of: schoolClass, on: day, by: timetable)
             }
             let fits = { (slot: SchoolTimetable.Slot) in slot.subject == task.subject && slot.part?.id == lesson.groupID }
+            func hisLesson(on day: Day) -> Place? {
+                let slots = timetable.slots(of: schoolClass, on: day).filter { $0.subject == task.subject }
+                let own = groups.own(slots, of: pupil, in: schoolClass, on: day, by: timetable)
+                return (slots.first(where: fits) ?? (lesson.groupID == nil ? own.first : nil)).map {
+                    Place(number: $0.number, group: $0.part?.id)
+                }
+            }
             if let due = given.due {
                 guard isHis(on: due) else { continue }
-                let slot = timetable.slots(of: schoolClass, on: due).first(where: fits)
-                tasks[due, default: []].append((slot.map { Place(number: $0.number, group: $0.part?.id) }, task))
+                tasks[due, default: []].append((hisLesson(on: due), task))
+            } else if lesson.groupID == nil, let day = firstDividedDay(after: lesson, task.subject, timetable) {
+                tasks[day, default: []].append((hisLesson(on: day), task))
             } else if let next = timetable.step(from: lesson, by: 1, where: fits), isHis(on: next.day) {
                 tasks[next.day, default: []].append((Place(number: next.number, group: lesson.groupID), task))
             }
         }
         return DueHomework(tasks: tasks)
+    }
+
+    /// The day of a subject's next lesson, if the class's lessons have been divided between this lesson and that one.
+    private static func firstDividedDay(after lesson: LessonKey, _ subject: String, _ timetable: SchoolTimetable) -> Day? {
+        guard let next = timetable.step(from: lesson, by: 1, where: { $0.subject == subject }), next.groupID != nil else { return nil }
+        let lines = timetable.lines(inYearWith: next.day)
+        return lines.contains { $0.group == lesson.classID && $0.subject == subject && $0.holds(on: next.day) } ? nil : next.day
     }
 
     /// What stands in the lessons themselves.
