@@ -6,7 +6,7 @@ import Web
 
 /// A teacher does not come for some days: his lessons, each with who could take it.
 struct AbsentTeacherPage: Page {
-    /// Those who could take a lesson, or what else could become of it.
+    /// A titled group of choices for a lesson: free teachers, joining another group, or cancelling.
     struct Shelf: Encodable, Sendable, Equatable {
         let title: String
         let choices: [Field.Choice]

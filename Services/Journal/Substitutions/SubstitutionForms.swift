@@ -154,7 +154,7 @@ struct SubstitutionForms {
         return try Self.back(visit, held)
     }
 
-    /// What the field of groups that learn together asks for; nil where it asks for nothing new.
+    /// The changes that join the lesson to another group's or separate it again; nil when that field is unchanged.
     private static func together(
         _ reader: FormReader, _ meeting: SchoolTimetable.Meeting, _ day: SchoolDay, _ edit: LessonEdit, _ visit: Visit
     ) throws -> [LessonChange]? {

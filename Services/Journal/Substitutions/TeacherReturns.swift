@@ -8,7 +8,7 @@ extension SubstitutionForms {
         "back", .tr("At school again from"),
         hint: .tr("From that day on the lessons are as in the timetable. The first day of absence takes all of it back."))
 
-    /// An absent teacher is there again from another day than was thought: earlier, and his lessons are his again; or later.
+    /// Changes the day on which an absent teacher returns. If it is earlier, he gets his lessons from that day back.
     func comeBack(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("absence"))
         let reader = try await visit.formReader()
@@ -39,7 +39,7 @@ extension SubstitutionForms {
         return .seeOther(next)
     }
 
-    /// Those of some lessons in which there is a mark or somebody who was not there.
+    /// Which of these lessons have a mark or a recorded absence.
     private static func marked(_ lessons: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
         Set(
             try transaction.rows(

@@ -39,7 +39,7 @@ extension SchoolTimetable {
         let isHeld: Bool
     }
 
-    /// All lessons of the school on a day, as they begin; of a class's groups each by itself. Those that are not held are among them.
+    /// The school's lessons of a day in the order in which they begin, one for each group. Cancelled and moved ones are included.
     ///
     /// - Parameter order: the classes of the school.
     func meetings(on day: Day, order: [UUID]) -> [Meeting] {

@@ -50,7 +50,7 @@ struct LessonChange: Sendable, Equatable {
         return held == home ? .otherRoom : .moved
     }
 
-    /// Whether the timetable says the same; an added lesson that is cancelled has never been.
+    /// Whether there is no difference to store: the lesson is as in the timetable, or was added and then cancelled.
     var isNothing: Bool { home == nil ? isCancelled : !isCancelled && held == home && was == now && joined == nil && remark == nil }
 
     /// As in the timetable.
@@ -102,7 +102,7 @@ extension LessonChange: Record {
             """, in: transaction)
     }
 
-    /// Those of lessons that were or are to be held within some days.
+    /// The changes whose original or new day lies within the given days.
     static func of(school: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [LessonChange] {
         try rows(
             "school_id = \(school) and (held_on between \(from) and \(to) or home_on between \(from) and \(to))", in: transaction)

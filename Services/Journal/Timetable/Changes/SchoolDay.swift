@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Everything that is held at a school on one day: by it one sees who is free, and who and what would be in two places (LS-12).
+/// All lessons of a school on one day, used to find free teachers and clashes (LS-12).
 struct SchoolDay: Sendable {
     /// The teacher, room or pupils that a lesson would share with another at the same time.
     enum Clash: Sendable, Equatable {

@@ -33,7 +33,7 @@ extension LessonChange {
         }
     }
 
-    /// The teacher holds his lesson himself; where his colleagues do too, it is as in the timetable.
+    /// Returns the lesson to its own teacher. Once all its teachers are back, the whole change is undone.
     mutating func giveBack(to teacher: UUID) {
         guard let was else { return }
         replace(teacher, by: teacher)

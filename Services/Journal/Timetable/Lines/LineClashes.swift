@@ -31,7 +31,7 @@ struct LineClashes: Sendable {
         members = Dictionary(grouping: learners, by: \.group).mapValues { Set($0.map(\.person)) }
     }
 
-    /// The days on which the school has lessons; of a school without any those of most schools.
+    /// Monday to Friday, and any other weekday on which the school has lessons.
     var weekdays: [Int] { Set(1...5).union(lines.map(\.weekday)).sorted() }
 
     /// What is held at the time of a lesson.
@@ -95,7 +95,7 @@ extension Planner {
         }
     }
 
-    /// Who of a class may learn by himself in the week: its parts, and it together with others; clubs have no hours there.
+    /// The subgroups and merged groups of a class, which can have lines in the timetable. Clubs cannot.
     func groups(of schoolClass: UUID, in transaction: borrowing Transaction) throws -> [GroupRecord] {
         try Directory.groups(ofSchool: school, in: transaction)
             .filter { [.subgroup, .merged].contains($0.kind) && $0.classIDs.contains(schoolClass) }

@@ -15,7 +15,7 @@ struct LinePage: Page {
     let subjects: [String]
     let clash: String?
     let address: String
-    /// Where else it could stand: nobody and nothing would be in two places.
+    /// The other hours at which the lesson would clash with nothing.
     let free: [FreeHours]
     let hasFree: Bool
     let last: Field

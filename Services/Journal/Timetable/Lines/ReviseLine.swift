@@ -12,7 +12,7 @@ enum ReviseLine {
     /// The line that follows another one from a day on; the same, however often it is asked for.
     private static func successor(of id: UUID, from day: Day) -> UUID { .derived(from: id, "from \(day)") }
 
-    /// What a page names: the line itself, or what it has become by the same form sent before.
+    /// The line that a form refers to, or its successor if the same form was already saved.
     static func named(_ id: UUID, from day: Day?, school: UUID, in transaction: borrowing Transaction) throws -> TimetableLine? {
         if let day, let next = try TimetableLine.find(successor(of: id, from: day), school: school, in: transaction) { return next }
         return try TimetableLine.find(id, school: school, in: transaction)

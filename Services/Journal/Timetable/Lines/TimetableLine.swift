@@ -63,7 +63,7 @@ struct TimetableLine: Sendable, Hashable {
         try rows("id = \(id) and school_id = \(school)", in: transaction).first
     }
 
-    /// Two who change a school's timetable at once would each end the lessons of the other; held to the transaction's end.
+    /// Locks a school's timetable until the transaction ends, so that two concurrent changes do not end each other's lines.
     static func lock(school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('timetable_line'), hashtext(\(school.text)))")
     }

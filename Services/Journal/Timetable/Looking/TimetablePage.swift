@@ -12,7 +12,7 @@ struct TimetablePage: Page {
         /// `8:30–9:15`; empty where no bell rings.
         let time: String
         let subject: String
-        /// Whoever and wherever the reader does not know already: class, teacher, room.
+        /// The class, teacher and room, without the one whose timetable is shown.
         let detail: String
         let isNow: Bool
         let change: ChangeNote?

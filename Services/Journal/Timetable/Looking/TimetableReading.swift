@@ -121,7 +121,7 @@ struct TimetableReading: Sendable {
         }
     }
 
-    /// What the reader does not know yet of a lesson: where he looks at a class, its group, the teacher and the room.
+    /// A lesson's class, group, teacher and room, without the one whose timetable is shown.
     func detail(of lesson: SchoolTimetable.Meeting, for choice: TimetableChoice, on day: Day) -> String {
         let slot = lesson.slot
         let names = classes.filter { lesson.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
