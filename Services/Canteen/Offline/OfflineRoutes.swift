@@ -21,7 +21,7 @@ extension CanteenRoutes {
     }
 }
 
-/// What a till sold without the network, as it tells it: one by one, however often.
+/// Gives a till its supply, and accepts its offline sales, each by itself and however often it is sent.
 struct OfflineSales {
     struct Request: Decodable, Sendable {
         struct Sold: Decodable, Sendable {
@@ -46,7 +46,7 @@ struct OfflineSales {
             let saleID: UUID
             /// Whether Canteen has stored the sale; else the till sends it again.
             let isKept: Bool
-            /// Why it can never be taken: somebody has to see to it.
+            /// Why the sale can never be accepted; the till keeps it for the accountant.
             let wrong: String?
         }
 

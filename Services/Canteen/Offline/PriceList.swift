@@ -14,7 +14,7 @@ struct PriceList: Sendable, Equatable {
         let name: String
         /// «Обед», as it stands in the books.
         let title: String
-        /// The shelf on which it lies; of a meal its kind.
+        /// A product's group, or a meal's kind.
         let group: String
         let price: Money
         /// Nil for goods of the buffet.

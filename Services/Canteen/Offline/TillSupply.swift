@@ -9,7 +9,7 @@ import Web
 struct TillSupply: Encodable, Sendable {
     struct OnDay: Encodable, Sendable {
         let day: Day
-        /// Named by each sale of the day.
+        /// The identifier of the day's price list, which each offline sale must carry.
         let prices: UUID
         let items: [PriceList.Item]
     }

@@ -6,12 +6,12 @@ import Postgres
 
 /// What Ledger has booked for a school on a day altogether, beside what it told of each charge: a message that was lost shows here.
 struct BookedDay: Sendable, Equatable {
-    /// As Ledger counts.
+    /// Ledger's number of charges, less reversals.
     let sales: Int
     let amount: Money
-    /// Up to when.
+    /// The moment up to which Ledger has summed.
     let until: Date
-    /// As the canteen heard of each.
+    /// The sum of Ledger's answers to single charges, up to the same moment.
     let told: Money
 
     var difference: Money { amount - told }

@@ -43,7 +43,7 @@ struct Complaint: Sendable, Equatable {
         return Dictionary(grouping: try found("sale_id = any(\(sales)) order by said_at, id", in: transaction), by: \.saleID)
     }
 
-    /// What a school's canteen was told since a moment: what waits first.
+    /// A school's complaints since a moment, the unanswered ones first.
     static func told(to school: UUID, since moment: Date, in transaction: borrowing Transaction) throws -> [Complaint] {
         try found(
             """
@@ -123,7 +123,7 @@ struct Complain {
 struct AnswerComplaint {
     let id: UUID
     let school: UUID
-    /// Nil: somebody looks into it.
+    /// Nil marks the complaint as being looked into, without an answer.
     let answer: String?
     let by: UUID
 

@@ -28,7 +28,7 @@ struct PurchasePage: Page {
     let mayComplain: Bool
     let address: String
     let fields: [Field]
-    /// Where the money is asked back, for what was paid.
+    /// The address of Ledger's form for a refund; only for a paid purchase.
     let refund: String?
     let contacts: [MealsPage.Contact]
     let hasContacts: Bool
@@ -69,7 +69,7 @@ extension PurchasePage {
         let complaints: [Complaint]
         /// A pupil may read the purchase, but only his parents may complain of it.
         let mayComplain: Bool
-        /// What was paid, for those who may ask it back.
+        /// The accepted charge; nil unless the reader may ask for a refund.
         let charge: UUID?
         let contacts: [SchoolContact]
 

@@ -23,7 +23,7 @@ struct ClassMealsForm {
     static let inputs = Fields()
     let database: Database
 
-    /// Only what the reader has changed is written: who changes other children at the same time is not undone.
+    /// Writes only the ticks that this reader changed, so that a colleague's changes to other children stay.
     func order(_ visit: Visit) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
         let (reader, inputs) = (try await visit.formReader(), Self.inputs)

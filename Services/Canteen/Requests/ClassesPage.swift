@@ -5,14 +5,14 @@ import Kernel
 import Postgres
 import Web
 
-/// The classes whose meals the reader orders or confirms, with what stands for a day.
+/// The classes whose meals the reader orders or confirms, with each one's portions of a day.
 struct ClassesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let address: String
         /// «Завтрак 24, Обед 26».
         let ordered: String?
-        /// What somebody has to do there.
+        /// What is still to be done for the class: a request, a confirmation, or unpaid meals.
         let waits: String?
         let isDone: Bool
     }

@@ -12,7 +12,7 @@ struct OrderButton: Encodable, Sendable, Equatable {
     let meal: String
     /// `yes` or `no`.
     let wanted: String
-    /// What it does for this day, and for all that follow.
+    /// The labels of the two buttons: for this day, and for every day from it on.
     let title: String
     let standing: String
 

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Web
 
-/// Until when is ordered: the kitchen decides.
+/// The kitchen sets the deadline for orders, and whether uneaten meals are paid.
 struct OrderRulesForm {
     struct Fields: Inputs {
         let closesAt = Input.time("time", .tr("Classes and families order until"))

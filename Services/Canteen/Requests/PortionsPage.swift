@@ -30,7 +30,7 @@ struct Portions: Encodable, Sendable, Equatable {
         let ration: String
         let portions: String
         let dishes: [Dish]
-        /// For how many of them is cooked otherwise: «2 × диета: стол 5».
+        /// How many of the portions are for each diet: «2 × диета: стол 5».
         let otherwise: [String]
     }
 
@@ -39,7 +39,7 @@ struct Portions: Encodable, Sendable, Equatable {
         let counts: [String]
     }
 
-    /// For whom is cooked otherwise, or something left out.
+    /// A child with a diet or an allergy.
     struct Special: Encodable, Sendable, Equatable {
         let name: String
         let what: String
@@ -48,7 +48,7 @@ struct Portions: Encodable, Sendable, Equatable {
     }
 
     let deadline: String
-    /// Said aloud when it changes.
+    /// The portions of each meal; screen readers announce it when it changes.
     let summary: String
     let meals: [Meal]
     let heads: [String]
@@ -56,7 +56,7 @@ struct Portions: Encodable, Sendable, Equatable {
     let specials: [Special]
     let hasSpecials: Bool
     let hasPortions: Bool
-    /// Classes from which nothing has come.
+    /// Classes that have ordered nothing.
     let silent: String?
     let nothing: StateBlock
 }

@@ -19,7 +19,7 @@ struct UndoSale {
     let reason: String
     let by: UUID
 
-    /// The sale that a cashier can take back now. What was refused since was none.
+    /// The sale that a cashier can take back now. Refused sales after it do not count.
     static func last(of cashier: UUID, in transaction: borrowing Transaction, at now: Date) throws -> Sale? {
         try Sale.found(
             """
