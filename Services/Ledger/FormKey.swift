@@ -40,7 +40,7 @@ enum FormKey {
         }
     }
 
-    /// The version before kept things under the token itself: a form that it has done is not done a second time.
+    /// Earlier releases used the token itself as the identifier, so a form that they handled is recognised by it.
     private func key(_ form: Form, _ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
         guard let token: UUID = FormReader(form, for: visit)[Self.token] else { return .v7(at: visit.now) }
         let id = try isKept(token, at: school, in: tx) ? token : Self.derived(from: form, at: school, visit.now)

@@ -14,7 +14,7 @@ struct WhenProgrammeIsChosen {
 
     init(_ enrolment: EnrolmentChanged) { self.enrolment = enrolment }
 
-    /// Whoever has chosen once has chosen, whatever becomes of it; staff can correct the day.
+    /// The first enrolment counts even if it ends later; staff can correct its day.
     func react(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         guard enrolment.isCertified, [.enrolled, .prolonged].contains(enrolment.state) else { return }
         let year = enrolment.from.year

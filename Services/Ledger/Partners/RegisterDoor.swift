@@ -7,7 +7,7 @@ import Tables
 import Web
 
 extension ListDoor {
-    /// Where an accountant brings the registers of banks and terminals. Who has paid is in many of them, and is not even kept here (D-05).
+    /// Where an accountant brings the registers of banks and terminals. The payers' names in them are not stored (D-05).
     static let registers = ListDoor(
         "/ledger/schools/{school}/register-lists", .topUpAtDesk,
         from: [Home("desk", "Registers of terminals and banks", "/ledger/desk/registers")],

@@ -50,7 +50,7 @@ struct BellVariant: Sendable, Equatable {
         return bells
     }
 
-    /// A variant of this name, made where there is none.
+    /// Finds the variant with this name, or creates it.
     static func found(
         _ name: String, _ bells: [Int: [Int: Bell]], school: UUID, in transaction: borrowing Transaction
     ) throws -> UUID {
@@ -61,7 +61,7 @@ struct BellVariant: Sendable, Equatable {
         return id
     }
 
-    /// These bells ring then in a shift, and no others.
+    /// Replaces the variant's bells of one shift.
     static func replace(_ id: UUID, shift: Int, with bells: [Int: Bell], in transaction: borrowing Transaction) throws {
         try transaction.execute("delete from variant_bell where variant_id = \(id) and shift = \(shift)")
         for (number, bell) in bells.sorted(by: { $0.key < $1.key }) {

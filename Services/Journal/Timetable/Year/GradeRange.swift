@@ -1,4 +1,4 @@
-/// Grades as people write them: `10–11`, `5, 7-9`; nothing is everybody.
+/// Grades as people write them: `10–11`, `5, 7-9`; an empty text means all grades.
 enum GradeRange {
     /// Nil for what names no grades.
     static func read(_ text: String) -> [Int]? {
@@ -20,6 +20,6 @@ enum GradeRange {
         return grades.count > 1 && last - first == grades.count - 1 ? "\(first)–\(last)" : grades.map(String.init).joined(separator: ", ")
     }
 
-    /// Whether two terms at one time would be somebody's both: everybody's are of another kind than those of some grades.
+    /// Whether two simultaneous terms would clash. A term for all grades never clashes with a term for some.
     static func meet(_ one: [Int], _ other: [Int]) -> Bool { one.isEmpty && other.isEmpty || !Set(one).isDisjoint(with: other) }
 }

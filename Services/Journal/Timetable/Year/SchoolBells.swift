@@ -53,7 +53,7 @@ struct SchoolBells: Sendable, Equatable {
             shortDays: Dictionary(days, uniquingKeysWith: { $1 }))
     }
 
-    /// These bells and no others ring then; none at all means that the day has none of its own.
+    /// Replaces the bells of a shift and weekday. An empty list leaves the weekday with the bells of every day.
     static func replace(_ plan: Plan, with bells: [Int: Bell], school: UUID, in transaction: borrowing Transaction) throws {
         if plan == Plan() {
             try transaction.execute("delete from bell where school_id = \(school)")

@@ -8,7 +8,7 @@ struct SchoolCalendar: Sendable, Equatable {
         let name: String
         let starts: Day
         let ends: Day
-        /// Whose it is; empty for everybody's. Half-years of the seniors lie over the quarters of all.
+        /// The grades that it applies to; empty for all. The seniors' half-years overlap the common quarters.
         var grades: [Int] = []
         /// Whether the stored term is too long and this is the shortened one.
         var isCut = false
@@ -67,7 +67,7 @@ struct SchoolCalendar: Sendable, Equatable {
         return terms.map(\.starts).filter { abs($0.days(until: september)) < 60 }.min() ?? september
     }
 
-    /// The same for whoever looks back: in July and August that is the year that is over.
+    /// The first day of the latest school year that has begun: in July and August, of the one that is over.
     func firstDay(ofYearBegunBy day: Day) -> Day {
         let begin = firstDay(ofYearWith: day)
         return begin <= day ? begin : firstDay(ofYearWith: begin - 180)

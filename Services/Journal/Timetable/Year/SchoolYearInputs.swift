@@ -43,7 +43,7 @@ struct BellInputs: Inputs {
 /// A short day, and what rings then.
 struct ShortDayInputs: Inputs {
     enum Ring: Sendable {
-        /// Bells that are yet to be reckoned for lessons so long.
+        /// A lesson length whose bells will be computed from the usual ones.
         case minutes(Int)
         case variant(UUID)
 

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Tells when the bells of a school ring on most days, and when it has holidays: for whoever asks, without a cabinet too (NT-08).
+/// Publishes a school's usual bells and its holidays, for its public page (NT-08).
 struct TellSchoolHours {
     let school: UUID
 
@@ -36,7 +36,7 @@ struct TellSchoolHours {
         try outbox.publish(told, in: transaction)
     }
 
-    /// What was told last, school by school.
+    /// A page of what was published last, for republishing.
     static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolHoursChanged] {
         try transaction.records(
             """
