@@ -15,6 +15,9 @@ import Testing
 
     /// Takes 500 roubles for Masha, and gives the receipt's address.
     private func take(at moment: Date? = nil) async throws -> String {
+        try await school.hear(
+            SchoolChanged(
+                schoolID: school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false))
         try await school.topUp(school.masha, 500, receipt: "ПКО-7", at: moment)
         let receipts = try await school.database.read { [school] in try DeskReceipt.latest(1, at: [school.school], number: nil, in: $0) }
         return "/ledger/schools/\(school.school.text)/receipts/\(try #require(receipts.first).id.text)"
