@@ -5,11 +5,14 @@ import Postgres
 import Web
 
 extension Cabinet {
+    /// The subjects that the form has been asked about already.
+    private static let asked = Input.line("subject-asked", maximumLength: 300)
+
     /// Asks once about a probable slip in a teacher's subjects, which are typed with commas between them.
     ///
     /// - Throws: `FieldErrors` with the question beside the field `subject`.
     func checkSpelling(of typed: String, in form: Form, _ visit: Visit) async throws {
-        guard let asked = form["subject-asked"], asked.foldedLine != typed.foldedLine, !typed.isEmpty else { return }
+        guard let asked = FormReader(form, for: visit)[Self.asked], asked.foldedLine != typed.foldedLine, !typed.isEmpty else { return }
         let known = try await database.read { transaction in
             let schools = try SchoolsOf.keeper(visit.viewer.personID, Role.administering, in: transaction)
             return try transaction.rows(
