@@ -92,7 +92,7 @@ import Testing
             try await canteen.accept(lost)
             let found = try await accountant.get(path)
             PagesTests.isWhole(found)
-            #expect(found.body.contains("Исправлено автоматически") && found.body.contains("Уточните у кассира"))
+            #expect(found.body.contains("сумма списана автоматически") && found.body.contains("Уточните у кассира"))
             #expect(found.body.contains("\(unknown.text)/checked") && !found.body.contains("\(lost.text)/checked"))
             for sale in [unknown, foreign.saleID] {
                 #expect(try await accountant.post("\(path)/\(sale.text)/checked", [:]).status == .seeOther)

@@ -101,7 +101,9 @@ extension SaleDifference.Kind {
 
     fileprivate func settlement(_ visit: Visit) -> String {
         switch self {
-        case .notCharged, .notReturned, .undone: visit.tr("Corrected automatically.")
+        case .notCharged: visit.tr("It was charged again automatically.")
+        case .notReturned: visit.tr("The money was returned automatically.")
+        case .undone: visit.tr("The sale was undone automatically.")
         case .unknownSale, .otherAmount, .refunded, .notPaid: visit.tr("They agree now.")
         }
     }
