@@ -14,6 +14,13 @@ import pages
 from letters import inbox
 from stack import services, up
 
+#: Ends of an address and of a field's place that tell of the restore itself, or of the start that follows it.
+OF_THE_RESTORE = [
+    # In the export of a person's rows: versions hold the owner's epoch, states are heard again, and every start counts the standings.
+    ("/kept", ("version", ".heard_at", ".counted_at")),
+    ("/canteen/sales/differences", (".compared",)),
+]
+
 
 def differences(before: Any, now: Any, place: str = "") -> Iterator[tuple[str, Any, Any]]:
     if isinstance(before, dict) and isinstance(now, dict):
@@ -36,19 +43,27 @@ class Pages:
         # The audit log, and the looks in a child's export, grow by this very reading.
         self.addresses = [
             page for page, answer in first.items() if not isinstance(answer, int) and not page.endswith(("/audit", "/export"))]
-        self.known = pages.asked(self.demo, self.addresses)
+        self.known = self.read()
         #: What differs between two readings with no restore between them: tokens of forms, sessions, the time.
         self.unsteady: set[tuple[str, str]] = set()
         time.sleep(60)
         self.unsteady = {(page, place) for page, place, _, _ in self.changes()}
 
+    def read(self) -> dict[str, Any]:
+        # A sign-in counts as a wrong password until it is verified, so that page is read while nobody else signs in.
+        alone = [page for page in self.addresses if page.endswith("/identity/guesses")]
+        answers = pages.asked(self.demo, set(self.addresses) - set(alone))
+        for page in alone:
+            answers |= pages.asked(self.demo, [page])
+        return answers
+
     def changes(self) -> list[tuple[str, str, Any, Any]]:
         """Since the last reading."""
-        before, self.known = self.known, pages.asked(self.demo, self.addresses)
+        before, self.known = self.known, self.read()
         return [
             (page, place, old, new) for page in self.addresses for place, old, new in differences(before[page], self.known[page])
-            # The export of a person's rows shows their versions, which hold the owner's epoch, and when they were heard.
-            if (page, place) not in self.unsteady and not (page.endswith("/kept") and place.endswith(("version", ".heard_at")))]
+            if (page, place) not in self.unsteady
+            and not any(page.endswith(address) and place.endswith(places) for address, places in OF_THE_RESTORE)]
 
 
 @pytest.fixture(scope="module")
@@ -63,6 +78,8 @@ def site() -> Iterator[Site]:
         (demo.layout.hold / service).unlink()
     services.wait_until_ready(demo.layout, 180)
     demo.settle()
+    # Alerts of that work may wait ten minutes, or a night, and their letters would pass for a restore's.
+    demo.demo.ask("delete from notifier.alert where state = 'waiting'")
     yield demo
     demo.end()
 
@@ -72,14 +89,17 @@ def shown(site: Site) -> Pages:
     read = Pages(site)
     fields = {(page, place) for page, answer in read.known.items() for place, _ in pages.leaves(answer)}
     print(f"\n{len(read.addresses)} pages with {len(fields)} fields, of which {len(read.unsteady)} change by themselves")
+    print(*sorted({f"  {page.rpartition('/')[2]} {place}" for page, place in read.unsteady}), sep="\n")
     assert len(read.addresses) > 500
     return read
 
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_a_restored_service_changes_nothing(site: Site, shown: Pages, service: str) -> None:
-    def state() -> tuple[str, int, int]:
-        return site.demo.run("ledger", "verify"), len(json.loads(inbox(site.demo))["messages"]), site.demo.queued()[1]
+    def state() -> dict[str, object]:
+        return {
+            "books": site.demo.run("ledger", "verify"), "letters": len(json.loads(inbox(site.demo))["messages"]),
+            "alerts": site.value("select count(*) from notifier.alert"), "dead letters": site.demo.queued()[1]}
 
     site.settle()
     before = state()
@@ -92,5 +112,5 @@ def test_a_restored_service_changes_nothing(site: Site, shown: Pages, service: s
     size = site.newest_backup(service).stat().st_size / 1e6
     print(f"\n{service}: {size:.1f} MB, restored in {restored - began:.0f} s, all queues empty after {time.monotonic() - began:.0f} s")
     changes = {f"{page} {place}": f"{str(old)[:150]} → {str(new)[:150]}" for page, place, old, new in shown.changes()}
-    assert state() == before, "the books, the number of letters and the number of dead letters"
+    changes |= {place: f"{old} → {new}" for place, old, new in differences(before, state())}
     assert not changes, f"{len(changes)} changes:\n" + "\n".join(map(": ".join, list(changes.items())[:60]))
