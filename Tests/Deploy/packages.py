@@ -249,7 +249,7 @@ def test_a_real_certificate_replaces_the_self_signed_one(story: Story) -> None:
     story.first.run(
         "mkdir /etc/ssl/school; cd /etc/ssl/school; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cabinet.school"
         " -addext subjectAltName=DNS:cabinet.school -keyout privkey.pem -out fullchain.pem")
-    story.type("zvonok-setup --certificate")
+    story.type("zvonok-setup --certificate /etc/ssl")
     for port in (443, 5671, 8883):
         story.first.run(f"openssl s_client -connect cabinet.school:{port} -CAfile /etc/ssl/school/fullchain.pem -verify_return_error")
 
@@ -293,6 +293,8 @@ def test_backups_drills_and_restores_as_printed(story: Story) -> None:
     story.type("zvonok-backup all")
     story.type("zvonok-drill all")
     story.first.run("runuser -u postgres -- dropdb zvonok_drill")
+    refused = story.first.attempt("zvonok-drill ledger")
+    assert refused.returncode != 0 and "--admin" in refused.stdout
     story.type("zvonok-drill all --admin", before="PGPASSWORD=superuser")
     story.type("zvonok-restore ledger")
     newest = max(story.first.path("/var/backups/zvonok/ledger").glob("ledger-*.dump")).name
@@ -302,11 +304,13 @@ def test_backups_drills_and_restores_as_printed(story: Story) -> None:
 
 
 def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) -> None:
+    """Of all that zvonok-setup made or was given, only /etc/zvonok and /var/backups/zvonok are left."""
     story.first.run(f"""
         systemctl stop {' '.join(f'zvonok-{service}' for service in SERVICES)} rabbitmq-server postgresql
         pg_dropcluster 15 main; pg_createcluster 15 main
         rm -r /var/lib/rabbitmq/mnesia/* /var/lib/zvonok /etc/rabbitmq/zvonok* /etc/rabbitmq/conf.d /etc/nginx/sites-*/zvonok-setup
-        zvonok-setup""")
+        rm -r /etc/rabbitmq/enabled_plugins /etc/systemd/system/zvonok-* /etc/systemd/enabled/zvonok-* /etc/ssl/school""")
+    story.type("zvonok-setup --certificate /etc/zvonok/tls")
     story.type("zvonok-restore all")
     page.context.clear_cookies()
     sign_in(page, story.login, PASSWORD)

@@ -1,5 +1,6 @@
 """Backup, drill and restore against running services."""
 
+import re
 import subprocess
 import urllib.request
 from collections.abc import Iterator
@@ -76,9 +77,8 @@ def test_old_backups_go_only_after_a_good_one(site: Site, tmp_path: Path) -> Non
 
 
 def test_the_drill_passes_for_every_service_and_leaves_nothing(site: Site) -> None:
-    assert "--admin" in site.refused("drill", "ledger")
     with untouched(site, "ledger"):
-        site.deploy("drill", "all", "--admin", site.demo.facts["postgres"])
+        site.deploy("drill", "all")
     assert [outcome(site, service, "drill") for service in SERVICES] == [["f", "t"]] * 6
     scratch = site.demo.facts["postgres"].replace("dbname=zvonok", "dbname=zvonok_drill")
     left = "select count(*) from pg_depend where refobjid in (select oid from pg_namespace where nspowner <> 10 and nspname <> 'public')"
@@ -139,7 +139,8 @@ def test_a_restored_reader_learns_what_it_missed_and_a_restored_owner_wins(site:
     eventually("all know the new pupil", lambda: all(map(known_to, SERVICES)))
     site.deploy("restore", "journal")
     eventually("Journal knows her again", lambda: known_to("journal"))
-    site.deploy("restore", "identity")
+    said = site.deploy("restore", "identity")
+    assert re.search(r"what it accepted after [\d-]{10} [\d:]{8} is lost\. Repeat the erasures", said)
     eventually("all have forgotten her with Identity", lambda: not any(map(known_to, SERVICES)))
     assert list((site.layout.folder / "backups" / "identity").glob("before-restore-*.dump"))
 

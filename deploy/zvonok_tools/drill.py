@@ -82,8 +82,8 @@ def main() -> None:
     options = parser.parse_args()
 
     def task(service: str) -> None:
-        if options.admin:
-            prepare_scratch(installation, service, parsed(options.admin))
+        if administrator := options.admin or installation.administrator():
+            prepare_scratch(installation, service, parsed(administrator))
         drill(installation, BackupFolder(options.folder, service))
 
     arguments.for_each(arguments.chosen(options.services, installation), task)

@@ -17,7 +17,8 @@ STAMP = r"\d{8}T\d{6}Z"
 @dataclass
 class Dump:
     path: Path
-    made_on: datetime.date
+    #: By the clock and the zone of the machine that made it.
+    made_at: datetime.datetime
     #: Identifiers of the schools that it knows: they tell one installation from another.
     schools: set[str]
 
@@ -33,11 +34,11 @@ class Dump:
         schemas = re.findall(r"^\d+; \d+ \d+ SCHEMA - (\S+)", contents, re.MULTILINE)
         if service not in schemas:
             raise Failed(f"{path} is no dump of {service}: it holds {', '.join(schemas) or 'no whole schema'}")
-        made = re.search(r"Archive created at (\d{4}-\d\d-\d\d)", contents)
+        made = re.search(r"Archive created at (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)", contents)
         if not made or f" TABLE DATA {service} migration " not in contents:
             raise Failed(f"{path} holds no data of {service}")
         rows = run("pg_restore", "--data-only", "--schema", service, "--table", "directory_school", "--file", "-", path)
-        return Dump(path, datetime.date.fromisoformat(made[1]), set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE)))
+        return Dump(path, datetime.datetime.fromisoformat(made[1]), set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE)))
 
 
 class BackupFolder:

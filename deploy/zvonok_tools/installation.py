@@ -61,6 +61,10 @@ class Installation:
         environment = {"POSTGRES_URL": self.setting(service, "postgres.url"), **(environment or {})}
         return run(self.program(service), *words, "--config", self.config(service), environment=environment)
 
+    def administrator(self) -> str | None:
+        """The connection string of an administrator of PostgreSQL, where the operator need not name one."""
+        return None
+
     def stop(self, service: str) -> bool:
         """Stops the service, and tells whether this machine is meant to run it."""
         unit = f"zvonok-{service}"
@@ -99,6 +103,11 @@ class Checkout(Installation):
 
     def program(self, service: str) -> Path:
         return self.layout.binary(service)
+
+    def administrator(self) -> str:
+        from stack import secrets_file, services
+
+        return services.connection(self.layout, "postgres", secrets_file.load(self.layout.secrets, [])["postgres"])
 
     def stop(self, service: str) -> bool:
         from stack.supervisor import is_alive

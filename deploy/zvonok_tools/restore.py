@@ -18,6 +18,15 @@ from .installation import SERVICES, Installation, of_this_machine
 from .schema import Schema
 from .system import ERRORS, Failed, say, wait_for, write_file
 
+#: What people have to do about the time that a service has forgotten.
+AFTERMATH = {
+    "identity": "Repeat the erasures and the withdrawn consents of that time.",
+    "ledger": (
+        "Tell the accountant: she enters the payments and refunds of that time again. "
+        "Its sales are charged again automatically, and listed on /canteen/sales/differences."),
+    "canteen": "Tell the accountant: the charges for the sales of that time stay, and are listed on /canteen/sales/differences.",
+}
+
 
 @dataclass
 class Target:
@@ -160,13 +169,16 @@ def restore(installation: Installation, targets: list[Target], wants_copies: boo
         except Failed as error:
             left.append(str(error))
     # A day earlier, because the school's day is not the machine's.
-    left += republish(installation, pairs, min(target.dump.made_on for target in targets) - datetime.timedelta(days=1))
+    left += republish(installation, pairs, min(target.dump.made_at for target in targets).date() - datetime.timedelta(days=1))
     for service in services:
         try:
             for check in data_checks(installation, service):
                 say(f"{service}: " + installation.run(service, check).strip())
         except Failed as error:
             left.append(str(error))
+    for target in targets:
+        aftermath = AFTERMATH.get(target.service, "Tell the school.")
+        say(f"{target.service}: what it accepted after {target.dump.made_at} is lost. {aftermath}")
     if left:
         raise Failed("the data is restored; this is left to you:\n" + "\n".join(f"- {line}" for line in left))
     say(f"restored: {', '.join(services)}")
@@ -190,7 +202,7 @@ def main() -> None:
             dump = Dump.read(options.file or folder.newest(), service)
             if not schema.exists():
                 raise Failed(f"the database has no schema {service}; zvonok-setup or `{service} migrate --admin` makes it")
-            say(f"{service}: from {dump.path}, made on {dump.made_on}")
+            say(f"{service}: from {dump.path}, made at {dump.made_at}")
             targets.append(Target(service, schema, folder, dump))
         if not options.other_schools:
             refuse_other_schools(installation, targets)
