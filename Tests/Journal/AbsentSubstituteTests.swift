@@ -1,3 +1,5 @@
+import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -54,6 +56,10 @@ import Web
     @Test("LS-13: a group that had joined hers follows her substitute, and is undecided again when her lesson is cancelled")
     func joined() async throws {
         try await divided.open()
+        // Only somebody with a teaching role can be noted as absent.
+        let role = RoleHeld(schoolID: school.school, role: .subjectTeacher, classID: nil)
+        let rights = RightsChanged(personID: divided.petrova, version: 2, roles: [role], children: [])
+        try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
         try await school.serve { [self] client in
             let deputy = try await school.reader(school.director, client)
             let first = try await absent(divided.ivanova, on: "2026-11-24", deputy)
