@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -37,10 +38,17 @@ struct TeacherReport: Sendable {
             let period = periods.period(visit.query(PeriodSwitch.input)) ?? periods.period(on: visit.today)
             shown = shown ?? (periods, period)
             if try AssessmentRules.of(school: school, in: tx).givesOnes { givesOnes = true }
+            let isHead = try Directory.decide(visit.viewer, .closePeriods, about: .school(school), on: visit.today, in: tx) == .allowed
             for schoolClass in try Directory.classes(ofSchool: school, in: tx) {
                 let may = MayWrite(powers, schoolClass.id)
                 let plan = ClassPlan(schoolClass, timetable, today: visit.today)
-                let subjects = plan.subjects.filter(may.allows(subject:))
+                var subjects = plan.subjects.filter(may.allows(subject:))
+                if !isHead, !subjects.isEmpty {
+                    // A class teacher may write in all her class's subjects, but does not report on a colleague's.
+                    let teachers = try Directory.teachers(ofPlace: schoolClass.id, on: visit.today, in: tx)
+                    let own = teachers.filter { $0.personID == visit.viewer.personID }.map(\.subject)
+                    subjects.removeAll(where: Set(teachers.map(\.subject)).subtracting(own).contains)
+                }
                 guard !subjects.isEmpty else { continue }
                 rows += try Self.rows(plan, subjects, period, visit, in: tx)
             }
