@@ -38,4 +38,15 @@ import Web
             )
         }
     }
+
+    @Test("the teacher's day offers the press only while the lesson's period is open") func closed() async throws {
+        let closing = "/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7"
+        try await school.story { [school] client in
+            let teacher = try await school.reader(school.biologist, client)
+            #expect(try await teacher.get("/journal/gradebook").body.contains("Все были"))
+            #expect(try await school.reader(school.director, client).post(closing).status == .seeOther)
+            let day = try await teacher.get("/journal/gradebook").body
+            #expect(day.contains("Биология") && !day.contains("Все были"))
+        }
+    }
 }

@@ -20,7 +20,7 @@ struct LessonsPage: Page {
         let isNow: Bool
         /// What is still to be written about it; nil for nothing, and as long as it has not begun.
         let missing: String?
-        /// Where «Все были» is sent; nil once it is known who was there.
+        /// Where «Все были» is sent; nil once it is known who was there, and for a closed lesson.
         let roll: String?
     }
 
@@ -47,10 +47,7 @@ extension LessonsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let day = visit.query(Self.shownDay) ?? visit.today
         let (own, reports) = try await database.read { tx in
-            (
-                try OwnLessons(of: visit.viewer, from: day - Self.reminded, to: day, today: visit.today, in: tx),
-                try OwnReports(visit, in: tx)
-            )
+            (try OwnLessons(visit, from: day - Self.reminded, to: day, in: tx), try OwnReports(visit, in: tx))
         }
         self.reports = reports
         saved = visit.isAsked(.saved) ? visit.tr("Recorded: everybody was there.") : nil
@@ -89,6 +86,6 @@ extension LessonsPage {
             title: "\(lesson.name) \(lesson.slot.subject)", detail: detail, address: lesson.address,
             isNow: isToday && hasBegun && lesson.bell.map { time < $0.ends } ?? false,
             missing: names.isEmpty || !hasBegun ? nil : visit.tr("still to write: %@", names.joined(separator: ", ")),
-            roll: hasBegun && missing.contains(.roll) ? RollCall.address(of: lesson) : nil)
+            roll: hasBegun && lesson.mayWrite && missing.contains(.roll) ? RollCall.address(of: lesson) : nil)
     }
 }

@@ -16,6 +16,8 @@ struct OwnLessons: Sendable {
         let bell: SchoolTimetable.Bell?
         /// Whether he teaches there always; a lesson that he has taken over has an address of its own.
         let isOwn: Bool
+        /// False once it is closed to him, with its period or by its age.
+        let mayWrite: Bool
 
         var address: String {
             isOwn
@@ -56,7 +58,8 @@ struct OwnLessons: Sendable {
 }
 
 extension OwnLessons {
-    init(of viewer: Viewer, from: Day, to: Day, today: Day, in tx: borrowing Transaction) throws {
+    init(_ visit: Visit, from: Day, to: Day, in tx: borrowing Transaction) throws {
+        let (viewer, today) = (visit.viewer, visit.today)
         var (lessons, gradebooks): ([Lesson], [Gradebook]) = ([], [])
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
         // Whoever has no group yet may have taken over a lesson.
@@ -79,14 +82,17 @@ extension OwnLessons {
                     }
                 }
                 for day in from...to {
-                    for slot in timetable.slots(of: schoolClass.id, on: day) where slot.teachers.contains(viewer.personID) {
+                    let slots = timetable.slots(of: schoolClass.id, on: day).filter { $0.teachers.contains(viewer.personID) }
+                    guard !slots.isEmpty else { continue }
+                    let mayWrite = try LessonLock(visit, schoolClass, timetable.calendar, day, in: tx).mayWrite
+                    for slot in slots {
                         let key = slot.key(in: schoolClass.id, on: day)
                         guard !lessons.contains(where: { $0.key == key }) else { continue }
                         lessons.append(
                             Lesson(
                                 slot: slot, name: name(slot.part), grade: schoolClass.name.grade, key: key,
                                 bell: timetable.bell(slot.number, of: schoolClass.id, on: day),
-                                isOwn: MayWrite(powers, slot.part?.id ?? schoolClass.id).allows(slot)))
+                                isOwn: MayWrite(powers, slot.part?.id ?? schoolClass.id).allows(slot), mayWrite: mayWrite))
                     }
                 }
             }
