@@ -96,6 +96,7 @@ import Web
             #expect(try await teacher.post(next, ["ask": "1", "topic": "Корень", masha: "б"]).status == .seeOther, "no mark")
             let asked = try await teacher.post(next, ["ask": "1", masha: "5"])
             #expect(asked.status == .unprocessableContent && asked.body.contains("ещё не начался") && asked.body.contains("value=\"5\""))
+            #expect(asked.body.contains("начался: среда, 25"))
             #expect(try await stored() == [])
             #expect(try await teacher.post(next, ["ask": "1", "ahead": "1", masha: "5"]).status == .seeOther)
             #expect(try await teacher.post(next, [masha: "4"]).status == .seeOther)

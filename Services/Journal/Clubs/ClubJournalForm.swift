@@ -32,7 +32,7 @@ struct ClubJournalForm {
         let key = ClubLessons.key(id, day)
         if day > visit.today {
             let known = try await database.read { try LessonCells.of(key.lessonID, in: $0) }
-            if let question = EarlyMarks.question(reader, entries, known: known, when: visit.format.longDate(day)) {
+            if let question = EarlyMarks.question(reader, entries, known: known, when: EarlyMarks.day(day, visit)) {
                 return .page(try await ClubJournalPage(for: visit, database, errors: question), .unprocessableContent)
             }
         }

@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Web
 
 /// Asks a teacher before marks are saved for a lesson that has not begun: usually the wrong column is open.
@@ -24,6 +25,9 @@ struct EarlyMarks: Encodable, Sendable, Equatable {
     }
 
     private static func isUnanswered(_ reader: FormReader) -> Bool { reader[inputs.ask] == true && reader[inputs.ahead] != true }
+
+    /// A day as it stands within the question: `среда, 25 ноября`.
+    static func day(_ day: Day, _ visit: Visit) -> String { "\(visit.format.weekday(day)), \(visit.format.date(day))" }
 
     /// The question for a lesson that has not begun; nil if the form gives no new mark or the teacher has answered.
     ///

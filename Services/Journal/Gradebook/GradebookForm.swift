@@ -55,7 +55,7 @@ struct GradebookForm {
             let pupils = try learners.at(key, in: tx).pupils
             let begins = visit.zone.date(day, timetable.bell(number, of: learners.classID, on: day)?.starts ?? .midnight)
             if begins > visit.now {
-                let when = day == visit.today ? visit.tr("today at %@", visit.format.time(begins)) : visit.format.longDate(day)
+                let when = day == visit.today ? visit.tr("today at %@", visit.format.time(begins)) : EarlyMarks.day(day, visit)
                 if let question = EarlyMarks.question(reader, typed, known: known, when: when) { return .refused(question) }
             }
             if let errors = try lock.refusal(form, changing: typed.cells, known, of: key.lessonID, in: tx) { return .refused(errors) }
