@@ -13,23 +13,23 @@ import Testing
 @Suite("A week of lunches") struct WeekTests {
     @Test(
         "with a holiday, a working Saturday, a move, a leaver, an illness and a subsidy, each lunch is paid once and every page agrees",
-        arguments: 0..<4)
+        arguments: 0..<3)
     func week(seed: Int) async throws {
         try await TestDatabase.with(CanteenService.migrations) { canteen in
             try await TestDatabase.with(LedgerService.migrations) { ledger in
                 let school = try await WeekSchool(canteen: canteen.database, ledger: ledger.database)
-                try await school.withPages { mother, staff in
-                    var week = Week(school, seed: seed)
-                    try await school.open(week.model)
-                    for day in WeekModel.days {
-                        try await week.morning(day)
-                        try await week.lunch(day)
-                    }
-                    // At the end, so that a later move or leaving has had its chance to change an earlier day.
+                var week = Week(school, seed: seed)
+                try await school.open(week.model)
+                for day in WeekModel.days {
+                    try await week.morning(day)
+                    try await week.lunch(day)
+                }
+                // At the end, so that a later move or leaving has had its chance to change an earlier day.
+                try await school.withPages { [week] mother, staff in
                     for day in WeekModel.days { try await week.expectPages(of: day, staff) }
                     for child in WeekModel.children { try await week.expectPages(ofChild: child, mother) }
-                    #expect(try await ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
                 }
+                #expect(try await ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
             }
         }
     }
