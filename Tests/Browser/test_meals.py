@@ -184,6 +184,37 @@ def test_a_till_sells_without_a_network(visitor, demo, family, size):
     cashier.complaints[:] = [said for said in cashier.complaints if "net::ERR" not in said]
 
 
+@pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
+def test_the_till_remembers_its_sales_when_the_network_goes(visitor, demo, size):
+    """A meal that was sold a moment before is sold again only as a second portion; the pupil's code is understood in lower case."""
+    child, code = demo.ask("""
+        select p.id, p.pupil_code from canteen.directory_pupil p join canteen.account_hint h on h.person_id = p.id
+        where h.balance_kopecks - h.held_kopecks > 60000 and h.daily_limit_kopecks is null
+            and not exists (select from canteen.sale s where s.person_id = p.id and s.sold_at > now() - interval '1 day')
+            and p.school_id = (select id from canteen.directory_school where name = 'Школа «Набережная»')
+        order by p.id desc limit 1""")[0]
+    page = visitor("cashier", size).go("/canteen/till")
+    wait_for(lambda: page.evaluate("Number(localStorage.getItem('till')) > 0"), "the till is kept")
+    # The supply tells its time in whole seconds.
+    wait_for(lambda: page.evaluate("Date.now() - Number(localStorage.getItem('till')) > 1000"), "the next second")
+    page.goto(f"/canteen/till?person={child}")
+    lunch = page.get_by_role("button", name=re.compile("^Обед")).first
+    lunch.click()
+    submit(page, re.compile("^Оплатить"))
+    expect(page.get_by_role("status").filter(has_text="Оплачено")).to_be_visible()
+    expect(page.locator("[data-ready]")).to_be_visible()
+
+    page.evaluate("dispatchEvent(new Event('offline'))")
+    page.get_by_label("Кто покупает").fill(code.lower())
+    page.keyboard.press("Enter")
+    expect(lunch).to_contain_text("сегодня уже был")
+    lunch.click()
+    expect(page.get_by_text("Останется на счёте")).to_be_in_viewport()
+    page.get_by_role("button", name=re.compile("^Продать")).click()
+    expect(page.get_by_role("button", name="Продать вторую порцию")).to_be_in_viewport()
+    expect(page.get_by_text("Продаж ждёт отправки: 0")).to_be_visible()
+
+
 @pytest.mark.parametrize("is_offline", [False, True], ids=["online", "offline"])
 def test_a_reader_is_understood_while_a_tile_has_the_focus(visitor, demo, family, is_offline):
     """The next card comes in the Russian layout, or as two numbers with a dot."""

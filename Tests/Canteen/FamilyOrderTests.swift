@@ -85,7 +85,10 @@ import Web
             let (first, last) = (try await sell(), try await sell())
             #expect(try await cashier.post("/canteen/till/sales/\(first.text)/undoing", ["reason": "не тот товар"]).status == .conflict)
             #expect(try await cashier.post("/canteen/till/sales/\(last.text)/undoing", ["reason": " "]).status == .unprocessableContent)
-            #expect(try await cashier.get("/canteen/till").body.contains("/canteen/till/sales/\(last.text)/undoing"))
+            let till = try await cashier.get("/canteen/till").body
+            #expect(till.contains("/canteen/till/sales/\(last.text)/undoing"))
+            #expect(till.contains(#"data-sale="\#(last.text)" data-person="\#(canteen.masha.text)" data-kopecks="#))
+            #expect(till.contains(#"data-day="\#(canteen.today.iso)" data-meals="" data-sold-at="#))
             #expect(try await cashier.post("/canteen/till/sales/\(last.text)/undoing", ["reason": "не тот товар"]).status == .ok)
             #expect(try await cashier.post("/canteen/till/sales/\(last.text)/undoing", ["reason": "не тот товар"]).status == .conflict)
             for _ in 1...2 { try await canteen.withdraw(last, wasPosted: true) }

@@ -68,6 +68,15 @@ struct TillPage: Page {
     struct LastSale: Encodable, Sendable, Equatable {
         let words: String
         let action: String
+        /// The page's script keeps the rest, and counts the sale if the network goes before the next supply comes.
+        let saleID: String
+        let person: String
+        let kopecks: Int64
+        let day: String
+        /// The kinds of the meals in it, separated by spaces.
+        let meals: String
+        /// Milliseconds since 1970.
+        let soldAt: Int64
     }
 
     struct TillChoice: Encodable, Sendable, Equatable {
@@ -166,7 +175,10 @@ extension TillPage {
                 // A slip may be the goods or the child.
                 words: [read.lastBuyer?.name?.listed, sale.items.map(\.name).joined(separator: ", "), visit.format.money(sale.amount)]
                     .compactMap(\.self).joined(separator: ", "),
-                action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id))
+                action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id), saleID: sale.id.text, person: sale.personID.text,
+                kopecks: sale.amount.kopecks, day: sale.day.iso,
+                meals: Serving.meals(among: sale.items).map(\.rawValue).sorted().joined(separator: " "),
+                soldAt: Int64(sale.soldAt.timeIntervalSince1970 * 1000))
         }
         let unknown =
             read.blocked.map { visit.tr("This card is blocked. It belongs to: %@", FindBuyer.owner($0)) }

@@ -104,6 +104,18 @@
   });
   const all = () => kept("readonly", (sales) => sales.getAll());
   const waiting = async () => (await all()).filter((sale) => !sale.wrong).sort((a, b) => a.sequence - b.sequence);
+  // Sales that the server has and the supply may not know yet. They lie beside the supply and are erased with it.
+  const sentPath = "/canteen/till/sent/";
+  async function keepSent({ saleID, person, kopecks, day, meals, soldAt }) {
+    await (await caches.open("till")).put(sentPath + saleID, new Response(JSON.stringify({ saleID, person, kopecks, day, meals, soldAt })));
+  }
+  async function sentAfter(moment) {
+    const box = await caches.open("till"), requests = (await box.keys()).filter(({ url }) => url.includes(sentPath));
+    const sales = await Promise.all(requests.map(async (request) => (await box.match(request)).json()));
+    // A supply that is fetched right after a sale knows it, even within the same second.
+    const second = (time) => Math.floor(new Date(time) / 1000);
+    return sales.filter((sale) => second(sale.soldAt) > second(moment));
+  }
   // Identifiers are written small, as in the page.
   const read = async (answer) => JSON.parse((await answer.text()).replace(/"[0-9A-F]{8}(-[0-9A-F]{4}){3}-[0-9A-F]{12}"/g, (id) => id.toLowerCase()));
 
@@ -122,6 +134,7 @@
         const ended = (await read(answer)).sales.filter((one) => one.isKept || one.wrong);
         for (const { saleID, wrong } of ended) {
           const sale = some.find((one) => one.saleID === saleID);
+          if (!wrong) await keepSent(sale);
           await kept("readwrite", (sales) => (wrong ? sales.put({ ...sale, wrong }) : sales.delete(saleID)));
         }
         // What is left waits for the end of an earlier attempt: a little later it is sent again.
@@ -198,11 +211,11 @@
       const bits = /^\d+$/.test(letters) && { 7: 24n, 8: 24n, 9: 32n, 10: 32n, 14: 40n }[letters.length];
       return bits && !(letters.length === 10 && letters > "4294967295") ? decimal(letters, bits) : hexadecimal(letters);
     }
+    const replaced = (text, from, to) => [...text].map((sign) => to[from.indexOf(sign)] ?? sign).join("");
     // Cyrillic letters are look-alikes, or the keys of a reader in the Russian layout; «А», «В» and «С» alone can be both.
     function spellings(text) {
       const typed = text.toUpperCase().replace(/\s/g, "").replace(/^[№#]+/, "").replace(/[‐‑‒–—−]/g, "-");
-      const latin = (from, to) => [...typed].map((sign) => to[from.indexOf(sign)] ?? sign).join("");
-      const byLook = latin("АВСЕ", "ABCE"), byKey = latin("ФИСВУАЧЖБЮ", "ABCDEFX:,.");
+      const byLook = replaced(typed, "АВСЕ", "ABCE"), byKey = replaced(typed, "ФИСВУАЧЖБЮ", "ABCDEFX:,.");
       return /[ЕA-Z]/.test(typed) ? [byLook] : /[ФИУЧЖБЮ]/.test(typed) ? [byKey] : [byLook, byKey];
     }
     // The usual readings of a text, and those that are tried when these find nothing.
@@ -224,11 +237,17 @@
         if (found.length) return found.length === 1 ? { pupil: found[0], isBlocked: !fits(found[0].cards) } : undefined;
       }
     }
+    // A pupil's code as Kernel's RussianTyping reads it: as typed, by the keys of the Russian layout, and by look-alikes.
+    function codes(text) {
+      const typed = text.toUpperCase().replace(/\s/g, "").replace(/^[№#]+/, "");
+      return [typed, replaced(typed, "ЙЦУКЕНГШЩЗФЫВАПРОЛДЯЧСМИТЬ", "QWERTYUIOPASDFGHJKLZXCVBNM"), replaced(typed, "АВЕКМНОРСТУХ", "ABEKMHOPCTYX")];
+    }
     function find(text) {
       const card = holder(text);
       if (card?.isBlocked) return [];
       // An account's number, however its digits are grouped. Ten digits may be one pupil's card and another's account.
-      const digits = text.replace(/[\s№#.‐‑‒–—−-]/g, ""), owners = supply.pupils.filter((pupil) => pupil.numbers.includes(digits));
+      const meant = [text.replace(/[\s№#.‐‑‒–—−-]/g, ""), ...codes(text)];
+      const owners = supply.pupils.filter((pupil) => pupil.numbers.some((one) => meant.includes(one)));
       if (card) return [...new Set([card.pupil, ...owners])];
       if (owners.length) return owners;
       const parts = plain(text).split(/\s+/).filter(Boolean);
@@ -315,7 +334,10 @@
       day = supply.days.find((one) => one.day === today) || { ...supply.days[0], items: supply.days[0].items.filter((one) => !one.meal) };
       [buyer, saleID, isTried] = [pupil, crypto.randomUUID(), false];
       bill = new Map();
-      const own = (await waiting()).filter((sale) => sale.person === pupil.person), served = (day.day === today && isFirst() && pupil.served) || [];
+      // A sale that is being sent may be in both lists.
+      const since = new Map([...await waiting(), ...await sentAfter(supply.at)].map((sale) => [sale.saleID, sale]));
+      const own = [...since.values()].filter((sale) => sale.person === pupil.person);
+      const served = (day.day === today && isFirst() && pupil.served) || [];
       spent = own.reduce((sum, sale) => sum + sale.kopecks, 0);
       // The meals that he has had today: as last heard, and from this till since.
       had = new Set([...served.map((one) => one.meal), ...own.filter((sale) => sale.day === today).flatMap((sale) => sale.meals)]);
@@ -442,6 +464,16 @@
     addEventListener("online", back);
     setInterval(() => { if (!away.hidden) back(); }, 15000);
 
+    // The sale that has just been paid counts if the network goes before the next supply comes.
+    const last = online.querySelector("[data-last]");
+    async function keepLast() {
+      if (!last) return;
+      const { sale, person, kopecks, day, meals, soldAt } = last.dataset;
+      await keepSent({ saleID: sale, person, kopecks: Number(kopecks), day, meals: meals.split(" ").filter(Boolean), soldAt: Number(soldAt) });
+    }
+    // A sale that is taken back counts no more: the next page asks for a new supply.
+    last?.addEventListener("submit", () => remembered("till", "0"));
+
     if (typed.has("sale")) history.replaceState(history.state, "", location.pathname);
     if (!away.hidden || !navigator.onLine || typed.has("sale")) opened = open(typed);
     else {
@@ -449,7 +481,7 @@
         online.before(make("p", { className: "notice", role: "status" }, words.sent));
         history.replaceState(history.state, "", location.pathname);
       }
-      settle(words.settle).then(status).then(prepare).then(() => {
+      keepLast().then(() => settle(words.settle)).then(status).then(prepare).then(() => {
         const ready = document.querySelector("[data-ready]");
         ready.hidden = !Number(remembered("till"));
         ready.querySelector("time").textContent = clock(Number(remembered("till")) + Number(remembered("till-clock")));
