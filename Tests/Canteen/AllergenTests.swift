@@ -50,6 +50,7 @@ import Web
             }
             #expect(try await !mother.get("/canteen/meals").body.contains("не проверены"))
 
+            #expect(try await !nurse.get("\(child)/diet").body.contains("Сообщить школе"))
             #expect(try await nurse.post("\(child)/diet", ["kind": "allergy", "what": "молоко"]).status == .seeOther)
             #expect(try await mother.get("/canteen/meals").body.contains("аллергены не проверены"))
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])

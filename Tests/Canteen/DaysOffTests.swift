@@ -57,6 +57,8 @@ import Testing
             let offered = try await counter.mother().get("/canteen/meals").body
             #expect(offered.contains("В этот день питания нет") && !offered.contains("Борщ"))
             #expect(try await cook.get("/canteen/kitchen").body.contains("Это день без питания"))
+            let written = try await cook.get("/canteen/kitchen/day?day=\(canteen.today)&published=1").body
+            #expect(written.contains("Это день без питания") && !written.contains("Опубликовано:"))
             #expect(try await cook.get("/canteen/food/\(canteen.school.text)/\(canteen.today)-sm.xlsx").status == .notFound)
         }
         try await publish(version: 2)

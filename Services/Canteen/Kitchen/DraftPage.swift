@@ -59,6 +59,8 @@ struct DraftPage: Page {
     let isOver: Bool
     let cycle: Field?
     let hint: String?
+    /// Said when nobody eats on the day, whatever is published.
+    let dayOff: String?
     let canPublish: Bool
     let discards: Confirmation?
     /// Takes the published menu back; nil if there is none, or if it must stay.
@@ -117,6 +119,9 @@ extension DraftPage {
         cycle = read.cycle.number(of: day).map { fresh.field(DraftForm.cycle.number, $0, among: numbers) }
         let unequal = read.draft?.unequalPrices ?? []
         hint = unequal.isEmpty ? nil : visit.tr("The same portion has different prices: %@.", unequal.joined(separator: ", "))
+        dayOff =
+            read.isDayOff && hasMeals
+            ? visit.tr("This is a day without meals: requests do not count, and families do not see this menu.") : nil
         canPublish = !isOver && read.draft != nil && hasMeals
         discards =
             read.draft == nil
@@ -131,7 +136,7 @@ extension DraftPage {
         withdraws = isCurrent && !read.isSold ? Self.withdrawal(of: day, ordered: read.ordered, visit) : nil
         stays =
             isCurrent && read.isSold ? visit.tr("Meals of this day are sold already: its menu can be corrected, but not withdrawn.") : nil
-        saved = Self.done(visit)
+        saved = Self.done(visit, isDayOff: read.isDayOff)
         alarm = errors["form"] ?? errors[DraftForm.cycle.number]
         let uploaded = edited == nil ? form : fresh
         upload = [uploaded.field(DraftForm.upload.ration, id: "cycle-ration")]
@@ -149,8 +154,10 @@ extension DraftPage {
             decision: visit.tr("Withdraw the menu"))
     }
 
-    private static func done(_ visit: Visit) -> String? {
-        if visit.isAsked(query.published) { return visit.tr("Published: families and classes see it") }
+    private static func done(_ visit: Visit, isDayOff: Bool) -> String? {
+        if visit.isAsked(query.published) {
+            return isDayOff ? visit.tr("Published for a day without meals") : visit.tr("Published: families and classes see it")
+        }
         if visit.isAsked(query.withdrawn) { return visit.tr("Withdrawn: only the kitchen sees it") }
         if visit.isAsked(query.replaced) {
             return visit.tr("Saved in the draft. A dish was replaced: check its portion, price, calories, recipe and allergens.")
@@ -168,6 +175,7 @@ extension DraftPage {
         let cycle: CyclicMenu
         let known: [String]
         let isSold: Bool
+        let isDayOff: Bool
         /// How many portions of the published menu are ordered.
         let ordered: Int
 
@@ -180,6 +188,7 @@ extension DraftPage {
             cycle = try CyclicMenu.of(school.id, in: tx)
             known = try KnownDishes(of: school.id, cycle, before: day, in: tx).names
             isSold = try WithdrawMenu.isSold(at: school.id, on: day, in: tx)
+            isDayOff = try MealCalendar.of(school.id, on: day, in: tx).isDayOff(day)
             let pupils = try published.isEmpty ? [] : Directory.pupils(ofSchool: school.id, in: tx)
             ordered = try pupils.isEmpty ? 0 : Places(of: pupils, school: school.id, on: day, in: tx).all.count(where: \.isOrdered)
         }

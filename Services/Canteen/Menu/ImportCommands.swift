@@ -32,7 +32,7 @@ struct ImportMenuCommand: AsyncParsableCommand {
 /// `canteen import-products FILE`
 struct ImportProductsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "import-products", abstract: "Bring in the buffet's price list: name,price,group.")
+        commandName: "import-products", abstract: "Bring in the buffet's price list: name,price,group,allergens.")
 
     @OptionGroup var options: ServiceOptions
     @Argument(help: "The list.") var file: String
