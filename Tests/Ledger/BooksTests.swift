@@ -240,6 +240,7 @@ import Testing
             try await school.database.transaction { [school] in _ = try other.run(in: $0, school.outbox, at: school.now) }
         }
         await #expect(throws: TopUpRefused.receiptUsed) { try await school.topUp(school.egor, 5, receipt: "ПКО-118") }
+        await #expect(throws: TopUpRefused.receiptUsed) { try await school.topUp(school.egor, 5, receipt: "пко-118") }
         await #expect(throws: TopUpRefused.notAnAmount) { try await school.topUp(school.egor, 0) }
         await #expect(throws: TopUpRefused.noAccount) { try await school.topUp(.v7(), 5) }
         #expect(try await school.account(school.egor)?.balance == .zero)

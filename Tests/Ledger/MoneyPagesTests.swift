@@ -133,6 +133,7 @@ import Web
             let sales = try await cashier.get("/ledger/refunds")
             Self.isWhole(sales)
             #expect(sales.body.contains("Булочка") && !sales.body.contains("Маша"))
+            #expect(sales.body.contains(form), "a sale of the cashier's page, which named no till")
             let asked = try await cashier.post(
                 "/ledger/children/\(school.masha.text)/charges/\(bun.chargeID.text)/refund", ["amount": "45", "reason": "Пробил дважды"])
             #expect(asked.status == .seeOther)

@@ -45,10 +45,13 @@ struct TopUpAtDesk: Equatable {
         guard try !transaction.isDeskDayClosed(account.today, of: account.schoolID) else { throw TopUpRefused.dayClosed }
 
         let desk = OrganisationAccount.cashDesk.id(of: account.schoolID)
+        // «ч-2» is the receipt «Ч-2», as in the search for receipts.
+        let spellings = [receipt.uppercased(), receipt.lowercased()]
         guard
             try transaction.execute(
                 """
-                insert into receipt (desk_id, number, transfer_id) values (\(desk), \(receipt), \(id))
+                insert into receipt (desk_id, number, transfer_id) select \(desk), \(receipt), \(id)
+                where not exists (select from receipt where desk_id = \(desk) and number = any(\(spellings)))
                 on conflict do nothing
                 """) == 1
         else { throw TopUpRefused.receiptUsed }

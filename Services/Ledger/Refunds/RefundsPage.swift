@@ -156,6 +156,8 @@ extension Transaction {
     }
 
     /// What was sold at the tills of these schools today and yesterday and was not given back yet, newest first.
+    ///
+    /// The cashier's page also sells in a school that has registered no till; such a sale has no device.
     fileprivate func salesToRefund(of schools: [UUID], at now: Date) throws -> [SaleToRefund] {
         try records(
             """
@@ -164,7 +166,7 @@ extension Transaction {
             from meals_account m
             join charge k on k.account_id = m.id
             where m.school_id = any(\(schools)) and k.state = 'posted' and k.decided_at >= \(now - 2 * 86_400)
-                and k.amount > k.refunded and k.device_id is not null
+                and k.amount > k.refunded and (k.device_id is not null or k.purchase = 'personal')
             order by 3 desc, k.id limit 300
             """
         ) { row in
