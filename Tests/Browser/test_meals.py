@@ -211,7 +211,9 @@ def test_the_till_remembers_its_sales_when_the_network_goes(visitor, demo, size)
     lunch.click()
     expect(page.get_by_text("Останется на счёте")).to_be_in_viewport()
     page.get_by_role("button", name=re.compile("^Продать")).click()
-    expect(page.get_by_role("button", name="Продать вторую порцию")).to_be_in_viewport()
+    second, pay = page.get_by_role("button", name="Продать вторую порцию"), page.locator("[data-sell] .pay")
+    expect(second).to_be_in_viewport()
+    assert second.bounding_box()["y"] < pay.bounding_box()["y"]
     expect(page.get_by_text("Продаж ждёт отправки: 0")).to_be_visible()
 
 
