@@ -20,7 +20,7 @@ def test_a_pupil_is_entered_moved_dismissed_and_taken_back(visitor):
     expect(said).to_be_visible()
     said.get_by_role("link", name="Карточка").click()
     page.get_by_role("link", name="Исправить данные").click()
-    page.get_by_label("Класс").select_option(index=3)
+    page.get_by_label("Класс", exact=True).select_option(index=3)
     page.get_by_role("button", name="Сохранить").click()
     expect(page.get_by_text("Сохранено")).to_be_visible()
     page.locator("#leaving summary").click()

@@ -130,11 +130,9 @@ def test_registration_by_code_with_two_children(visitor, demo):
     codes = []
     for child, school_class, family_name, given in ids:
         page = curator.go(f"/identity/classes/{school_class}/invitations")
-        for box in page.get_by_role("checkbox").all():
-            box.set_checked(False)
-        page.get_by_role("checkbox", name=re.compile(f"^{family_name} {given}$")).first.check()
+        # One family is invited by the button beside its child, whoever is ticked.
         with page.expect_navigation():
-            page.locator("main form button").first.click()
+            page.get_by_role("button", name=re.compile(f": {family_name} {given}$")).first.click()
         # ID-06: the role stands in the top right corner.
         sheet = page.locator("article.sheet", has=page.locator(".sheet-role", has_text="родитель"), has_text=guardian_name).first
         codes.append(sheet.locator(".sheet-number").inner_text().strip())
