@@ -235,7 +235,8 @@ def test_a_reader_is_understood_while_a_tile_has_the_focus(visitor, demo, family
     with_dot = f"{value(family[0]) >> 16 & 0xFFFF:05}.{value(family[0]) & 0xFFFF:05}"
     for child, signs in ((family[-1], in_russian), (family[0], with_dot)):
         page.evaluate("""(keys) => {
-            for (const key of keys) document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+            for (const key of keys)
+                document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
         }""", [*signs, "Enter"])
         expect(page.get_by_role("heading", name=re.compile(child["given"]))).to_be_visible()
         expect(page.locator(".tile:focus")).to_be_visible()
