@@ -117,7 +117,7 @@ import Web
             let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")
             PagesTests.isWhole(till)
             let first = try #require(till.body.components(separatedBy: "Другие рационы").first)
-            #expect(first.contains("<span>Обед</span>") && first.contains("110\u{a0}₽") && !first.contains("80\u{a0}₽"))
+            #expect(first.contains(/<span>Обед\s*<\/span>/) && first.contains("110\u{a0}₽") && !first.contains("80\u{a0}₽"))
             #expect(till.body.contains("Обед, 1-4 классы"))
             #expect(try await counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Суп протёртый"))
             let gone = try await teacher.post(path, ["class": "небывалый|", field: "ОВЗ"])
