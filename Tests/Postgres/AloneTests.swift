@@ -79,7 +79,9 @@ import Testing
     }
 
     @Test("many tasks on few connections each get their own answer") func crowd() async throws {
-        let few = Database(.init(conninfo: TestDatabase.current.conninfo, poolSize: 4), logger: Logger(label: "test"))
+        // Whose answer each gets is asked here, not how soon: other tests keep every core busy.
+        let few = Database(
+            .init(conninfo: TestDatabase.current.conninfo, poolSize: 4, acquireTimeout: .seconds(120)), logger: Logger(label: "test"))
         try await withThrowingTaskGroup(of: Void.self) { group in
             for task in 0..<64 {
                 group.addTask {
