@@ -184,8 +184,8 @@ extension DiaryPage {
         weeks = Pager(
             visit.tr("Week"), visit.format.days(monday, monday + (days.count - 1)), before: address(child, monday - 7),
             visit.tr("The week before"), after: address(child, monday + 7), visit.tr("The week after"))
-        // The present week is linked without its date: that is the address that a device keeps for use offline.
-        siblings = ChildSwitch.row(read.siblings, current: child, visit) { address($0, monday == today.monday ? nil : monday) }
+        // Where no week was asked for, the link names none: that is the address that a device keeps for use offline.
+        siblings = ChildSwitch.row(read.siblings, current: child, visit) { address($0, visit.query(Self.week)?.monday) }
         left = Array(days.prefix(half))
         right = Array(days.dropFirst(half))
         isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty }
