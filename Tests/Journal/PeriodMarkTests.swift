@@ -58,14 +58,13 @@ import Web
         }
     }
 
-    @Test("a class teacher's own report and her plan of control works are about the subject that she teaches")
+    @Test("a class teacher's own report is about the subject that she teaches")
     func ownSubject() async throws {
-        try await school.story { [school, home] client in
+        try await school.story { [school] client in
             let classTeacher = try await school.reader(school.classTeacher, client)
             let report = try await classTeacher.get("/journal/report").body
             #expect(report.contains("История") && !report.contains("Биология"))
             #expect(try await school.reader(school.director, client).get("/journal/report").body.contains("Биология"))
-            #expect(try await classTeacher.get(home + "/control-works").body.contains("name=\"subject\" value=\"История\""))
         }
     }
 

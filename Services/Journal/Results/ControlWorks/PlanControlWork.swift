@@ -45,9 +45,7 @@ struct ControlWorkPlan: Sendable {
         let own = (part.map(plan.subjects(of:)) ?? plan.subjects).filter(may.allows(subject:))
         self.own = own
         guard let first = own.first else { throw Problem.notFound }
-        // A class teacher may plan every subject, and starts with one that she teaches.
-        let taught = own.first { plan.timetable.teachers(of: $0, to: schoolClass).contains(visit.viewer.personID) }
-        let chosen = subject.flatMap { own.contains($0) ? $0 : nil } ?? taught ?? first
+        let chosen = subject.flatMap { own.contains($0) ? $0 : nil } ?? first
         self.subject = chosen
         let year = periods.year(of: period)
         works = try ControlWork.of(schoolClass, from: year.starts, to: year.ends, in: tx)
