@@ -27,6 +27,8 @@
         event.preventDefault();
         event.stopImmediatePropagation();
         card.value = typed;
+        // Offline the page stays, and the next card may follow at once.
+        typed = "";
         card.form.requestSubmit();
       } else if (event.key.length === 1 && !event.repeat) {
         // Every sign counts: numbers have dots, commas and colons, and the layout may be Russian.
@@ -434,10 +436,11 @@
       const isSent = await settle(words.settle);
       if (away.hidden) return;
       await status();
-      if (!isSent || buyer || part("find").querySelector("input").value || (await waiting()).length) return;
+      const isServing = () => buyer || part("find").querySelector("input").value;
+      if (!isSent || isServing() || (await waiting()).length) return;
       // Nothing waited, so nothing was asked: whether there is a network is not known yet.
       const answer = await fetch("/canteen/till", { method: "GET", headers: { accept: "application/json" } }).catch(() => null);
-      if (answer?.ok || answer?.status === 401) {
+      if ((answer?.ok || answer?.status === 401) && !isServing()) {
         // The accounts have changed: they are asked for anew.
         remembered("till", "0");
         location.replace("/canteen/till?sent=1");
