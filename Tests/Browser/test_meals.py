@@ -90,9 +90,14 @@ def test_from_the_request_to_the_tray(visitor, demo, closing, school_class, size
     expect(page.get_by_role("checkbox", name=re.compile(late.surname)).first).not_to_be_checked()
     # Nor is anybody ticked whom the gates did not see, or who has bought his lunch at a till.
     rows = page.locator("form[data-eaten] > ul > li")
-    expected = rows.filter(has_not_text=re.compile("не входил|на кассе|когда кухня уже"))
+    seen = rows.filter(has_not_text=re.compile("не входил|на кассе|когда кухня уже"))
+    assert rows.count() == pupils - 1 and seen.count() == rows.locator(":checked").count()
+    # The played day takes only some classes through the gates: the tutor ticks whom she sees at the table.
+    expected = rows.filter(has_not_text=re.compile("на кассе|когда кухня уже"))
+    for row in expected.all():
+        row.get_by_role("checkbox").check()
     paid = expected.count()
-    assert rows.count() == pupils - 1 and 2 < paid == rows.locator(":checked").count()
+    assert paid > 2
     # The sum on the button follows the ticks.
     button = page.get_by_role("button", name="Отмеченные поели")
     before = button.inner_text()
