@@ -32,6 +32,12 @@ public struct HTTPClient: Sendable {
     private let connecting: Duration
     private let mostBytes: Int
     private let authority: String
+    /// The system's file of authorities; nil where libcurl knows only a folder of them.
+    var systemAuthorities = Self.systemFile
+
+    private static let systemFile = curl_version_info(CURLVERSION_TENTH)?.pointee.cainfo.map { String(cString: $0) }
+    /// For how long the system's file is not read again, in seconds.
+    private static let authoritiesLast = 600
 
     /// - Parameters:
     ///   - limit: from the look-up of the name to the last byte of the answer.
@@ -56,8 +62,7 @@ public struct HTTPClient: Sendable {
         transfer.set(CURLOPT_PROXY, "")
         transfer.set(CURLOPT_TIMEOUT_MS, limit.milliseconds)
         transfer.set(CURLOPT_CONNECTTIMEOUT_MS, connecting.milliseconds)
-        // Takes the place of the system's file; the system's folder of the same authorities stays.
-        if !authority.isEmpty { transfer.set(CURLOPT_CAINFO, authority) }
+        setAuthorities(of: transfer)
         transfer.set(CURLOPT_CUSTOMREQUEST, method.rawValue)
         if method == .head { transfer.set(CURLOPT_NOBODY, 1) }
         if let body = body ?? ([.post, .put].contains(method) ? Data() : nil) { transfer.send(body) }
@@ -71,6 +76,19 @@ public struct HTTPClient: Sendable {
         if outcome == CURLE_WRITE_ERROR { throw HTTPFailure.tooLarge }
         guard outcome == CURLE_OK else { throw HTTPFailure.noAnswer(transfer.reason(outcome)) }
         return Answer(status: transfer.status, fields: transfer.fields, body: content.bytes)
+    }
+
+    /// Parsing the system's file takes tens of milliseconds on the thread that all requests share, so no connection does it for itself.
+    private func setAuthorities(of transfer: Transfer) {
+        if !authority.isEmpty {
+            // Takes the place of the system's file. The system's folder stays, from which only the authority that is needed is read.
+            transfer.set(CURLOPT_CAINFO, authority)
+        } else if let systemAuthorities {
+            transfer.set(CURLOPT_CAINFO, systemAuthorities)
+            // libcurl caches the file only while no folder is named, and Debian's build names one with the same authorities.
+            curl_easy_set_pointer(transfer.handle, CURLOPT_CAPATH, nil)
+            transfer.set(CURLOPT_CA_CACHE_TIMEOUT, Self.authoritiesLast)
+        }
     }
 }
 

@@ -1,8 +1,9 @@
-import Curl
 import Foundation
 import HTTPTypes
 import Support
 import Testing
+
+@testable import Curl
 
 /// A web server of the tests' own; `web_server.py` says what each path does.
 private struct WebServer {
@@ -127,6 +128,20 @@ private struct WebServer {
         let other = try await Certificate()
         await refuses { try await HTTPClient(within: .seconds(60), upTo: 1 << 20, authority: other.file).send(.get, place) }
         await refuses { try await HTTPClient(within: .seconds(60), upTo: 1 << 20, authority: "/nowhere.pem").send(.get, place) }
+        // Not a test of its own: libcurl caches one file, and `patient` above would replace it meanwhile.
+        try await expectAuthoritiesAreReadOnce(certificate, at: place)
+    }
+
+    /// A second connection is made after the system's file has gone.
+    private func expectAuthoritiesAreReadOnce(_ certificate: Certificate, at place: String) async throws {
+        var client = patient
+        #expect(client.systemAuthorities.map(FileManager.default.fileExists) == true)
+        let file = certificate.file + ".system"
+        try FileManager.default.copyItem(atPath: certificate.file, toPath: file)
+        client.systemAuthorities = file
+        let first = try WebServer.Heard(try await client.send(.get, place + "?close=1"))
+        try FileManager.default.removeItem(atPath: file)
+        #expect(try WebServer.Heard(try await client.send(.get, place)).port != first.port)
     }
 
     @Test("an address where nobody is, and one that is none, are told at once") func nobody() async throws {

@@ -34,7 +34,7 @@ class Handler(BaseHTTPRequestHandler):
                     "body": body.decode(),
                     "port": self.client_address[1],
                 }
-                self.send(200, json.dumps(told).encode())
+                self.send(200, json.dumps(told).encode(), **({"Connection": "close"} if "close" in asked else {}))
             case "/status":
                 self.send(int(asked["code"]), b"" if asked["code"] == "204" else b"so it is")
             case "/redirect":
