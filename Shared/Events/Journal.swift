@@ -69,12 +69,14 @@ public struct ClassDayChanged: VersionedEvent {
     public let termName: String?
     /// The first day of the term: which week of it this is.
     public let termStarts: Day?
+    /// The lessons that a substitution has moved within this day, away from it or into it; nil when there are none.
+    public let moves: [LessonMove]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         classDayID: UUID, classID: UUID, schoolID: UUID, day: Day, version: Int64, lessons: [LessonSlot],
-        termName: String? = nil, termStarts: Day? = nil, ended: Bool = false
+        termName: String? = nil, termStarts: Day? = nil, moves: [LessonMove]? = nil, ended: Bool = false
     ) {
         self.classDayID = classDayID
         self.classID = classID
@@ -84,6 +86,7 @@ public struct ClassDayChanged: VersionedEvent {
         self.lessons = lessons
         self.termName = termName
         self.termStarts = termStarts
+        self.moves = moves
         self.ended = ended
     }
 
@@ -99,7 +102,7 @@ public struct ClassDayChanged: VersionedEvent {
             subject: "Алгебра", room: "214", teacher: "Е. С. Кравцова", isCancelled: false, isClub: false,
             groupID: Example.group, work: "Квадратные уравнения")
             ],
-            termName: "2-я четверть", termStarts: Example.day, ended: false)
+            termName: "2-я четверть", termStarts: Example.day, moves: [.example], ended: false)
     }
 }
 
