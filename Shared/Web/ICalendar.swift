@@ -19,9 +19,12 @@ public struct ICalendar: Sendable {
         let isCancelled: Bool
         /// Its `SEQUENCE`. A calendar program replaces its copy of the event only when this number has grown.
         public var changes: Int
+        /// Its `LAST-MODIFIED`, by which some calendar programs go instead.
+        public var changedAt: Date?
 
         public init(
-            id: String, time: Time, title: String, place: String? = nil, words: String? = nil, isCancelled: Bool = false, changes: Int = 0
+            id: String, time: Time, title: String, place: String? = nil, words: String? = nil, isCancelled: Bool = false, changes: Int = 0,
+            changedAt: Date? = nil
         ) {
             self.id = id
             self.time = time
@@ -30,6 +33,7 @@ public struct ICalendar: Sendable {
             self.words = words
             self.isCancelled = isCancelled
             self.changes = changes
+            self.changedAt = changedAt
         }
 
         /// Everything that a calendar shows of the event, as one text. When it differs from the last time, ``changes`` must grow.
@@ -54,6 +58,7 @@ public struct ICalendar: Sendable {
             lines += ["BEGIN:VEVENT", "UID:\(event.id)@zvonok", "DTSTAMP:\(Self.moment(now))"]
             lines += Self.details(of: event)
             if event.changes > 0 { lines.append("SEQUENCE:\(event.changes)") }
+            if let changedAt = event.changedAt { lines.append("LAST-MODIFIED:\(Self.moment(changedAt))") }
             if event.isCancelled { lines.append("STATUS:CANCELLED") }
             lines.append("END:VEVENT")
         }
@@ -81,7 +86,9 @@ public struct ICalendar: Sendable {
     /// `20261120T053000Z`.
     private static func moment(_ date: Date) -> String {
         let utc = SchoolZone("UTC") ?? .moscow
-        return day(utc.day(of: date)) + "T" + utc.timeOfDay(of: date).iso.replacing(":", with: "") + "00Z"
+        let seconds = (Int(date.timeIntervalSince1970.rounded(.down)) % 60 + 60) % 60
+        let time = utc.timeOfDay(of: date).iso.replacing(":", with: "") + (seconds < 10 ? "0" : "") + "\(seconds)"
+        return day(utc.day(of: date)) + "T" + time + "Z"
     }
 
     /// Sign by sign: with an accent a comma is another letter, and still a comma to whoever reads the file.
