@@ -67,7 +67,7 @@ extension WebHost {
             return Response(status: .temporaryRedirect, headers: headers)
         }
         // Back to where he wanted to go; after a form, to the page it stood on.
-        let wanted = visit.method == .get ? request.uri.description : Self.pathOnly(visit.head[.referer]) ?? "/"
+        let wanted = [.get, .head].contains(visit.method) ? request.uri.description : Self.pathOnly(visit.head[.referer]) ?? "/"
         headers[.location] =
             renewable
             ? Routes.address("/identity/session/renewal", query: ["to": wanted])

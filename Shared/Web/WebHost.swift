@@ -75,7 +75,7 @@ public struct WebHost: Sendable {
     /// Puts every route of a book, its assets and the answer for everything else on a router.
     public func register<Context: RequestContext>(_ book: RouteBook, on router: Router<Context>) {
         for (name, asset) in pages.assets.files {
-            router.get(RouterPath("\(book.prefix)/assets/\(name)")) { _, _ in
+            router.read(RouterPath("\(book.prefix)/assets/\(name)")) { _, _ in
                 let life = asset.isLasting ? "no-cache" : "public, max-age=31536000, immutable"
                 var headers: HTTPFields = [.contentType: asset.type, .cacheControl: life]
                 // The worker looks after the pages of all services.
@@ -85,12 +85,12 @@ public struct WebHost: Sendable {
             }
         }
         let document = ServedDocument { OpenAPIDocument(book, pages: pages, publicAddress: publicAddress) }
-        router.get(RouterPath("\(book.prefix)/openapi.json")) { _, _ in
+        router.read(RouterPath("\(book.prefix)/openapi.json")) { _, _ in
             var headers: HTTPFields = [.contentType: "application/json; charset=utf-8", .cacheControl: "no-cache"]
             headers[.xContentTypeOptions] = "nosniff"
             return Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: document.json)))
         }
-        router.get(RouterPath("\(book.prefix)/offline")) { request, _ in
+        router.read(RouterPath("\(book.prefix)/offline")) { request, _ in
             let visit = outline(request, Parameters(), clock())
             return try respond(to: visit, .page(StatePage.offline(visit)))
         }
@@ -102,7 +102,7 @@ public struct WebHost: Sendable {
             refusals[form.path] = self.refusals(of: form, hasPage: pagePaths.contains(form.path))
         }
         for (path, shown) in refusals where !pagePaths.contains(path) {
-            router.on(RouterPath(path), method: .get) { request, context in
+            router.read(RouterPath(path)) { request, context in
                 Self.asksForRefused(request)
                     ? await answer(request, parameters: context.parameters, shown, files: []) : await notFound(request)
             }
@@ -120,12 +120,15 @@ public struct WebHost: Sendable {
                     await answer(request, parameters: parameters, route, files: files)
                 }
             }
-            router.on(RouterPath(route.path), method: .init(rawValue: route.method.rawValue) ?? .get, use: serve)
             if route.method == .get {
-                router.on(RouterPath(route.path + ".json"), method: .get, use: serve)
+                router.read(RouterPath(route.path), use: serve)
+                router.read(RouterPath(route.path + ".json"), use: serve)
+            } else {
+                router.on(RouterPath(route.path), method: .init(rawValue: route.method.rawValue) ?? .get, use: serve)
             }
         }
-        for method in [HTTPRequest.Method.get, .post, .put, .patch, .delete, .head] {
+        router.read("\(book.prefix)/**") { request, _ in await notFound(request) }
+        for method in [HTTPRequest.Method.post, .put, .patch, .delete] {
             router.on("\(book.prefix)/**", method: method) { request, _ in
                 await notFound(request)
             }
@@ -229,6 +232,10 @@ public struct WebHost: Sendable {
                 if answer.status.kind == .successful { looked?() }
                 return try await deliver(answer, to: visit, route)
             case .live(let events):
+                // Nobody would read the stream, and so nobody would end it.
+                if request.method == .head {
+                    return stream(LiveStream(events: AsyncStream { $0.finish() }, life: .zero, heartbeat: heartbeat))
+                }
                 looked?()
                 let end = try? await token(of: request).exp.value
                 let seconds = max(1, min(SessionToken.seconds, end?.timeIntervalSince(now) ?? SessionToken.seconds))

@@ -189,6 +189,24 @@ private final class Kept<Value: Sendable>: Sendable {
         }
     }
 
+    @Test("HEAD answers as GET does, without the body: pages, refusals, assets and streams") func head() async throws {
+        let (token, child) = (try await token(), child.text)
+        let paths = [
+            "/test/open", "/test/open.json", "/test/open/x", "/test/children/\(child)/diary", "/test/children/\(UUID().text)/diary",
+            "/test/children/\(child)/live", "/test/first", "/test/assets/worker.js", "/test/openapi.json", "/test/offline",
+        ]
+        try await withClient { client in
+            for path in paths {
+                for headers: HTTPFields in [[:], [.cookie: "\(SessionToken.cookie)=\(token)"]] {
+                    let whole = try await client.execute(uri: path, method: .get, headers: headers)
+                    let head = try await client.execute(uri: path, method: .head, headers: headers)
+                    #expect(head.status == whole.status && head.headers == whole.headers, "\(path)")
+                    #expect(head.body.readableBytes == 0, "\(path)")
+                }
+            }
+        }
+    }
+
     @Test("a form with a heap of accents comes back without it, and says why") func overweight() async throws {
         let token = try await token()
         let child = child

@@ -16,6 +16,8 @@ struct PartnerDoor {
 
     /// Answers with status 200 whatever the result, as the protocols want it; only a stranger gets another.
     func answer(_ visit: Visit) async throws -> Answer {
+        // These protocols pay by GET, and a probe of the same address must not.
+        guard visit.method != .head else { return Answer.bytes(Data(), type: "text/plain", status: .methodNotAllowed).with(.allow, "GET, POST") }
         let name = try visit.parameter("partner")
         let fields = try await Self.fields(visit)
         let partner: Partner
