@@ -50,7 +50,7 @@ public enum EventCatalogue {
                 RemarkChanged.self, CommentChanged.self, DiaryTransferred.self, GroupChanged.self, AbsenceNoteChanged.self,
                 ResultChanged.self, ControlWorkRequestChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
-                SchoolHoursChanged.self, SchoolDaysChanged.self,
+                SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self,
             ]),
         Publisher(service: "notifier", facts: [DigestSent.self]),
     ]
@@ -103,7 +103,7 @@ public enum EventCatalogue {
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self, ControlWorkRequestChanged.self,
-                VisitChanged.self, SalesForgotten.self,
+                VisitChanged.self, SalesForgotten.self, AveragesChanged.self,
             ]
         ),
     ]

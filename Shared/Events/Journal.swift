@@ -119,6 +119,8 @@ public struct LessonRecorded: VersionedEvent {
     public let subject: String
     public let topic: String?
     public let homework: String?
+    /// The day for which the homework is, where the teacher named one; nil for the next lesson of the subject.
+    public let due: Day?
     /// Who learned, where it was not the whole class: a part of it, or several classes together.
     public let groupID: UUID?
     /// True when it exists no more; the other fields then say what was last known.
@@ -126,7 +128,7 @@ public struct LessonRecorded: VersionedEvent {
 
     public init(
         lessonID: UUID, version: Int64, classID: UUID, day: Day, number: Int, subject: String, topic: String? = nil,
-        homework: String? = nil, groupID: UUID? = nil, ended: Bool = false
+        homework: String? = nil, due: Day? = nil, groupID: UUID? = nil, ended: Bool = false
     ) {
         self.lessonID = lessonID
         self.version = version
@@ -136,6 +138,7 @@ public struct LessonRecorded: VersionedEvent {
         self.subject = subject
         self.topic = topic
         self.homework = homework
+        self.due = due
         self.groupID = groupID
         self.ended = ended
     }
@@ -145,8 +148,8 @@ public struct LessonRecorded: VersionedEvent {
     public static var example: LessonRecorded {
         LessonRecorded(
             lessonID: Example.lesson, version: 2, classID: Example.schoolClass, day: Example.day, number: 3,
-            subject: "Алгебра", topic: "Формулы сокращённого умножения", homework: "§ 12, № 214–218", groupID: Example.group,
-            ended: false)
+            subject: "Алгебра", topic: "Формулы сокращённого умножения", homework: "§ 12, № 214–218", due: Example.day + 3,
+            groupID: Example.group, ended: false)
     }
 }
 
