@@ -24,6 +24,13 @@ extension Directory {
         where not p.ended)
         """
 
+    /// `guardian_id, child_id`: who is a child's legal representative, as `Guardianship.answersByLaw` says.
+    public static let representatives: SQL = """
+        (select r.id as guardian_id, held."childID" as child_id from directory_rights r
+        cross join lateral jsonb_to_recordset(r.children) as held ("childID" uuid, "isLegal" boolean, "isPrimary" boolean)
+        where not r.ended and coalesce(held."isLegal", held."isPrimary"))
+        """
+
     /// `person_id, listed`: everybody by surname and name, for lists in the order of people.
     public static let names: SQL = """
         (select id as person_id, surname || ' ' || given_name as listed from directory_person)

@@ -49,6 +49,11 @@ public struct Assets: Sendable {
             .drop { $0 == " " })
     }
 
+    /// A style sheet as it is written, with its layers, but without comments and needless spaces: for letters, which carry their styles.
+    public static func sheet(_ name: String) throws -> String {
+        compact(try String(contentsOf: Bundle.module.bundleURL.appendingPathComponent("Assets/\(name)"), encoding: .utf8))
+    }
+
     private static let types = [
         "css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8", "svg": "image/svg+xml", "png": "image/png",
         "webmanifest": "application/manifest+json",
