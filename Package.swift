@@ -161,7 +161,9 @@ let executables: [Target] = [
         ]),
     .service("Canteen", ["Lists", "Spreadsheet", "Tables", .crypto], manuals: ["Sales"]),
     .service("Access", ["Curl", "Lists", "Tables", .crypto]),
-    .service("Journal", ["CArgon2", "Files", "Lists", "Spreadsheet", "Tables"], manuals: ["Lessons", "Results", "Supplementary"]),
+    .service(
+        "Journal", ["CArgon2", "Files", "Lists", "Spreadsheet", "Tables"], functions: ["Timetable/stamp_timetable"],
+        manuals: ["Lessons", "Results", "Supplementary"]),
     .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Mailing"]),
     .executableTarget(
         name: "Contracts", dependencies: ["Kernel", "Events", "Messaging", .argumentParser], path: "Shared/Contracts",

@@ -208,7 +208,8 @@ extension GroupPage {
             mayWrite = powers.may(.enterLessons, group)
             mayEnterStaff =
                 try mayManage && Directory.decide(viewer, .administer, about: .school(record.schoolID), on: today, in: tx) == .allowed
-            hours = try ClubLessons.kinds.contains(record.kind) ? ClubTimetable.of(groups: [group], in: tx).hours[group] ?? [] : nil
+            let isClub = ClubLessons.kinds.contains(record.kind)
+            hours = try isClub ? ClubTimetable.of(school: record.schoolID, in: tx).hours[group] ?? [] : nil
             mayChangeHours = try mayManage && ClubTimetable.hasOwnHours(record, in: tx)
             staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: StudyGroups.teacherRoles, in: tx) : []
             let isListed = !record.kind.takesWholeClasses && record.kind != .subgroup

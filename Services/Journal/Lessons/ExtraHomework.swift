@@ -50,8 +50,7 @@ struct ExtraHomework: Sendable, Equatable {
     ) throws -> [ExtraHomework] {
         try found(
             """
-            day between \(from - farthest) and \(to) and (class_id = \(schoolClass)
-                or group_id in (select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))
+            day between \(from - farthest) and \(to) and \(WrittenLesson.isOf(schoolClass))
                 and (is_for_all or exists (select from homework_task_pupil where task_id = id and person_id = \(pupil)))
             """, in: transaction)
     }

@@ -5,13 +5,15 @@ import Postgres
 /// What is written about a lesson as a whole.
 struct WrittenLesson: Sendable, Equatable {
     let id: UUID
+    /// In whose journal it stands: a class, or a club.
+    let classID: UUID
     let day: Day
     let number: Int
     let subject: String
     let topic: String?
     let homework: String?
     /// What was marked in it, by place; the first is always there.
-    private(set) var works: [Int: LessonWork]
+    let works: [Int: LessonWork]
     /// The day for which the homework is; nil for the next lesson.
     let due: Day?
     /// Who learned, where it was not the whole class.
@@ -20,19 +22,39 @@ struct WrittenLesson: Sendable, Equatable {
     /// What its marks are for, where all of them are for one work.
     var work: LessonWork { works[LessonWork.first] ?? LessonWork() }
 
-    private static let columns: SQL =
-        "select id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10) as tenths, due_on, group_id from lesson"
+    private static let columns: SQL = """
+        select id, class_id, day, number, subject, topic, homework, work, coalesce(tenths, weight * 10) as tenths, due_on, group_id,
+            (select jsonb_agg(jsonb_build_object('place', place, 'title', title, 'tenths', further_work.tenths))
+                from further_work where lesson_id = lesson.id) as further
+        from lesson
+        """
+
+    private struct FurtherWork: Codable, Sendable {
+        let place: Int
+        let title: String
+        let tenths: Int
+    }
 
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [WrittenLesson] {
-        var lessons = try transaction.records(sql) { row in
-            try WrittenLesson(
-                id: row["id"], day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"],
-                homework: row["homework"], works: [LessonWork.first: LessonWork(title: row["work"], tenths: row["tenths"])],
-                due: row["due_on"], groupID: row["group_id"])
+        try transaction.records(sql) { row in
+            var works = try [LessonWork.first: LessonWork(title: row["work"], tenths: row["tenths"])]
+            for work in try row["further", as: JSON<[FurtherWork]>?.self]?.value ?? [] {
+                works[work.place] = LessonWork(title: work.title, tenths: work.tenths)
+            }
+            return try WrittenLesson(
+                id: row["id"], classID: row["class_id"], day: row["day"], number: row["number"], subject: row["subject"],
+                topic: row["topic"], homework: row["homework"], works: works, due: row["due_on"], groupID: row["group_id"])
         }
-        let further = try LessonWork.further(of: lessons.map(\.id), in: transaction)
-        for index in lessons.indices { lessons[index].works.merge(further[lessons[index].id] ?? [:]) { $1 } }
-        return lessons
+    }
+
+    /// The condition that a row with `class_id` and `group_id` is about a class, one of its parts, or what it has together with others.
+    ///
+    /// The groups stand in an array, for which an index is used; `in (select …)` beside another condition reads the rows of all schools.
+    static func isOf(_ schoolClass: UUID) -> SQL {
+        """
+        (class_id = \(schoolClass) or group_id = any(array(
+            select id from study_group where kind <> 'wholeClass' and class_ids @> array[\(schoolClass)::uuid])))
+        """
     }
 
     static func find(_ id: UUID, in transaction: borrowing Transaction) throws -> WrittenLesson? {
@@ -42,13 +64,17 @@ struct WrittenLesson: Sendable, Equatable {
     /// A class's lessons within days, by their identifiers: those of its parts too, and what it had together with others.
     static func of(_ schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [UUID: WrittenLesson] {
         Dictionary(
-            try found(
-                """
-                \(columns) where day between \(from) and \(to) and (class_id = \(schoolClass)
-                    or group_id in (select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))
-                """, in: transaction
-            ).map { ($0.id, $0) },
+            try found("\(columns) where day between \(from) and \(to) and \(isOf(schoolClass))", in: transaction).map { ($0.id, $0) },
             uniquingKeysWith: { first, _ in first })
+    }
+
+    /// The same of several classes and clubs in one statement, with the lessons of the named parts that stand in other journals.
+    static func of(
+        journals: [UUID], parts: [UUID], from: Day, to: Day, in transaction: borrowing Transaction
+    ) throws -> [WrittenLesson] {
+        guard !journals.isEmpty else { return [] }
+        return try found(
+            "\(columns) where day between \(from) and \(to) and (class_id = any(\(journals)) or group_id = any(\(parts)))", in: transaction)
     }
 
     /// A subject's lessons within days in their order, of a class as a whole or of one of its groups.

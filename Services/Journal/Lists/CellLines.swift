@@ -15,6 +15,7 @@ struct CellLines {
     private var days: [LessonKey: [SchoolTimetable.Slot]] = [:]
     private let groups: OwnGroups
     private let rules: AssessmentRules
+    private let names: TeacherNames
 
     init(_ held: HeldLessons, _ time: ListedTime, _ lines: [(line: PupilLine, day: Day)], in transaction: borrowing Transaction) throws {
         self.held = held
@@ -24,6 +25,7 @@ struct CellLines {
             written.formUnion(held.written(of: place.classID, on: place.day))
         }
         works = try LessonWork.all(of: Array(written), in: transaction)
+        names = try TeacherNames(of: held.timetable, in: transaction)
         rules = try AssessmentRules.of(school: held.timetable.school, in: transaction)
         groups = try OwnGroups.of(Array(Set(lines.map(\.line.pupil.id))), in: transaction)
     }
@@ -64,7 +66,7 @@ struct CellLines {
             var lesson =
                 lessons[key]
                 ?? WriteLessons.Lesson(
-                    key, subject: slot.subject, teachers: held.teachers(of: slot, to: key.classID), names: held.timetable.teacherNames)
+                    key, subject: slot.subject, teachers: held.teachers(of: slot, to: key.classID), names: names.byID)
             if line.list == .marks { try mark(line, &lesson) } else { try attendance(line, &lesson) }
             changed[key] = lesson
         }

@@ -32,6 +32,7 @@ struct ImportLessons {
     func run(school: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> ImportReport {
         var report = ImportReport(table, columns: ["class", "date"])
         let timetable = try SchoolTimetable.of(school: school, in: transaction)
+        let names = try TeacherNames(of: timetable, in: transaction)
         let time = try ListedTime(now, timetable, in: transaction)
         let classes = Dictionary(
             try Directory.classes(ofSchool: school, in: transaction).map { ($0.name, $0) }, uniquingKeysWith: { $1 })
@@ -56,7 +57,7 @@ struct ImportLessons {
                 for slot in twins.isEmpty ? [slot] : twins {
                     let key = slot.key(in: classID, on: day)
                     var lesson = WriteLessons.Lesson(
-                        key, subject: slot.subject, teachers: held.teachers(of: slot, to: classID), names: timetable.teacherNames)
+                        key, subject: slot.subject, teachers: held.teachers(of: slot, to: classID), names: names.byID)
                     lesson.topic = try Self.text(line.row, "topic")
                     lesson.homework = try Self.text(line.row, "homework")
                     lesson.due = try Self.due(line)

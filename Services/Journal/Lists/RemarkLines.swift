@@ -20,6 +20,7 @@ struct RemarkLines {
 
     private let held: HeldLessons
     private let time: ListedTime
+    private let names: TeacherNames
     /// Those of the staff who are named, by their numbers.
     private let staff: [String: PersonRecord]
     private var remarks: [UUID: Words] = [:]
@@ -28,6 +29,7 @@ struct RemarkLines {
     init(_ held: HeldLessons, _ time: ListedTime, _ lines: [PupilLine], in transaction: borrowing Transaction) throws {
         self.held = held
         self.time = time
+        names = try TeacherNames(of: held.timetable, in: transaction)
         var staff: [String: PersonRecord] = [:]
         for number in Set(lines.compactMap { $0.fields["teacher"] }) {
             staff[number] = try ListedStaff.find(number, at: held.timetable.school, in: transaction)
@@ -51,7 +53,7 @@ struct RemarkLines {
             subject: slot?.subject ?? fields["subject"],
             text: text, by: teacher,
             // Who has left the school is on no list of its staff: he is named as the old system named him.
-            byName: named?.name.initials ?? fields["teacher"] ?? teacher.flatMap { held.timetable.teacherNames[$0] } ?? "Школа",
+            byName: named?.name.initials ?? fields["teacher"] ?? teacher.flatMap { names.byID[$0] } ?? "Школа",
             at: time.of((slot ?? slots.last)?.number, on: day))
         if reader == "parents" { remarks[words.id] = words } else { comments[words.id] = words }
     }

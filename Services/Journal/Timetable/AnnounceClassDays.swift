@@ -16,6 +16,7 @@ struct AnnounceClassDays {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let timetable = try SchoolTimetable.of(school: school, in: transaction)
+        let names = try TeacherNames(of: timetable, in: transaction)
         let (from, to) = (today.monday, today + 7)
         var known: [UUID: (version: Int64, lessons: [LessonSlot], term: String?)] = [:]
         for row in try transaction.rows(
@@ -31,7 +32,7 @@ struct AnnounceClassDays {
         for schoolClass in try Directory.classes(ofSchool: school, in: transaction) {
             for day in from...to {
                 let id = UUID.derived(from: schoolClass.id, "day \(day)")
-                let lessons = timetable.lessons(of: schoolClass.id, on: day).map { lesson in
+                let lessons = timetable.lessons(of: schoolClass.id, on: day, names).map { lesson in
                     lesson.with(work: works[day]?.first { $0.isPlanned(for: lesson, of: schoolClass.id, on: day) }?.title)
                 }
                 let present = timetable.calendar.term(on: day, grade: schoolClass.name.grade)
@@ -48,21 +49,27 @@ struct AnnounceClassDays {
                         termStarts: termStarts, ended: false))
             }
         }
-        for one in changed {
-            try transaction.execute(
-                """
-                insert into class_day (id, class_id, school_id, day, version, lessons, term_name)
-                values (\(one.classDayID), \(one.classID), \(one.schoolID), \(one.day), \(one.version),
-                    \(JSON(one.lessons)), \(one.termName))
-                on conflict (id) do update set version = excluded.version, lessons = excluded.lessons,
-                    term_name = excluded.term_name
-                """)
-        }
+        try Self.store(changed, in: transaction)
         try outbox.publish(changed, in: transaction)
         try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox)
         try TellSchoolHours(school: school).run(timetable.ringing, timetable.calendar, on: today, in: transaction, outbox: outbox)
         try PublishSchoolDays(timetable: timetable).run(on: today, in: transaction, outbox: outbox)
         return changed.count
+    }
+
+    /// Stores days of classes or clubs as they are published.
+    static func store(_ days: [ClassDayChanged], in transaction: borrowing Transaction) throws {
+        guard !days.isEmpty else { return }
+        try transaction.execute(
+            """
+            insert into class_day (id, class_id, school_id, day, version, term_name, lessons)
+            select id, class_id, school_id, day, version, term_name, \(JSON(days.map(\.lessons)))::jsonb -> (place::integer - 1)
+            from unnest(
+                \(days.map(\.classDayID)), \(days.map(\.classID)), \(days.map(\.schoolID)), \(days.map(\.day)), \(days.map(\.version)),
+                \(days.map(\.termName))
+            ) with ordinality as d (id, class_id, school_id, day, version, term_name, place)
+            on conflict (id) do update set version = excluded.version, lessons = excluded.lessons, term_name = excluded.term_name
+            """)
     }
 }
 

@@ -1,11 +1,10 @@
-import Directory
 import Events
 import Foundation
 import Kernel
 import Postgres
 
 /// The lessons of a school's classes on any day: the lines that held then, the bells and the calendar put together.
-struct SchoolTimetable: Sendable {
+struct SchoolTimetable: Sendable, Equatable {
     /// A part of a class that learns by itself, or several classes that learn together.
     struct Part: Sendable, Hashable {
         let id: UUID
@@ -49,7 +48,8 @@ struct SchoolTimetable: Sendable {
     /// The bells of every day in the first shift; when a lesson is, ``bell(_:of:on:)`` says.
     let bells: [Int: Bell]
     let ringing: SchoolBells
-    let teacherNames: [UUID: String]
+    /// Everybody whom its lines and changes name; `TeacherNames` reads their names.
+    let teacherIDs: [UUID]
     /// By class, in the order of the week; what several classes have together stands at each of them.
     private let lines: [UUID: [TimetableLine]]
     /// The groups that are not a whole class.
@@ -59,10 +59,14 @@ struct SchoolTimetable: Sendable {
 
     /// - Parameter only: one class, nil for all of the school.
     static func of(school: UUID, only: UUID? = nil, in transaction: borrowing Transaction) throws -> SchoolTimetable {
-        let bells = try SchoolBells.of(school: school, in: transaction)
-        let lines = try TimetableLine.of(school: school, only: only, in: transaction)
-        let changes = try LessonChange.of(school: school, only: only, in: transaction)
-        let parts = try parts(of: Array(Set(lines.map(\.group) + changes.map(\.group))), in: transaction)
+        try TimetableSnapshot.of(school: school, in: transaction).timetable(only: only)
+    }
+
+    /// - Parameter parts: at least the groups of the lines and changes that are not a whole class.
+    init(
+        school: UUID, _ calendar: SchoolCalendar, _ ringing: SchoolBells, lines: [TimetableLine], changes: [LessonChange],
+        parts: [UUID: Part]
+    ) {
         var byClass: [UUID: [TimetableLine]] = [:]
         for line in lines {
             for schoolClass in parts[line.group]?.classIDs ?? [line.group] { byClass[schoolClass, default: []].append(line) }
@@ -71,26 +75,23 @@ struct SchoolTimetable: Sendable {
         for change in changes {
             for day in Set([change.home?.day, change.held.day].compactMap(\.self)) { byDay[day, default: []].append(change) }
         }
-        let people = try Directory.people(Array(Set(lines.flatMap(\.teachers) + changes.flatMap(\.now.teachers))), in: transaction)
-        return SchoolTimetable(
-            school: school, calendar: try SchoolCalendar.of(school: school, in: transaction),
-            bells: bells.usual, ringing: bells, teacherNames: people.mapValues(\.name.initials), lines: byClass, parts: parts,
-            changes: byDay)
-    }
-
-    private static func parts(of groups: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Part] {
-        let rows = try transaction.rows(
-            "select id, kind, title, class_ids from study_group where id = any(\(groups)) and kind <> 'wholeClass'",
-            as: UUID.self, String.self, String.self, [UUID].self)
-        return Dictionary(
-            rows.map { id, kind, title, classes in
-                (id, Part(id: id, title: title, classIDs: classes, isWhole: GroupKind(rawValue: kind)?.takesWholeClasses ?? false))
-            }, uniquingKeysWith: { $1 })
+        let groups = Set(lines.map(\.group) + changes.map(\.group))
+        self.school = school
+        self.calendar = calendar
+        self.ringing = ringing
+        bells = ringing.usual
+        teacherIDs = Set(lines.flatMap(\.teachers) + changes.flatMap(\.now.teachers)).sorted()
+        self.lines = byClass
+        self.parts = parts.filter { groups.contains($0.key) }
+        self.changes = byDay
     }
 
     /// What a class has on a day, holidays, moved days and this day's changes considered: all its groups' lessons. What one pupil has of
     /// them, `OwnGroups` says.
-    func slots(of schoolClass: UUID, on day: Day) -> [Slot] { plan(of: schoolClass, on: day).filter(\.isHeld) }
+    func slots(of schoolClass: UUID, on day: Day) -> [Slot] {
+        let plan = plan(of: schoolClass, on: day)
+        return changes[day] == nil ? plan : plan.filter(\.isHeld)
+    }
 
     /// The same with the lessons that are cancelled or held at another hour.
     func plan(of schoolClass: UUID, on day: Day) -> [Slot] {
@@ -120,22 +121,30 @@ struct SchoolTimetable: Sendable {
     /// What the timetable alone says.
     private func usual(of schoolClass: UUID, on day: Day) -> [Slot] {
         guard let weekday = calendar.weekday(followedOn: day) else { return [] }
-        let week = calendar.cycleWeek(of: day)
-        let slots = (lines[schoolClass] ?? []).filter { $0.weekday == weekday && $0.holds(on: day) && $0.weeks.holds(inWeek: week) }
-            .map { Slot(number: $0.number, subject: $0.subject, rooms: $0.rooms, teachers: $0.teachers, part: parts[$0.group]) }
+        let (own, week) = (lines[schoolClass] ?? [], calendar.cycleWeek(of: day))
+        var slots: [Slot] = []
+        slots.reserveCapacity(8)
+        // By index: only the lines of the day are copied.
+        for index in own.indices where own[index].weekday == weekday && own[index].holds(on: day) {
+            let line = own[index]
+            guard line.weeks.holds(inWeek: week) else { continue }
+            let part = parts[line.group]
+            slots.append(Slot(number: line.number, subject: line.subject, rooms: line.rooms, teachers: line.teachers, part: part))
+        }
         return sorted(slots, of: schoolClass, on: day)
     }
 
     /// In the order in which they begin (LS-11); by their numbers where a bell is missing.
     func sorted(_ slots: [Slot], of schoolClass: UUID, on day: Day) -> [Slot] {
-        let begins = Dictionary(
-            Set(slots.map(\.number)).compactMap { number in bell(number, of: schoolClass, on: day).map { (number, $0.starts.minutes) } },
-            uniquingKeysWith: { $1 })
-        let isTimed = slots.allSatisfy { begins[$0.number] != nil }
-        func order(_ slot: Slot) -> (Int, Int, String, Int) {
-            (isTimed ? begins[slot.number] ?? 0 : 0, slot.number, slot.part?.title ?? "", slot.isHeld ? 1 : 0)
+        guard slots.count > 1 else { return slots }
+        let bells = ringing.bells(of: schoolClass, on: calendar.weekday(followedOn: day) ?? day.weekday, day)
+        let begins = slots.indices.compactMap { bells[slots[$0].number]?.starts.minutes }
+        let isTimed = begins.count == slots.count
+        func order(_ index: Int) -> (Int, Int, String, Int) {
+            (isTimed ? begins[index] : 0, slots[index].number, slots[index].part?.title ?? "", slots[index].isHeld ? 1 : 0)
         }
-        return slots.sorted { order($0) < order($1) }
+        guard slots.indices.dropFirst().contains(where: { order($0) < order($0 - 1) }) else { return slots }
+        return slots.indices.sorted { order($0) < order($1) }.map { slots[$0] }
     }
 
     /// When a lesson of a class begins and ends.
@@ -163,23 +172,17 @@ struct SchoolTimetable: Sendable {
 
     func part(_ id: UUID) -> Part? { parts[id] }
 
-    /// The names of those who teach a lesson.
-    func teacher(of slot: Slot) -> String? {
-        let names = slot.teachers.compactMap { teacherNames[$0] }
-        return names.isEmpty ? nil : names.joined(separator: ", ")
-    }
-
     /// The lessons as they are announced; one without a bell has no time and is left out.
-    func lessons(of schoolClass: UUID, on day: Day) -> [LessonSlot] {
-        plan(of: schoolClass, on: day).compactMap { announced($0, of: schoolClass, on: day) }
+    func lessons(of schoolClass: UUID, on day: Day, _ names: TeacherNames) -> [LessonSlot] {
+        plan(of: schoolClass, on: day).compactMap { announced($0, of: schoolClass, on: day, names) }
     }
 
-    func announced(_ slot: Slot, of schoolClass: UUID, on day: Day) -> LessonSlot? {
+    func announced(_ slot: Slot, of schoolClass: UUID, on day: Day, _ names: TeacherNames) -> LessonSlot? {
         // A lesson that is held at another hour stands there alone.
         guard slot.isHeld || slot.change?.isCancelled == true, let bell = bell(slot.number, of: schoolClass, on: day) else { return nil }
         return LessonSlot(
             lessonID: slot.key(in: schoolClass, on: day).lessonID, number: slot.number, startsAt: bell.starts, endsAt: bell.ends,
-            subject: slot.subject, room: slot.room, teacher: teacher(of: slot), isCancelled: !slot.isHeld, isClub: false,
+            subject: slot.subject, room: slot.room, teacher: names.of(slot), isCancelled: !slot.isHeld, isClub: false,
             groupID: slot.part.flatMap { $0.isWhole ? nil : $0.id })
     }
 

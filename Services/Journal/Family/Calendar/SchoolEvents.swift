@@ -16,6 +16,7 @@ enum SchoolEvents {
         in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event] {
         let timetable = try SchoolTimetable.of(school: child.schoolID, only: schoolClass, in: transaction)
+        let names = try TeacherNames(of: timetable, in: transaction)
         let (from, to) = (today - back, today + ahead)
         let written = try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction)
         let groups = try OwnGroups.of([child.id], in: transaction)
@@ -24,7 +25,7 @@ enum SchoolEvents {
         let lessons = (from...to).flatMap { day -> [ICalendar.Event] in
             let own = groups.own(timetable.plan(of: schoolClass, on: day), of: child.id, in: schoolClass, on: day, by: timetable)
             return own.compactMap { slot -> ICalendar.Event? in
-                guard let lesson = timetable.announced(slot, of: schoolClass, on: day) else { return nil }
+                guard let lesson = timetable.announced(slot, of: schoolClass, on: day, names) else { return nil }
                 var works = (written[lesson.lessonID]?.works ?? [:]).sorted { $0.key < $1.key }.compactMap(\.value.title)
                 if works.isEmpty { works = planned.filter { $0.isWritten(in: slot, on: day) }.map(\.title) }
                 let homework = due.tasks(for: slot, on: day).map(\.text).joined(separator: "\n")

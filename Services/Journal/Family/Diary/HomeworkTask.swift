@@ -86,8 +86,7 @@ struct TickHomework {
                 """
                 insert into homework_done (person_id, lesson_id, homework, done_at)
                 select \(child), id, homework, \(visit.now) from lesson
-                where id = \(lesson) and homework is not null and (class_id = \(schoolClass)
-                    or group_id in (select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))
+                where id = \(lesson) and homework is not null and \(WrittenLesson.isOf(schoolClass))
                 on conflict (person_id, lesson_id) do update set homework = excluded.homework, done_at = excluded.done_at
                 """) > 0
         }

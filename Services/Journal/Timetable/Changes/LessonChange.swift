@@ -93,13 +93,9 @@ extension LessonChange: Record {
             "\(columns) where \(condition) order by held_on, held_number, lesson_id", as: LessonChange.self)
     }
 
-    /// - Parameter only: one class with everybody who learns in its groups; nil for all of the school.
-    static func of(school: UUID, only: UUID? = nil, in transaction: borrowing Transaction) throws -> [LessonChange] {
-        try rows(
-            """
-            school_id = \(school) and (\(only)::uuid is null or group_id = \(only) or exists (
-                select from study_group g where g.id = c.group_id and \(only) = any(g.class_ids)))
-            """, in: transaction)
+    /// Reads all of a school, for `TimetableSnapshot` alone.
+    static func read(school: UUID, in transaction: borrowing Transaction) throws -> [LessonChange] {
+        try rows("school_id = \(school)", in: transaction)
     }
 
     /// The changes whose original or new day lies within the given days.

@@ -19,11 +19,12 @@ struct Planner: Sendable {
     init(_ school: UUID, in transaction: borrowing Transaction) throws {
         self.school = school
         timetable = try SchoolTimetable.of(school: school, in: transaction)
-        let roles = try Directory.roles(of: Set(timetable.teacherNames.keys), in: transaction)
+        let teachers = try TeacherNames(of: timetable, in: transaction).byID
+        let roles = try Directory.roles(of: Set(teachers.keys), in: transaction)
         named = Set(roles.filter { $0.value.contains { $0.schoolID == school } }.keys)
         classes = try Directory.classes(ofSchool: school, in: transaction)
         staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: transaction)
-        names = Dictionary(staff.map { ($0.id, $0.name.initials) }, uniquingKeysWith: { $1 }).merging(timetable.teacherNames) { $1 }
+        names = Dictionary(staff.map { ($0.id, $0.name.initials) }, uniquingKeysWith: { $1 }).merging(teachers) { $1 }
     }
 
     func day(_ day: Day, in transaction: borrowing Transaction) throws -> SchoolDay {

@@ -35,14 +35,7 @@ struct AnnounceClubDays {
                     ClassDayChanged(classDayID: id, classID: group, schoolID: school, day: day, version: version, lessons: lessons))
             }
         }
-        for one in changed {
-            try transaction.execute(
-                """
-                insert into class_day (id, class_id, school_id, day, version, lessons)
-                values (\(one.classDayID), \(one.classID), \(school), \(one.day), \(one.version), \(JSON(one.lessons)))
-                on conflict (id) do update set version = excluded.version, lessons = excluded.lessons
-                """)
-        }
+        try AnnounceClassDays.store(changed, in: transaction)
         try outbox.publish(changed, in: transaction)
     }
 

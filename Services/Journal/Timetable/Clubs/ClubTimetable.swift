@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 
 /// When clubs, courses and groups of programmes meet (DO-4). Each of the three stores its hours in its own table; this reads them all.
-struct ClubTimetable: Sendable {
+struct ClubTimetable: Sendable, Equatable {
     /// Where a group's hours are written.
     enum Source: Sendable { case groupPage, courseOffer, programme }
 
@@ -21,7 +21,7 @@ struct ClubTimetable: Sendable {
         func hold(on day: Day) -> Bool { from <= day && day <= (until ?? day) }
     }
 
-    struct Group: Sendable {
+    struct Group: Sendable, Equatable {
         let id: UUID
         let schoolID: UUID
         let title: String
@@ -57,25 +57,39 @@ struct ClubTimetable: Sendable {
 
     /// All clubs, courses and groups of programmes of a school, closed ones included.
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> ClubTimetable {
-        try ClubTimetable(where: "school_id = \(school)", in: transaction)
+        try TimetableSnapshot.of(school: school, in: transaction).clubs
     }
 
-    /// Those of these groups that are clubs, courses or groups of programmes.
-    static func of(groups: [UUID], in transaction: borrowing Transaction) throws -> ClubTimetable {
-        try ClubTimetable(where: "id = any(\(groups))", in: transaction)
-    }
-
-    private init(where condition: SQL, in transaction: borrowing Transaction) throws {
-        groups = try transaction.records(
+    /// Reads the tables, for `TimetableSnapshot` alone.
+    static func read(school: UUID, _ calendar: SchoolCalendar, in transaction: borrowing Transaction) throws -> ClubTimetable {
+        let groups = try transaction.records(
             """
             select id, school_id, title, ended from study_group
-            where \(condition) and kind = any(\(ClubLessons.kinds.map(\.rawValue))) order by title, id
+            where school_id = \(school) and kind = any(\(ClubLessons.kinds.map(\.rawValue))) order by title, id
             """
         ) { try Group(id: $0["id"], schoolID: $0["school_id"], title: $0["title"], isClosed: $0["ended"]) }
-        hours = groups.isEmpty ? [:] : try Self.hours(of: groups.map(\.id), in: transaction)
-        var calendars: [UUID: SchoolCalendar] = [:]
-        for school in Set(groups.map(\.schoolID)) { calendars[school] = try SchoolCalendar.of(school: school, in: transaction) }
+        let hours = groups.isEmpty ? [:] : try Self.hours(of: groups.map(\.id), in: transaction)
+        return ClubTimetable(groups: groups, hours: hours, calendars: [school: calendar])
+    }
+
+    private init(groups: [Group], hours: [UUID: [Hours]], calendars: [UUID: SchoolCalendar]) {
+        self.groups = groups
+        self.hours = hours
         self.calendars = calendars
+    }
+
+    /// Some groups in the given order, each once and from the timetable of its own school.
+    init(picking picked: [(group: UUID, timetable: ClubTimetable)]) {
+        var groups: [Group] = []
+        var hours: [UUID: [Hours]] = [:]
+        var calendars: [UUID: SchoolCalendar] = [:]
+        for (id, timetable) in picked where !groups.contains(where: { $0.id == id }) {
+            guard let group = timetable.groups.first(where: { $0.id == id }) else { continue }
+            groups.append(group)
+            hours[id] = timetable.hours[id]
+            calendars[group.schoolID] = timetable.calendars[group.schoolID]
+        }
+        self.init(groups: groups, hours: hours, calendars: calendars)
     }
 
     private static func hours(of groups: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Hours]] {
@@ -145,6 +159,6 @@ struct ClubTimetable: Sendable {
     /// Whether a group's hours are written on its own page: it is a club or course that belongs to no course offer.
     static func hasOwnHours(_ group: GroupRecord, in transaction: borrowing Transaction) throws -> Bool {
         guard group.kind == .club || group.kind == .course else { return false }
-        return try !(hours(of: [group.id], in: transaction)[group.id] ?? []).contains { $0.source != .groupPage }
+        return try !(of(school: group.schoolID, in: transaction).hours[group.id] ?? []).contains { $0.source != .groupPage }
     }
 }

@@ -52,11 +52,15 @@ struct TimetableLine: Sendable, Hashable {
     ///
     /// - Parameter only: one class with everybody who learns in its groups; nil for all of the school.
     static func of(school: UUID, only: UUID? = nil, in transaction: borrowing Transaction) throws -> [TimetableLine] {
-        try rows(
-            """
-            school_id = \(school) and (\(only)::uuid is null or group_id = \(only) or exists (
-                select from study_group g where g.id = l.group_id and \(only) = any(g.class_ids)))
-            """, in: transaction)
+        let snapshot = try TimetableSnapshot.of(school: school, in: transaction)
+        guard let only else { return snapshot.lines }
+        let timetable = snapshot.timetable()
+        return snapshot.lines.filter { $0.group == only || timetable.classes(of: $0.group).contains(only) }
+    }
+
+    /// Reads the table, for `TimetableSnapshot` alone.
+    static func read(school: UUID, in transaction: borrowing Transaction) throws -> [TimetableLine] {
+        try rows("school_id = \(school)", in: transaction)
     }
 
     static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> TimetableLine? {

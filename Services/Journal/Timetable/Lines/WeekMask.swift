@@ -14,9 +14,9 @@ struct WeekMask: Sendable, Hashable {
 
     /// - Parameter week: counted from 1, holidays included.
     func holds(inWeek week: Int) -> Bool {
-        let length = text.count
-        let place = ((week - 1) % length + length) % length
-        return text[text.index(text.startIndex, offsetBy: place)] == "1"
+        let digits = text.utf8
+        let place = ((week - 1) % digits.count + digits.count) % digits.count
+        return digits[digits.index(digits.startIndex, offsetBy: place)] == UInt8(ascii: "1")
     }
 
     /// Whether there is a week in which both hold.

@@ -14,7 +14,8 @@ struct BellVariant: Sendable, Equatable {
     /// How long lessons of a short day are, in minutes, where nobody has planned them otherwise.
     static let lengths = [30, 35, 40]
 
-    static func of(school: UUID, in transaction: borrowing Transaction) throws -> [UUID: BellVariant] {
+    /// Reads the tables, for `SchoolBells` alone.
+    static func read(school: UUID, in transaction: borrowing Transaction) throws -> [UUID: BellVariant] {
         var found = Dictionary(
             try transaction.rows("select id, name from bell_variant where school_id = \(school)", as: UUID.self, String.self)
                 .map { id, name in (id, BellVariant(id: id, name: name, bells: [:])) }, uniquingKeysWith: { $1 })

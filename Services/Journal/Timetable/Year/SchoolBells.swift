@@ -30,13 +30,22 @@ struct SchoolBells: Sendable, Equatable {
     ///   - weekday: the one whose timetable is followed.
     ///   - day: nil for any that is not short.
     func bell(_ number: Int, of schoolClass: UUID, on weekday: Int, _ day: Day? = nil) -> Bell? {
+        bells(of: schoolClass, on: weekday, day)[number]
+    }
+
+    /// The same for all lessons of the day, by number.
+    func bells(of schoolClass: UUID, on weekday: Int, _ day: Day?) -> [Int: Bell] {
         let shift = shifts[schoolClass] ?? 1
-        if let day, let short = variant(on: day)?.bells[shift] { return short[number] }
-        let plan = plans[Plan(shift: shift, weekday: weekday)] ?? plans[Plan(shift: shift)] ?? usual
-        return plan[number]
+        if let day, let short = variant(on: day)?.bells[shift] { return short }
+        return plans[Plan(shift: shift, weekday: weekday)] ?? plans[Plan(shift: shift)] ?? usual
     }
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolBells {
+        try TimetableSnapshot.of(school: school, in: transaction).bells
+    }
+
+    /// Reads the tables, for `TimetableSnapshot` alone.
+    static func read(school: UUID, in transaction: borrowing Transaction) throws -> SchoolBells {
         var plans: [Plan: [Int: Bell]] = [:]
         let bells = try transaction.records(
             """
@@ -49,7 +58,7 @@ struct SchoolBells: Sendable, Equatable {
         let days = try transaction.rows("select day, variant_id from short_day where school_id = \(school)", as: Day.self, UUID.self)
         return SchoolBells(
             plans: plans, shifts: Dictionary(shifts, uniquingKeysWith: { $1 }),
-            variants: try BellVariant.of(school: school, in: transaction),
+            variants: try BellVariant.read(school: school, in: transaction),
             shortDays: Dictionary(days, uniquingKeysWith: { $1 }))
     }
 

@@ -48,7 +48,8 @@ struct SchoolCalendar: Sendable, Equatable {
 
     /// The terms that say when there is school: everybody's; some grades' own only where there are no others.
     var general: [Term] {
-        let common = terms.filter(\.grades.isEmpty)
+        guard terms.contains(where: { !$0.grades.isEmpty }) else { return terms }
+        let common = terms.filter { $0.grades.isEmpty }
         return common.isEmpty ? terms : common
     }
 
@@ -84,7 +85,7 @@ struct SchoolCalendar: Sendable, Equatable {
         let monday = day.monday
         let year = (monday + 6).month >= 9 ? monday.year : monday.year - 1
         let first = (Day(year: year, month: 9, day: 1) ?? monday).monday
-        let anew = weekCounts.filter { first <= $0.key && $0.key <= monday }.max { $0.key < $1.key }
+        let anew = weekCounts.lazy.filter { first <= $0.key && $0.key <= monday }.max { $0.key < $1.key }
         return anew.map { $0.value + $0.key.days(until: monday) / 7 } ?? first.days(until: monday) / 7 + 1
     }
 
@@ -121,6 +122,11 @@ struct SchoolCalendar: Sendable, Equatable {
     }
 
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
+        try TimetableSnapshot.of(school: school, in: transaction).calendar
+    }
+
+    /// Reads the tables, for `TimetableSnapshot` alone.
+    static func read(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {
         let terms = try transaction.records(
             "select name, starts_on, ends_on, grades, current_date as today from term where school_id = \(school) order by starts_on, grades"
         ) { try Term(name: $0["name"], starts: $0["starts_on"], ends: $0["ends_on"], grades: $0["grades"]).cut(today: $0["today"]) }

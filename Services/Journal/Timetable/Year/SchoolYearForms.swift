@@ -121,7 +121,7 @@ struct SchoolYearForms {
         try errors.throwIfAny()
         if let variant {
             return try await save(visit, shift: shift, variant: variant) { [bells] school, tx in
-                guard try BellVariant.of(school: school, in: tx)[variant] != nil else { throw Problem.notFound }
+                guard try SchoolBells.of(school: school, in: tx).variants[variant] != nil else { throw Problem.notFound }
                 try BellVariant.replace(variant, shift: shift, with: bells, in: tx)
             }
         }

@@ -1,0 +1,119 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Synchronization
+
+/// A school's timetable, calendar, bells and hours of clubs, cached in the process.
+///
+/// Every use first reads the school's stamp, which `stamp_timetable.sql` changes in the transaction that changes a source. So a snapshot is
+/// never stale, a transaction sees its own changes, and copies of the service agree. It holds no names and no pupils.
+///
+/// A table that is read here needs a trigger there. Nothing else may run the statements of ``read(school:in:)`` in a read-only
+/// transaction: a repeated statement is answered from memory, and its rows would be older than the stamp.
+final class TimetableSnapshot: Sendable {
+    /// Those that have ended too, in the order of the week.
+    let lines: [TimetableLine]
+    let clubs: ClubTimetable
+    private let whole: SchoolTimetable
+    /// By class or group: its own lessons and those of its parts.
+    private let narrowed: [UUID: SchoolTimetable]
+    /// Of a class without lessons.
+    private let empty: SchoolTimetable
+
+    var calendar: SchoolCalendar { whole.calendar }
+    var bells: SchoolBells { whole.ringing }
+
+    /// - Parameter only: one class with everybody who learns in its groups; nil for all of the school.
+    func timetable(only: UUID? = nil) -> SchoolTimetable { only.map { narrowed[$0] ?? empty } ?? whole }
+
+    /// Reads the tables, whatever is cached.
+    static func read(school: UUID, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
+        try TimetableSnapshot(school: school, in: transaction)
+    }
+
+    private init(school: UUID, in transaction: borrowing Transaction) throws {
+        let bells = try SchoolBells.read(school: school, in: transaction)
+        let calendar = try SchoolCalendar.read(school: school, in: transaction)
+        let lines = try TimetableLine.read(school: school, in: transaction)
+        let changes = try LessonChange.read(school: school, in: transaction)
+        let parts = try Self.parts(of: Array(Set(lines.map(\.group) + changes.map(\.group))), in: transaction)
+        func timetable(_ lines: [TimetableLine], _ changes: [LessonChange]) -> SchoolTimetable {
+            SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts)
+        }
+        func concerned(by group: UUID) -> Set<UUID> { Set([group] + (parts[group]?.classIDs ?? [])) }
+        var own: [UUID: (lines: [TimetableLine], changes: [LessonChange])] = [:]
+        for line in lines { for id in concerned(by: line.group) { own[id, default: ([], [])].lines.append(line) } }
+        for change in changes { for id in concerned(by: change.group) { own[id, default: ([], [])].changes.append(change) } }
+        self.lines = lines
+        clubs = try ClubTimetable.read(school: school, calendar, in: transaction)
+        whole = timetable(lines, changes)
+        narrowed = own.mapValues { timetable($0.lines, $0.changes) }
+        empty = timetable([], [])
+    }
+
+    private static func parts(of groups: [UUID], in transaction: borrowing Transaction) throws -> [UUID: SchoolTimetable.Part] {
+        guard !groups.isEmpty else { return [:] }
+        let parts = try transaction.records(
+            "select id, kind, title, class_ids from study_group where id = any(\(groups)) and kind <> 'wholeClass'"
+        ) { row in
+            try SchoolTimetable.Part(
+                id: row["id"], title: row["title"], classIDs: row["class_ids"],
+                isWhole: GroupKind(rawValue: row["kind"])?.takesWholeClasses ?? false)
+        }
+        return Dictionary(parts.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+    }
+}
+
+// MARK: - The cache
+
+extension TimetableSnapshot {
+    private struct Stamp: Sendable, Equatable {
+        /// In order; none for a school that never had a timetable.
+        var ids: [UUID] = []
+        /// The server's date, by which a term that is too long is cut.
+        var today: Day?
+    }
+
+    /// How many schools are cached. One of a thousand pupils takes one or two megabytes.
+    private static let capacity = 200
+    private static let cache = Mutex<[UUID: (stamp: Stamp, snapshot: TimetableSnapshot)]>([:])
+
+    /// One statement while nothing has changed.
+    static func of(school: UUID, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
+        let stamps = try stamps(where: "school_id = \(school)", in: transaction)
+        return try snapshot(of: school, stamps[school] ?? Stamp(), in: transaction)
+    }
+
+    /// The same of several schools, also in one statement.
+    static func of(schools: Set<UUID>, in transaction: borrowing Transaction) throws -> [UUID: TimetableSnapshot] {
+        guard let first = schools.first else { return [:] }
+        let condition: SQL = schools.count == 1 ? "school_id = \(first)" : "school_id = any(\(schools.sorted()))"
+        let stamps = try stamps(where: condition, in: transaction)
+        var found: [UUID: TimetableSnapshot] = [:]
+        for school in schools { found[school] = try snapshot(of: school, stamps[school] ?? Stamp(), in: transaction) }
+        return found
+    }
+
+    private static func stamps(where condition: SQL, in transaction: borrowing Transaction) throws -> [UUID: Stamp] {
+        let rows = try transaction.rows(
+            "select school_id, id, current_date from timetable_stamp where \(condition) order by id", as: UUID.self, UUID.self, Day.self)
+        var stamps: [UUID: Stamp] = [:]
+        for (school, id, today) in rows { stamps[school, default: Stamp(today: today)].ids.append(id) }
+        return stamps
+    }
+
+    private static func snapshot(of school: UUID, _ stamp: Stamp, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
+        if let known = cache.withLock({ $0[school] }), known.stamp == stamp { return known.snapshot }
+        let snapshot = try read(school: school, in: transaction)
+        // A change that was committed between its statements may be in it by half.
+        let after = try transaction.rows("select id from timetable_stamp where school_id = \(school) order by id", as: UUID.self)
+        guard after == stamp.ids else { return snapshot }
+        cache.withLock { cache in
+            // At random: the rounds go through all schools in order, and would always evict the one that they need next.
+            if cache[school] == nil, cache.count >= capacity, let evicted = cache.keys.randomElement() { cache[evicted] = nil }
+            cache[school] = (stamp, snapshot)
+        }
+        return snapshot
+    }
+}
