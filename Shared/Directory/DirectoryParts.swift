@@ -23,10 +23,12 @@ public enum DirectoryParts {
     ///   - groups: Whether Journal's groups are heard: where it matters who learns and teaches together.
     ///   - placed: What the service does in the same transaction, so that nothing of its own is behind the places of pupils.
     ///   - daysChanged: What the service does in the same transaction for the schools whose school days have changed.
+    ///   - rightsChanged: What the service does in the same transaction for the people whose roles or children have changed.
     public static func hearing(
         queue: String, names: Bool = true, groups: Bool = false,
         placed: @escaping @Sendable (Placed, borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
-        daysChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in }
+        daysChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
+        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void = { _, _ in }
     ) -> Hearing {
         var subscriptions: [Subscription] = [
             state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) },
@@ -41,7 +43,7 @@ public enum DirectoryParts {
                 try Directory.apply(told, in: tx)
                 try placed(Placed(classes: [], pupils: told.map(\.event.personID)), tx, outbox)
             },
-            rights,
+            rights(then: rightsChanged),
             state(SigningKeyChanged.self, table: "directory_signing_key") { told, tx, _ in try Directory.apply(told, in: tx) },
             .batch(SessionEnded.self, neverSkip: true) { received, tx, _ in
                 try Directory.apply(ended: received.map(\.event), in: tx)
@@ -59,12 +61,13 @@ public enum DirectoryParts {
     }
 
     /// Until such a message is applied its person is answered «access is being updated», so it is never given up.
-    private static var rights: Subscription {
+    private static func rights(then changed: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void) -> Subscription {
         .batch(
             RightsChanged.self, neverSkip: true,
             endUnnamed: { run, tx in try endUnnamedRights(run, tx) },
             { received, tx, _ in
                 try Directory.apply(received.map { Told($0.event, epoch: $0.epoch, at: $0.time) }, in: tx)
+                try changed(received.map(\.event.personID), tx)
             })
     }
 
