@@ -1,15 +1,17 @@
 import Foundation
+import Kernel
 
 /// An address with the name that mail programs show.
 public struct MailAddress: Sendable, Hashable {
     /// Shown before the address; empty for none.
     public let name: String
-    /// `local@domain`.
+    /// `local@domain`, as it travels: a domain beyond ASCII in punycode.
     public let address: String
 
     public init(_ address: String, name: String = "") {
         self.name = name
-        self.address = address
+        let start = address.lastIndex(of: "@").map(address.index(after:)) ?? address.endIndex
+        self.address = EmailAddress.ascii(domain: String(address[start...])).map { address[..<start] + $0 } ?? address
     }
 
     /// Reads what people write into a configuration: `Звонок <zvonok@example.org>` or the address alone.

@@ -1,9 +1,11 @@
 /// Why a letter is not known to be delivered; the case says what to do.
 public enum MailFailure: Error, Sendable, Equatable, CustomStringConvertible {
-    /// The server will never take this letter to this address (5xx): do not repeat, count it against the address.
+    /// The server refuses this letter to this address (5xx). ``MailDiagnosis`` says whether it gave a reason that will hold.
     case refused(code: Int, text: String)
     /// The server does not take letters from us (5xx), whatever they say: they wait until the operator has mended it.
     case unwelcome(code: Int, text: String)
+    /// The server says that we send spam or too much (5xx). That passes, and asking again soon prolongs it.
+    case blocked(code: Int, text: String)
     /// Not now (4xx): repeat later.
     case later(code: Int, text: String)
     /// The server could not be reached or is not who it should be; nothing was sent.
@@ -16,6 +18,7 @@ public enum MailFailure: Error, Sendable, Equatable, CustomStringConvertible {
         switch self {
         case .refused(_, let text): "the mail server refused the letter: \(text)"
         case .unwelcome(_, let text): "the mail server takes no letters from here: \(text)"
+        case .blocked(_, let text): "the mail server has blocked our letters: \(text)"
         case .later(_, let text): "the mail server wants it later: \(text)"
         case .unreachable(let text): "the mail server cannot be reached: \(text)"
         case .unknown(let text): "the mail server's answer did not arrive: \(text)"
@@ -25,7 +28,7 @@ public enum MailFailure: Error, Sendable, Equatable, CustomStringConvertible {
     /// Whether the fault lies between us and the server, so that another letter would fare no better.
     public var isAboutUs: Bool {
         switch self {
-        case .unwelcome, .unreachable: true
+        case .unwelcome, .blocked, .unreachable: true
         case .refused, .later, .unknown: false
         }
     }
@@ -33,10 +36,9 @@ public enum MailFailure: Error, Sendable, Equatable, CustomStringConvertible {
 
 /// A refusal for good (5xx), and what it was the answer to.
 ///
-/// Only a refusal of the recipient or the content ends a letter. The step alone does not tell them: servers like Postfix keep
-/// what they have against our name, our address or our password until the recipient is named. The status of RFC 3463, with
-/// those that RFC 4954, 7293, 7372 and 7505 added, tells most; where it is missing or says nothing, the words do. In doubt it is
-/// about us: a letter that waits in vain is repeated, one that is dropped is lost.
+/// Only a refusal of the recipient or the content may end a letter. The step alone does not tell them: servers like Postfix keep
+/// what they have against our name, our address or our password until the recipient is named. ``MailDiagnosis`` tells most. In doubt
+/// it is about us: a letter that waits in vain is repeated, one that is dropped is lost.
 struct MailRefusal: Equatable {
     enum Step: Equatable {
         /// Greeting, our name, TLS, our password.
@@ -48,49 +50,24 @@ struct MailRefusal: Equatable {
     let code: Int
     let text: String
 
+    var failure: MailFailure {
+        if [.limit, .spam].contains(MailDiagnosis(text)) { return .blocked(code: code, text: text) }
+        return isAboutLetter ? .refused(code: code, text: text) : .unwelcome(code: code, text: text)
+    }
+
     var isAboutLetter: Bool {
-        if step == .door { return false }
-        let status = status
+        let diagnosis = MailDiagnosis(text)
+        switch (step, diagnosis) {
+        case (.door, _), (_, .limit), (_, .spam), (_, .sender): return false
         // What is said of an address here is said of ours.
-        if step == .sender { return status.map { $0 == (3, 4) || $0.subject == 6 } ?? (code == 552) }
-        if let known = status.flatMap(Self.isAboutLetter) { return known }
-        // Commands, sequence, authentication, encryption.
-        if (500...504).contains(code) || (530...538).contains(code) { return false }
-        let words = text.lowercased().replacing(#/<[^>]*>/#, with: "")
-        if Self.ofUs.contains(where: words.contains) { return false }
-        if step == .content || Self.ofRecipient.contains(where: words.contains) { return true }
-        return (550...553).contains(code) && status?.subject != 7
-    }
-
-    /// Subject and detail: `5.7.1` is (7, 1).
-    private var status: (subject: Int, detail: Int)? {
-        guard let found = text.firstMatch(of: #/\b5\.(\d{1,3})\.(\d{1,3})\b(?!\.)/#), let subject = Int(found.1), let detail = Int(found.2)
-        else { return nil }
-        return (subject, detail)
-    }
-
-    /// Nil where a status is used for both.
-    private static func isAboutLetter(_ status: (subject: Int, detail: Int)) -> Bool? {
-        switch status {
-        // The sender's address is wrong; the recipient's.
-        case (1, 7), (1, 8): false
-        case (1, 1...10): true
-        // The mailbox; the size; the content.
-        case (2, _), (3, 4), (6, _): true
-        case (3, _): false
-        // Our commands.
-        case (5, 1...): false
-        // Lists that take no letters, mailboxes and domains of new owners.
-        case (7, 2), (7, 17), (7, 18): true
-        // Anything from «unauthorised» to «spam».
-        case (7, 0), (7, 1): nil
-        case (7, _): false
-        default: nil
+        case (.sender, _): return diagnosis == .content || diagnosis == .unknown && code == 552
+        case (_, .noMailbox), (_, .troubledMailbox), (_, .content): return true
+        case (_, .unknown): break
         }
+        let status = DeliveryStatus(in: text)
+        // The relay's own system; our commands, their sequence, authentication and encryption.
+        if let status, status.subject == 3 || status.subject == 5 && status.detail > 0 { return false }
+        if (500...504).contains(code) || (530...538).contains(code) { return false }
+        return step == .content || (550...553).contains(code) && status?.subject != 7
     }
-
-    private static let ofUs = [
-        "relay", "authenticat", "not authori", "sender", "client host", "helo", "ehlo", "not verified", "log in", "allowed hosts",
-    ]
-    private static let ofRecipient = ["user", "mailbox", "recipient", "no such", "not exist", "unknown"]
 }

@@ -75,11 +75,17 @@ public final class Mailer: Sendable {
 
     /// Sends one letter and returns when the server has taken it.
     ///
+    /// - Returns: the server's answer, which often names the letter in its own queue.
     /// - Throws: ``MailFailure``.
-    public func send(_ letter: Letter) async throws {
+    @discardableResult
+    public func send(_ letter: Letter) async throws -> String {
+        // We do not speak SMTPUTF8.
+        guard letter.to.address.utf8.allSatisfy({ $0 < 128 }) else {
+            throw MailFailure.refused(code: 553, text: "553 5.1.3 the address has no form in ASCII; the server was not asked")
+        }
         let index = await take()
         defer { give(index) }
-        try await connections[index].send(letter)
+        return try await connections[index].send(letter)
     }
 
     private func take() async -> Int {
@@ -145,18 +151,19 @@ actor MailConnection {
         if let handle { curl_easy_cleanup(handle) }
     }
 
-    func send(_ letter: Letter) throws {
+    func send(_ letter: Letter) throws -> String {
         guard let handle = try ready() else { throw MailFailure.unreachable("libcurl could not be started") }
         dialogue.begin()
         let message = MessageReader(try letter.message(signedBy: key))
         let recipients = curl_slist_append(nil, "<\(letter.to.address)>")
         defer { curl_slist_free_all(recipients) }
-        curl_easy_set_text(handle, CURLOPT_MAIL_FROM, "<\(letter.returnPath ?? letter.from.address)>")
+        curl_easy_set_text(handle, CURLOPT_MAIL_FROM, "<\(letter.returnPath.map { MailAddress($0).address } ?? letter.from.address)>")
         curl_easy_set_pointer(handle, CURLOPT_MAIL_RCPT, recipients)
         curl_easy_set_pointer(handle, CURLOPT_READDATA, Unmanaged.passUnretained(message).toOpaque())
         let outcome = withExtendedLifetime(message) { curl_easy_perform(handle) }
         sent += 1
         if outcome != CURLE_OK { try fail(outcome) }
+        return dialogue.acceptance
     }
 
     private func fail(_ outcome: CURLcode) throws {
@@ -164,10 +171,7 @@ actor MailConnection {
         let answer = dialogue.refusal
         // After an error libcurl may keep a connection whose dialogue stands in the middle; start afresh.
         close()
-        if let answer, answer.code >= 500 {
-            throw answer.isAboutLetter
-                ? MailFailure.refused(code: answer.code, text: answer.text) : MailFailure.unwelcome(code: answer.code, text: answer.text)
-        }
+        if let answer, answer.code >= 500 { throw answer.failure }
         if let answer { throw MailFailure.later(code: answer.code, text: answer.text) }
         // From the server's «go ahead» on it may have the whole letter.
         throw dialogue.step == .content ? MailFailure.unknown(why) : MailFailure.unreachable(why)
@@ -243,6 +247,8 @@ actor MailConnection {
         private(set) var step = MailRefusal.Step.door
         /// The last refusal, for now (4xx) or for good (5xx), unless the server took something after it.
         private(set) var refusal: MailRefusal?
+        /// The last line that was no refusal.
+        private(set) var acceptance = ""
         private var isOver = false
 
         func begin() {
@@ -261,11 +267,13 @@ actor MailConnection {
         }
 
         func heard(_ line: String) {
-            let answer = line.trimmingCharacters(in: .whitespacesAndNewlines)
+            // It is stored and shown: control characters and heaps of accents are left out.
+            let signs = line.unicodeScalars.filter { $0.value >= 32 && $0.properties.generalCategory != .nonspacingMark }
+            let answer = String(signs.prefix(1000)).trimmingCharacters(in: .whitespaces)
             guard !isOver, let code = Int(answer.prefix(3)) else { return }
             if code == 354 { step = .content }
             guard code >= 400 else {
-                refusal = nil
+                (refusal, acceptance) = (nil, answer)
                 return
             }
             // An answer of several lines repeats its code on each.

@@ -71,7 +71,7 @@ private func mailer(_ server: MailServer, tls: Bool = false, password: String? =
     }
 
     @Test("a 5xx that speaks of us drops no letter; one about recipient or content does", arguments: [
-        ("door", 554, true), ("password", 530, true), ("sender", 553, true), ("refuse", 550, false), ("spam", 554, false),
+        ("door", 554, true), ("password", 530, true), ("sender", 553, true), ("refuse", 550, false),
     ])
     func aboutUs(mode: String, code: Int, isAboutUs: Bool) async throws {
         let server = try await MailServer(mode)

@@ -17,13 +17,17 @@ public final class MailServer: Sendable {
         /// The port of whoever brought it: the same for letters that came over one connection.
         public let peer: Int
         public let unsubscribe: String?
+        /// All header lines, as they came.
+        public let head: String
         /// What whoever brought it called himself.
         public let hello: String
         /// Whether its DKIM signature holds; known in the mode `signed`.
         public let isSigned: Bool?
     }
 
+    private static let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("smtp_server.py").path
     private let program: ServingProgram
+    private let refusal = FileManager.default.temporaryDirectory.appendingPathComponent("refusal-\(UUID().uuidString)")
 
     public var port: Int { program.port }
 
@@ -31,10 +35,22 @@ public final class MailServer: Sendable {
     ///   - mode: see `smtp_server.py`.
     ///   - record: the text that the DNS has for the key of letters.
     public init(_ mode: String, certificate: (file: String, key: String)? = nil, record: String? = nil) async throws {
-        let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("smtp_server.py").path
         program = try await ServingProgram(
-            try TestServers.python, [script, mode] + (certificate.map { [$0.file, $0.key] } ?? []) + (record.map { [$0] } ?? []))
+            try TestServers.python, [Self.script, mode] + (certificate.map { [$0.file, $0.key] } ?? []) + (record.map { [$0] } ?? []))
     }
+
+    /// One that takes some letters and then refuses every other in these words, until it relents.
+    ///
+    /// - Parameter step: `MAIL`, `RCPT` or `DATA`.
+    public init(answering answer: String, at step: String, after letters: Int = 0) async throws {
+        try answer.write(to: refusal, atomically: true, encoding: .utf8)
+        program = try await ServingProgram(try TestServers.python, [Self.script, "answers", step, "\(letters)", refusal.path])
+    }
+
+    deinit { relent() }
+
+    /// From now on it takes letters again.
+    public func relent() { try? FileManager.default.removeItem(at: refusal) }
 
     public func stop() { program.stop() }
 

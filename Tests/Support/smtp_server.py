@@ -6,6 +6,8 @@ whole letter and closes the connection without an answer) | silent (takes the wh
 | moody (by the figure before the @ it refuses for good or, the first time, greylists, stalls, or takes the letter and closes without an
 answer). Three refuse us, not the letter: door (554 instead of a greeting) | password (530 to the sender) | sender (553, said when the
 recipient is named, as Postfix does).
+
+`answers STEP TAKES FILE` takes TAKES letters, and then answers at STEP (MAIL, RCPT or DATA) with the text of FILE for as long as that exists.
 """
 import asyncio
 import collections
@@ -15,6 +17,7 @@ import socket
 import ssl
 import sys
 from email import message_from_bytes, policy
+from pathlib import Path
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import SMTP, AuthResult
@@ -31,6 +34,16 @@ class Taker:
         self.mode = mode
         # How often each recipient was named.
         self.asked = collections.Counter()
+        self.taken = 0
+
+    def answer(self, step):
+        """The refusal that it was told to give at this step, if it has not relented."""
+        if self.mode != "answers" or step != sys.argv[2] or self.taken < int(sys.argv[3]):
+            return None
+        try:
+            return "\r\n".join(Path(sys.argv[4]).read_text().splitlines())
+        except FileNotFoundError:
+            return None
 
     def mood(self, address):
         """What a moody server does to a letter of this address now; nothing from the second time on, unless it refuses."""
@@ -38,12 +51,16 @@ class Taker:
         return mood if mood == "refuses" or self.asked[address] == 1 else ""
 
     async def handle_MAIL(self, server, session, envelope, address, options):
+        if refusal := self.answer("MAIL"):
+            return refusal
         if self.mode == "password":
             return "530 5.7.0 Authentication required"
         envelope.mail_from = address
         return "250 OK"
 
     async def handle_RCPT(self, server, session, envelope, address, options):
+        if refusal := self.answer("RCPT"):
+            return refusal
         if self.mode == "sender":
             return f"553 5.7.1 <{envelope.mail_from}>: Sender address rejected: not owned by user"
         if self.mode == "full-name" and "." not in session.host_name:
@@ -62,12 +79,16 @@ class Taker:
         return "250 OK"
 
     async def handle_DATA(self, server, session, envelope):
+        if refusal := self.answer("DATA"):
+            return refusal
+        self.taken += 1
         letter = message_from_bytes(envelope.content, policy=policy.default)
         parts = {part.get_content_type(): part.get_content() for part in letter.walk() if not part.is_multipart()}
         print(json.dumps({
             "from": envelope.mail_from, "to": envelope.rcpt_tos, "subject": letter["Subject"], "sender": letter["From"],
             "id": letter["Message-ID"], "type": letter.get_content_type(), "parts": parts, "tls": session.ssl is not None,
             "peer": session.peer[1], "unsubscribe": letter["List-Unsubscribe"],
+            "head": envelope.content.partition(b"\r\n\r\n")[0].decode(errors="replace"),
             "hello": session.host_name, "isSigned": is_signed(envelope.content) if self.mode == "signed" else None,
         }), flush=True)
         if self.mode == "spam":

@@ -28,29 +28,3 @@ struct PhoneNumber: Equatable, Sendable {
         return "+7 \(String(digits[2..<5])) \(String(digits[5..<8]))-\(String(digits[8..<10]))-\(String(digits[10..<12]))"
     }
 }
-
-/// An e-mail address that a mail server can be asked to deliver to.
-///
-/// Only the plain form is read: nothing in it may be taken for a second address or a header line.
-struct EmailAddress: Equatable, Sendable {
-    let text: String
-
-    init?(_ typed: String) {
-        let text = typed.trimmed
-        let parts = text.split(separator: "@", omittingEmptySubsequences: false)
-        guard text.utf8.count <= 254, parts.count == 2 else { return nil }
-        let (local, domain) = (parts[0], parts[1].lowercased())
-        guard !local.isEmpty, local.utf8.count <= 64,
-            local.allSatisfy({ ($0.isLetter || $0.isNumber || "!#$%&'*+/=?^_`{|}~.-".contains($0)) && $0.isASCII }),
-            !local.hasPrefix("."), !local.hasSuffix("."), !local.contains("..")
-        else { return nil }
-        let labels = domain.split(separator: ".", omittingEmptySubsequences: false)
-        guard labels.count >= 2,
-            labels.allSatisfy({ label in
-                !label.isEmpty && label.count <= 63 && !label.hasPrefix("-") && !label.hasSuffix("-")
-                    && label.allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" }
-            })
-        else { return nil }
-        self.text = local + "@" + domain
-    }
-}

@@ -12,7 +12,7 @@ enum LetterOutcome: Sendable, Equatable {
         let reason = "\(failure)"
         switch failure {
         case .refused: self = .refused(reason)
-        case .unwelcome, .unreachable, .later: self = .later(reason, isAboutUs: failure.isAboutUs)
+        case .unwelcome, .blocked, .unreachable, .later: self = .later(reason, isAboutUs: failure.isAboutUs)
         case .unknown: self = .later(reason, mayHaveArrived: true)
         }
     }
