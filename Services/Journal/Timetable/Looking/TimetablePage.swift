@@ -144,7 +144,7 @@ extension TimetablePage {
                 let bell = lesson.classes.first.flatMap { timetable?.bell(lesson.slot.number, of: $0, on: day) }
                 return Row(
                     number: lesson.slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "",
-                    subject: lesson.slot.subject, detail: read.detail(of: lesson, for: choice, on: day),
+                    subject: lesson.slot.subject, detail: read.detail(of: lesson, for: choice),
                     isNow: lesson.slot.isHeld && day == today && bell.map { $0.starts <= time && time < $0.ends } ?? false,
                     change: ChangeNote(lesson.slot, on: day, visit))
             }

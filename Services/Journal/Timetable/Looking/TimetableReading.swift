@@ -21,6 +21,8 @@ struct TimetableReading: Sendable {
     private(set) var clubs: ClubsOfWeek?
     /// On days on which the child was at another school, that school's.
     private var elsewhere: [Day: SchoolTimetable] = [:]
+    /// Of all timetables that are shown.
+    private var names = TeacherNames([:])
     /// Whether the reader makes the timetable.
     let mayManage: Bool
     private let children: [ChildRecord]
@@ -64,7 +66,8 @@ struct TimetableReading: Sendable {
         self.choice = choice
         self.own = own
         self.classes = classes
-        teachers = try Directory.people(Array(taught), in: tx).values.sorted { ($0.name.listed, $0.id) < ($1.name.listed, $1.id) }
+        var people = try Directory.people(Array(taught.union(timetable.teacherIDs)), in: tx)
+        teachers = taught.compactMap { people[$0] }.sorted { ($0.name.listed, $0.id) < ($1.name.listed, $1.id) }
         rooms = Set(used.flatMap(\.rooms)).union(clubs.rooms).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         if case .teacher(let id) = choice, !taught.contains(id) { throw Problem.notFound }
         try clubs.choose(choice, for: viewer, today: today, in: tx)
@@ -77,7 +80,9 @@ struct TimetableReading: Sendable {
             for day in monday...(monday + 6) {
                 let place = places.place(on: day)
                 let there = try known[place.schoolID] ?? SchoolTimetable.of(school: place.schoolID, in: tx)
-                known[place.schoolID] = there
+                if known.updateValue(there, forKey: place.schoolID) == nil {
+                    people.merge(try Directory.people(there.teacherIDs, in: tx)) { $1 }
+                }
                 if place.schoolID != named { elsewhere[day] = there }
                 let plan = there.plan(of: place.classID, on: day)
                 lessons[day] = groups.own(plan, of: id, in: place.classID, on: day, by: there).map {
@@ -87,6 +92,7 @@ struct TimetableReading: Sendable {
         } else {
             for day in monday...(monday + 6) { lessons[day] = Self.lessons(choice, on: day, timetable, classes.map(\.id)) }
         }
+        names = TeacherNames(people)
     }
 
     /// What held on a day, with its bells and days off.
@@ -122,10 +128,10 @@ struct TimetableReading: Sendable {
     }
 
     /// A lesson's class, group, teacher and room, without the one whose timetable is shown.
-    func detail(of lesson: SchoolTimetable.Meeting, for choice: TimetableChoice, on day: Day) -> String {
+    func detail(of lesson: SchoolTimetable.Meeting, for choice: TimetableChoice) -> String {
         let slot = lesson.slot
         let names = classes.filter { lesson.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
-        let teacher = timetable(on: day)?.teacher(of: slot)
+        let teacher = self.names.of(slot)
         let parts: [String?] =
             switch choice {
             case .child, .schoolClass: [slot.part?.title, teacher, slot.room]
