@@ -23,8 +23,10 @@ final class Connection {
     /// Counts statements that were made and uses of them.
     private var made = 0
     private var uses = 0
-    /// `BEGIN …` that was asked for and not sent yet: it travels together with the first statement.
-    private var pendingBegin: String?
+    /// `BEGIN …` and its settings, asked for and not sent yet: they travel together with the first statement.
+    private var pendingBegin: [String]?
+    /// What the running read has been answered; nil in any other transaction.
+    private(set) var remembered: RememberedAnswers?
     private(set) var isInTransaction = false
     /// Whether the server has answered anything since `begin`: until then the whole transaction may be run elsewhere.
     private(set) var wasAnswered = false
@@ -69,8 +71,9 @@ final class Connection {
 
     // MARK: Transactions
 
-    func begin(_ command: String) {
-        pendingBegin = command
+    func begin(_ beginning: Beginning) {
+        pendingBegin = beginning.commands
+        remembered = beginning.remembers ? RememberedAnswers() : nil
         wasAnswered = false
         transactionStart = .now
     }
@@ -84,6 +87,7 @@ final class Connection {
     /// Commits; a transaction in which nothing was asked never reaches the server.
     func commit() throws {
         defer { statementTimeout = opened.statementTimeout }
+        remembered = nil
         if pendingBegin != nil {
             pendingBegin = nil
             return
@@ -104,6 +108,7 @@ final class Connection {
 
     func rollBack() {
         defer { statementTimeout = opened.statementTimeout }
+        remembered = nil
         pendingBegin = nil
         guard isInTransaction else { return }
         isInTransaction = false
@@ -113,11 +118,17 @@ final class Connection {
     // MARK: Statements
 
     /// Runs a statement and hands its result to `read`.
-    func run<T>(_ sql: SQL, _ read: (OpaquePointer?) throws -> T) throws -> T {
+    ///
+    /// - Parameter isForEffect: whether it is run for what it does, and so never answered from memory.
+    func run<T>(_ sql: SQL, isForEffect: Bool = false, _ read: (OpaquePointer?) throws -> T) throws -> T {
         // The request to cancel may have come between two statements, when there was nothing to stop.
         try Task.checkCancellation()
-        let name = try prepared(sql)
+        let statement = try prepared(sql)
+        let name = statement.name
         parameters.fill(sql.values)
+        let question = remembered != nil && statement.isSteady && !isForEffect ? parameters.question(to: name) : nil
+        if let question, let known = remembered?.result(of: question) { return try read(known) }
+        StatementLog.current?.note(sql)
         let result: OpaquePointer?
         if let begin = pendingBegin {
             pendingBegin = nil
@@ -129,8 +140,10 @@ final class Connection {
                 deadline.within(timeout) { PQexecPrepared(handle, name, count, values, lengths, formats, 1) }
             }
         }
-        defer { PQclear(result) }
+        var isKept = false
+        defer { if !isKept { PQclear(result) } }
         try check(result)
+        if let question, let result { isKept = remembered?.keep(result, for: question) ?? false }
         return try read(result)
     }
 
@@ -146,6 +159,7 @@ final class Connection {
             PQsendQueryPrepared(handle, known.name, count, values, lengths, formats, 1)
         }
         guard sent == 1 else { throw lost() }
+        StatementLog.current?.note(sql)
         deadline.start(statementTimeout)
         return true
     }
@@ -173,10 +187,12 @@ final class Connection {
 
     /// Runs plain text of one or several statements without values: migrations, settings.
     func script(_ text: String) throws {
+        // It may change a setting that answers depend on.
+        remembered?.forget()
         if let begin = pendingBegin {
             pendingBegin = nil
             isInTransaction = true
-            let result = execute(begin)
+            let result = execute(begin.joined(separator: "; "))
             defer { PQclear(result) }
             try check(result)
         }
@@ -198,7 +214,8 @@ final class Connection {
 
     private func exchange(_ statements: [SQL]) throws {
         try Task.checkCancellation()
-        let names = try statements.map { try prepared($0) }
+        let names = try statements.map { try prepared($0).name }
+        if let log = StatementLog.current { statements.forEach(log.note) }
         let begin = pendingBegin
         if begin != nil {
             pendingBegin = nil
@@ -207,8 +224,7 @@ final class Connection {
         deadline.start(statementTimeout.map { $0 * statements.count })
         defer { deadline.stop() }
         guard PQenterPipelineMode(handle) == 1 else { throw lost() }
-        var sent = true
-        if let begin { sent = PQsendQueryParams(handle, begin, 0, nil, nil, nil, nil, 1) == 1 }
+        var sent = queue(begin ?? [])
         for (name, sql) in zip(names, statements) where sent {
             parameters.fill(sql.values)
             sent = parameters.withPointers { count, values, lengths, formats in
@@ -217,7 +233,7 @@ final class Connection {
         }
         guard sent, PQpipelineSync(handle) == 1 else { throw lost() }
         var failure: PostgresError?
-        for _ in 0..<statements.count + (begin == nil ? 0 : 1) {
+        for _ in 0..<statements.count + (begin?.count ?? 0) {
             while let result = PQgetResult(handle) {
                 if failure == nil { failure = self.failure(of: result) }
                 PQclear(result)
@@ -227,17 +243,24 @@ final class Connection {
         if let failure { throw failure }
     }
 
+    /// Puts commands without values into the open pipeline; false when the connection is lost.
+    private func queue(_ commands: [String]) -> Bool {
+        commands.allSatisfy { PQsendQueryParams(handle, $0, 0, nil, nil, nil, nil, 1) == 1 }
+    }
+
     /// Sends `BEGIN` and the first statement of a transaction in one round trip.
-    private func together(with begin: String, _ name: String) throws -> OpaquePointer? {
-        guard PQenterPipelineMode(handle) == 1, PQsendQueryParams(handle, begin, 0, nil, nil, nil, nil, 1) == 1,
+    private func together(with begin: [String], _ name: String) throws -> OpaquePointer? {
+        guard PQenterPipelineMode(handle) == 1, queue(begin),
             parameters.withPointers({ count, values, lengths, formats in
                 PQsendQueryPrepared(handle, name, count, values, lengths, formats, 1)
             }) == 1, PQpipelineSync(handle) == 1
         else { throw lost() }
         var failed: PostgresError?
-        while let result = PQgetResult(handle) {
-            failed = failed ?? failure(of: result)
-            PQclear(result)
+        for _ in begin {
+            while let result = PQgetResult(handle) {
+                failed = failed ?? failure(of: result)
+                PQclear(result)
+            }
         }
         var answer: OpaquePointer?
         while let result = PQgetResult(handle) {
@@ -270,11 +293,14 @@ final class Connection {
     private final class Prepared {
         let name: String
         let types: [UInt32]
+        /// Whether a read may answer it from memory.
+        let isSteady: Bool
         var lastUse: Int
 
-        init(name: String, types: [UInt32], lastUse: Int) {
+        init(name: String, types: [UInt32], isSteady: Bool, lastUse: Int) {
             self.name = name
             self.types = types
+            self.isSteady = isSteady
             self.lastUse = lastUse
         }
 
@@ -286,13 +312,13 @@ final class Connection {
         }
     }
 
-    /// The name under which the server knows the statement, telling it first if it does not.
-    private func prepared(_ sql: SQL) throws -> String {
+    /// The statement as the server knows it, telling it first if it does not.
+    private func prepared(_ sql: SQL) throws -> Prepared {
         let text = sql.text
         uses += 1
         if let known = statements[text], known.fits(sql.values) {
             known.lastUse = uses
-            return known.name
+            return known
         }
         if let outdated = statements[text] {
             forget(text, outdated)
@@ -306,15 +332,16 @@ final class Connection {
             // A statement that cannot be prepared must not leave the transaction half begun.
             pendingBegin = nil
             isInTransaction = true
-            let result = execute(begin)
+            let result = execute(begin.joined(separator: "; "))
             defer { PQclear(result) }
             try check(result)
         }
         let result = deadline.within(statementTimeout) { PQprepare(handle, name, text, Int32(types.count), types) }
         defer { PQclear(result) }
         try check(result)
-        statements[text] = Prepared(name: name, types: types, lastUse: uses)
-        return name
+        let statement = Prepared(name: name, types: types, isSteady: RememberedAnswers.isSteady(text), lastUse: uses)
+        statements[text] = statement
+        return statement
     }
 
     private func forget(_ text: String, _ statement: Prepared) {
@@ -363,49 +390,5 @@ final class Connection {
     private func lost() -> PostgresError {
         if let error = deadline.error { return error }
         return PostgresError(sqlState: PQstatus(handle) == CONNECTION_OK ? "XX000" : "08006", message: Opening.complaint(of: handle))
-    }
-}
-
-/// The values of a statement in the form that libpq wants them: pointers into one buffer.
-private struct Parameters {
-    private var bytes: [UInt8] = []
-    private var ends: [Int] = []
-    private var isNull: [Bool] = []
-    private var lengths: [Int32] = []
-    private var formats: [Int32] = []
-    private var pointers: [UnsafePointer<CChar>?] = []
-
-    /// Bytes of all values.
-    var size: Int { bytes.count }
-
-    mutating func fill(_ values: [any Bindable]) {
-        bytes.removeAll(keepingCapacity: true)
-        ends.removeAll(keepingCapacity: true)
-        isNull.removeAll(keepingCapacity: true)
-        for value in values {
-            isNull.append(!value.encode(into: &bytes))
-            ends.append(bytes.count)
-        }
-        // An empty value needs an address too: null would mean null.
-        bytes.append(0)
-    }
-
-    mutating func withPointers<T>(
-        _ body: (Int32, UnsafePointer<UnsafePointer<CChar>?>?, UnsafePointer<Int32>?, UnsafePointer<Int32>?) -> T
-    ) -> T {
-        lengths.removeAll(keepingCapacity: true)
-        pointers.removeAll(keepingCapacity: true)
-        while formats.count < ends.count { formats.append(1) }
-        return bytes.withUnsafeBytes { buffer in
-            var start = 0
-            for (index, end) in ends.enumerated() {
-                lengths.append(Int32(end - start))
-                // The buffer holds at least one byte, so it has an address.
-                let address = buffer.baseAddress! + start
-                pointers.append(isNull[index] ? nil : address.assumingMemoryBound(to: CChar.self))
-                start = end
-            }
-            return body(Int32(ends.count), pointers, lengths, formats)
-        }
     }
 }

@@ -84,14 +84,19 @@ public final class Database: Sendable {
     public func transaction<T: Sendable>(
         _ isolation: Isolation = .readCommitted, _ body: @escaping @Sendable (borrowing Transaction) throws -> T
     ) async throws -> T {
-        try await run("BEGIN ISOLATION LEVEL \(isolation.rawValue)", body)
+        try await run(.writing(isolation), body)
     }
 
-    /// Runs a transaction in which nothing can be written.
+    /// Runs a transaction in which nothing can be written, and which sees the database as it was at its first statement.
+    ///
+    /// A statement that is repeated with the same values is answered from memory.
+    ///
+    /// - Parameter keepingPlans: whether each statement is planned once for all values, where the server by itself plans many anew at
+    ///   each call. For statements whose best plan does not depend on their values.
     public func read<T: Sendable>(
-        _ body: @escaping @Sendable (borrowing Transaction) throws -> T
+        keepingPlans: Bool = false, _ body: @escaping @Sendable (borrowing Transaction) throws -> T
     ) async throws -> T {
-        try await run("BEGIN READ ONLY", body)
+        try await run(.reading(keepingPlans: keepingPlans), body)
     }
 
     /// Runs one statement on its own, in a single round trip, and gives how many rows it touched.
@@ -145,7 +150,7 @@ public final class Database: Sendable {
     public func close() async { await pool.close() }
 
     private func run<T: Sendable>(
-        _ begin: String, _ body: @escaping @Sendable (borrowing Transaction) throws -> T
+        _ begin: Beginning, _ body: @escaping @Sendable (borrowing Transaction) throws -> T
     ) async throws -> T {
         try await repeating { isRepeat in
             try await pool.withConnection { try await $0.transaction(begin, isRepeat: isRepeat, body) }

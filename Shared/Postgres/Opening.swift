@@ -110,12 +110,13 @@ enum Opening {
     ///
     /// Its own question whether we are still there comes after two hours by default; for so long it would keep the locks of a session
     /// whose machine or network is gone, the right to send what was said among them. It compiles no statement to machine code: for those of
-    /// a few milliseconds that takes a hundred more.
+    /// a few milliseconds that takes a hundred more. A page that is read out of order costs little more than the next one, in memory and on
+    /// an SSD: at the default of four times as much the planner reads all schools' rows of a table rather than one school's by an index.
     private static func settings(of configuration: DatabaseConfiguration) -> [(String, String)] {
         var settings = [
             ("statement_timeout", "\(configuration.statementTimeout.milliseconds)"), ("idle_in_transaction_session_timeout", "30000"),
             ("tcp_keepalives_idle", "\(silence)"), ("tcp_keepalives_interval", "5"), ("tcp_keepalives_count", "3"),
-            ("tcp_user_timeout", "\(patience)"), ("jit", "off"),
+            ("tcp_user_timeout", "\(patience)"), ("jit", "off"), ("random_page_cost", "1.1"),
         ]
         if let schema = configuration.schema { settings.append(("search_path", schema)) }
         return settings + configuration.settings.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }

@@ -33,7 +33,7 @@ actor PooledConnection {
     }
 
     func transaction<T: Sendable>(
-        _ begin: String, isRepeat: Bool, _ body: @escaping @Sendable (borrowing Transaction) throws -> T
+        _ begin: Beginning, isRepeat: Bool, _ body: @escaping @Sendable (borrowing Transaction) throws -> T
     ) async throws -> T {
         try await cancellable { connection in
             do {
@@ -46,7 +46,7 @@ actor PooledConnection {
     }
 
     private static func run<T>(
-        _ begin: String, _ isRepeat: Bool, _ body: (borrowing Transaction) throws -> T, on connection: Connection
+        _ begin: Beginning, _ isRepeat: Bool, _ body: (borrowing Transaction) throws -> T, on connection: Connection
     ) throws -> T {
         let hooks = CommitHooks()
         connection.begin(begin)

@@ -23,7 +23,7 @@ public struct SQL: ExpressibleByStringInterpolation, Sendable {
     }
 
     /// What the server is sent and what a prepared statement is remembered by.
-    var text: String {
+    public var text: String {
         guard values.count > 0 else { return pieces[0] }
         var text = pieces[0]
         for index in values.indices {

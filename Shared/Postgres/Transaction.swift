@@ -21,7 +21,7 @@ public struct Transaction: ~Copyable {
     /// - Throws: ``PostgresError``; the constraint's name tells a refused row's reason.
     @discardableResult
     public func execute(_ sql: SQL) throws -> Int {
-        try connection.run(sql) { Rows.touched($0) }
+        try connection.run(sql, isForEffect: true) { Rows.touched($0) }
     }
 
     /// Runs a statement and gives its rows, their columns read as the named types, in order.
@@ -79,6 +79,22 @@ public struct RowMismatch: Error, Sendable, CustomStringConvertible {
     public let expected: String
     public let reason: String
     public var description: String { "column «\(column)» read as \(expected): \(reason)" }
+}
+
+/// How a transaction begins.
+struct Beginning: Sendable {
+    let commands: [String]
+    /// Whether it sees one snapshot and changes nothing, so that its answers may be remembered.
+    let remembers: Bool
+
+    static func writing(_ isolation: Isolation) -> Beginning {
+        Beginning(commands: ["BEGIN ISOLATION LEVEL \(isolation.rawValue)"], remembers: false)
+    }
+
+    static func reading(keepingPlans: Bool) -> Beginning {
+        let begin = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
+        return Beginning(commands: keepingPlans ? [begin, "SET LOCAL plan_cache_mode = force_generic_plan"] : [begin], remembers: true)
+    }
 }
 
 /// Signals collected during a transaction; lives on the connection's queue.
