@@ -123,7 +123,7 @@ let sharedModules: [Target] = [
         resources: [.copy("Migrations")]),
     .shared(
         "Directory", ["Kernel", "Events", "Postgres", "Messaging", .logging],
-        resources: [.copy("Migrations")]),
+        resources: [.copy("Migrations"), .copy("keep_roles.sql")]),
     .shared(
         "Web",
         ["CGettextPO", "CQREncode", "Kernel", "Events", "Directory", "Postgres", .hummingbird, .httpTypes, .jwt, .crypto, .logging, .tracing, .lifecycle],

@@ -8,7 +8,7 @@ extension Directory {
     /// class or in a group of another organisation. Whoever has to do with none is not there.
     public static func belonging(of people: Set<UUID>, on day: Day, in tx: borrowing Transaction) throws -> [UUID: Set<UUID>] {
         guard !people.isEmpty else { return [:] }
-        let ids = Array(people)
+        let ids = people.sorted()
         let rows = try tx.rows(
             """
             with learner as (
@@ -36,11 +36,10 @@ extension Directory {
     }
 
     /// By which a teacher `t` of a group has not left its school: whoever has teaches there no more, whether the timetable still names
-    /// him or not.
+    /// him or not. One whose rights have not arrived yet has not left.
     static let hasNotLeft: SQL = """
-        not exists (
-            select from directory_rights r join directory_group taught on taught.id = t.group_id
-            where r.id = t.person_id and (r.ended or not exists (
-                select from jsonb_to_recordset(r.roles) as held ("schoolID" uuid) where held."schoolID" = taught.school_id)))
+        ((select taught.school_id from directory_group taught where taught.id = t.group_id) = any(array(
+                select held.school_id from directory_role held where held.person_id = t.person_id))
+            or (select r.id from directory_rights r where r.id = t.person_id) is null)
         """
 }

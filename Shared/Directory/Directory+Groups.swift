@@ -40,7 +40,8 @@ extension Directory {
     }
 
     private static func groupRows(_ condition: SQL, in tx: borrowing Transaction) throws -> [GroupRecord] {
-        try tx.records(
+        let recalled = tx.memory(Recalled.self)
+        let groups = try tx.records(
             """
             select g.id, g.school_id, g.kind, g.title, g.subject, g.class_ids from directory_group g
             where not g.ended and \(condition) order by g.subject nulls first, g.title, g.id
@@ -53,17 +54,36 @@ extension Directory {
                     classIDs: row["class_ids"])
             }
         }.compactMap(\.self)
+        for group in groups { recalled.groups.note(group, for: group.id) }
+        return groups
     }
 
     /// One group. A class is one, whether Journal has said so yet or not.
     public static func group(_ id: UUID, in tx: borrowing Transaction) throws -> GroupRecord? {
-        if let known = try groupRows("g.id = \(id)", in: tx).first { return known }
-        return try schoolClass(id, in: tx).map(wholeClass)
+        try groups([id], in: tx)[id]
+    }
+
+    /// The same of several, by their ids; unknown ones are left out.
+    public static func groups(_ ids: [UUID], in tx: borrowing Transaction) throws -> [UUID: GroupRecord] {
+        let recalled = tx.memory(Recalled.self)
+        let unknown = recalled.groups.unknown(of: ids)
+        if !unknown.isEmpty {
+            for group in try groupRows("g.id \(unknown.matched)", in: tx) { recalled.groups.note(group, for: group.id) }
+            recalled.groups.noteAsked(unknown)
+        }
+        var groups: [UUID: GroupRecord] = ids.reduce(into: [:]) { $0[$1] = recalled.groups[$1] }
+        for record in try classes(ids.filter { groups[$0] == nil }, in: tx) { groups[record.id] = wholeClass(record) }
+        return groups
     }
 
     /// The groups of a school that there are now.
     public static func groups(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [GroupRecord] {
-        try groupRows("g.school_id = \(school)", in: tx)
+        try groups(ofSchools: [school], in: tx)
+    }
+
+    /// The same of several schools, by subject and title.
+    public static func groups(ofSchools schools: [UUID], in tx: borrowing Transaction) throws -> [GroupRecord] {
+        schools.isEmpty ? [] : try groupRows("g.school_id \(schools.matched)", in: tx)
     }
 
     /// In which groups a pupil learns on a day, his class first.
@@ -73,10 +93,12 @@ extension Directory {
         let holds = try belongs(on: day, school: pupil.schoolID, in: tx)
         let groups = try groupRows(
             """
-            ((g.kind = any(\(wholeClassKinds)) and \(home)::uuid = any(g.class_ids))
-                or exists (
-                    select from directory_group_member m join directory_pupil p on p.id = m.person_id
-                    where m.group_id = g.id and m.person_id = \(child) and \(holds)))
+            g.id = any(array(
+                select g.id from directory_group g where g.class_ids @> array[\(home)::uuid] and g.kind = any(\(wholeClassKinds))
+                union all
+                select g.id from directory_group_member m
+                join directory_group g on g.id = m.group_id join directory_pupil p on p.id = m.person_id
+                where m.person_id = \(child) and \(holds)))
             """, in: tx)
         guard let home, !groups.contains(where: { $0.id == home }) else { return groups }
         return try (schoolClass(home, in: tx).map { [wholeClass($0)] } ?? []) + groups
@@ -85,12 +107,17 @@ extension Directory {
     /// For each pupil, the subject of each group other than his class in which he learns on a day. Pupils in none are left out.
     public static func groups(beside pupils: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
         guard !pupils.isEmpty else { return [:] }
+        let isBeside: SQL = "p.id \(pupils.matched) and not g.ended and g.kind <> \(GroupKind.wholeClass.rawValue) and \(hasPlace)"
         let rows = try tx.rows(
             """
-            select p.id, g.id, coalesce(g.subject, '') from directory_pupil p join directory_group g on not g.ended and g.kind <> \(GroupKind.wholeClass.rawValue)
-            where p.id = any(\(pupils)) and \(hasPlace) and (g.kind = any(\(wholeClassKinds)) or exists (
-                select from directory_group_member m where m.group_id = g.id and m.person_id = p.id
-                    and (m.from_on is null or m.from_on <= \(day)) and (m.until_on is null or m.until_on >= \(day))))
+            select p.id, g.id, coalesce(g.subject, '') from directory_pupil p
+            join directory_group g on g.school_id = p.school_id and g.kind = any(\(wholeClassKinds))
+            where \(isBeside)
+            union all
+            select p.id, g.id, coalesce(g.subject, '') from directory_pupil p
+            join directory_group_member m on m.person_id = p.id join directory_group g on g.id = m.group_id
+            where \(isBeside) and m.person_id \(pupils.matched)
+                and (m.from_on is null or m.from_on <= \(day)) and (m.until_on is null or m.until_on >= \(day))
             """, as: UUID.self, UUID.self, String.self)
         return rows.reduce(into: [:]) { subjects, row in
             let (pupil, group, subject) = row
@@ -102,32 +129,60 @@ extension Directory {
     public static func groups(taughtBy person: UUID, on day: Day, in tx: borrowing Transaction) throws -> [GroupRecord] {
         try groupRows(
             """
-            exists (
-                select from directory_group_teacher t where t.group_id = g.id and \(TaughtBy(person, on: day).teaches) and \(hasNotLeft))
+            g.id = any(array(
+                select t.group_id from directory_group_teacher t where \(TaughtBy(person, on: day).teaches) and \(hasNotLeft)))
             """, in: tx)
     }
 
     /// Who teaches what on a day to pupils of a class (the whole of it, a part, or it together with another one), or to another group.
     public static func teachers(ofPlace id: UUID, on day: Day, in tx: borrowing Transaction) throws -> [GroupTeacher] {
-        let groups = try groupRows("(g.id = \(id) or \(id) = any(g.class_ids))", in: tx)
-        return try teachers(of: groups.map(\.id), on: day, in: tx).values.flatMap(\.self)
+        try teachers(ofPlaces: [id], on: day, in: tx)[id] ?? []
+    }
+
+    /// The same of several classes or groups, by each; one without teachers is not there.
+    public static func teachers(ofPlaces ids: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [GroupTeacher]] {
+        guard !ids.isEmpty else { return [:] }
+        let groups = try groupRows("(g.id \(ids.matched) or g.class_ids && \(ids))", in: tx)
+        let byGroup = try teachers(of: groups.map(\.id), on: day, in: tx)
+        let asked = Set(ids)
+        var byPlace: [UUID: [GroupTeacher]] = [:]
+        for group in groups {
+            guard let teachers = byGroup[group.id] else { continue }
+            for place in asked.intersection([group.id] + group.classIDs) { byPlace[place, default: []] += teachers }
+        }
+        return byPlace
     }
 
     /// Who learns in a group on a day, by surname.
     public static func members(of group: UUID, on day: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
-        guard let record = try self.group(group, in: tx) else { return [] }
-        let people: [UUID]
-        if record.kind.takesWholeClasses {
-            people = try pupils(ofClasses: record.classIDs, on: day, school: record.schoolID, in: tx)
-        } else {
-            people = try tx.rows(
+        try members(ofGroups: [group], on: day, in: tx)[group] ?? []
+    }
+
+    /// The same of several groups, by group; one without members is not there.
+    public static func members(ofGroups ids: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [ChildRecord]] {
+        var groupsOfPupils: [UUID: Set<UUID>] = [:]
+        let records = try groups(ids, in: tx).values.sorted { $0.id < $1.id }
+        // Days are each school's own.
+        for (school, groups) in Dictionary(grouping: records, by: \.schoolID) {
+            let whole = groups.filter(\.kind.takesWholeClasses)
+            for (pupil, home) in try pupils(ofClasses: whole.flatMap(\.classIDs).withoutRepeats, on: day, school: school, in: tx) {
+                for group in whole where group.classIDs.contains(home) { groupsOfPupils[pupil, default: []].insert(group.id) }
+            }
+            let listed = groups.filter { !$0.kind.takesWholeClasses }.map(\.id)
+            guard !listed.isEmpty else { continue }
+            let rows = try tx.rows(
                 """
-                select m.person_id from directory_group_member m join directory_group g on g.id = m.group_id
+                select m.person_id, m.group_id from directory_group_member m join directory_group g on g.id = m.group_id
                 join directory_pupil p on p.id = m.person_id
-                where g.id = \(group) and \(belongs(on: day, school: record.schoolID, in: tx))
-                """, as: UUID.self)
+                where m.group_id \(listed.matched) and \(belongs(on: day, school: school, in: tx))
+                """, as: UUID.self, UUID.self)
+            for (pupil, group) in rows { groupsOfPupils[pupil, default: []].insert(group) }
         }
-        return try childrenBySurname(people, in: tx)
+        var members: [UUID: [ChildRecord]] = [:]
+        for child in try childrenBySurname(groupsOfPupils.keys.sorted(), in: tx) {
+            for group in groupsOfPupils[child.id] ?? [] { members[group, default: []].append(child) }
+        }
+        return members
     }
 
     /// Who teaches what to these groups on a day, of those who work at their schools still.
@@ -138,7 +193,7 @@ extension Directory {
         let rows = try tx.records(
             """
             select group_id, person_id, subject, from_on, until_on from directory_group_teacher t
-            where group_id = any(\(groups)) and (from_on is null or from_on <= \(day)) and (until_on is null or until_on >= \(day))
+            where group_id \(groups.matched) and (from_on is null or from_on <= \(day)) and (until_on is null or until_on >= \(day))
                 and \(hasNotLeft)
             order by subject, person_id
             """
@@ -164,29 +219,14 @@ extension Directory {
     public static func pastClasses(
         of child: UUID, in tx: borrowing Transaction
     ) throws -> [(schoolID: UUID, classID: UUID, until: Day)] {
-        let rows = try tx.rows(
-            """
-            select c.school_id, c.class_id, c.until_at, s.time_zone
-            from directory_past_class c left join directory_school s on s.id = c.school_id
-            where c.person_id = \(child) order by c.until_at
-            """, as: UUID.self, UUID.self, Date.self, String?.self)
-        return rows.map { school, schoolClass, until, zone in
-            (school, schoolClass, (zone.flatMap(SchoolZone.init) ?? .moscow).day(of: until))
-        }
+        try placements(of: [child], in: tx).compactMap { stay in stay.until.map { (stay.schoolID, stay.classID, $0 + 1) } }
     }
 
     /// The day on which each of these pupils last changed class. Pupils who never did are left out.
     public static func lastMoves(of pupils: [UUID], in tx: borrowing Transaction) throws -> [UUID: Day] {
-        guard !pupils.isEmpty else { return [:] }
-        let rows = try tx.rows(
-            """
-            select distinct on (c.person_id) c.person_id, c.until_at, s.time_zone
-            from directory_past_class c left join directory_school s on s.id = c.school_id
-            where c.person_id = any(\(pupils)) order by c.person_id, c.until_at desc
-            """, as: UUID.self, Date.self, String?.self)
-        return Dictionary(
-            rows.map { pupil, until, zone in (pupil, (zone.flatMap(SchoolZone.init) ?? .moscow).day(of: until)) },
-            uniquingKeysWith: { $1 })
+        try placements(of: pupils, in: tx).reduce(into: [:]) { moves, stay in
+            if let until = stay.until { moves[stay.personID] = until + 1 }
+        }
     }
 
     /// On the day of a move the new class counts.
@@ -195,17 +235,20 @@ extension Directory {
         return past?.classID ?? (pupil.hasLeft ? nil : pupil.classID)
     }
 
+    /// Who was in which of these classes on a day.
     private static func pupils(
         ofClasses classes: [UUID], on day: Day, school: UUID, in tx: borrowing Transaction
-    ) throws -> [UUID] {
+    ) throws -> [(pupil: UUID, schoolClass: UUID)] {
+        guard !classes.isEmpty else { return [] }
         let end = try zone(of: school, in: tx).start(of: day + 1)
-        return try tx.rows(
+        return try tx.records(
             """
-            select id from directory_pupil
-            where class_id = any(\(classes)) and not ended and (placed_at is null or placed_at < \(end))
-            union
-            select person_id from directory_past_class
-            where class_id = any(\(classes)) and (from_at is null or from_at < \(end)) and until_at >= \(end)
-            """, as: UUID.self)
+            select id, class_id from directory_pupil
+            where class_id \(classes.matched) and not ended and (placed_at is null or placed_at < \(end))
+            union all
+            select person_id, class_id from directory_past_class
+            where class_id \(classes.matched) and (from_at is null or from_at < \(end)) and until_at >= \(end)
+            """
+        ) { try ($0["id"], $0["class_id"]) }
     }
 }

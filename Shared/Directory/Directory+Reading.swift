@@ -49,35 +49,53 @@ public struct SchoolRecord: Sendable, Hashable {
 // MARK: - Children
 
 extension Directory {
-    private static let childColumns: SQL = """
-        select p.id, p.school_id, p.class_id, p.account_number, p.pupil_code, p.roster_number, p.ended,
-            c.grade, c.letter, n.surname, n.given_name, n.patronymic, n.gender, n.accent
-        from directory_pupil p
-        left join directory_class c on c.id = p.class_id
-        left join directory_person n on n.id = p.id
+    /// Of pupil `p` and what `childJoins` adds. His class and his school's zone come with him: whoever asks for him asks for them next.
+    static let childFields: SQL = """
+        p.id, p.school_id, p.class_id, p.account_number, p.pupil_code, p.roster_number, p.ended as has_left,
+            c.grade, c.letter, c.school_id as class_school_id, c.ended as class_has_ended,
+            n.surname, n.given_name, n.patronymic, n.gender, n.accent, s.time_zone
         """
 
+    static let childJoins: SQL = """
+        left join directory_class c on c.id = p.class_id
+        left join directory_person n on n.id = p.id
+        \(joinZone(of: "p.school_id"))
+        """
+
+    private static let childColumns: SQL = "select \(childFields) from directory_pupil p \(childJoins)"
+
     private static func childRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [ChildRecord] {
-        try tx.records(sql) { row in
-            var name: PersonName?
-            if let surname = try row["surname", as: String?.self], let given = try row["given_name", as: String?.self] {
-                name = try PersonName(surname: surname, given: given, patronymic: row["patronymic"])
-            }
-            var className: ClassName?
-            if let grade = try row["grade", as: Int?.self], let letter = try row["letter", as: String?.self] {
-                className = ClassName(grade: grade, letter: letter)
-            }
-            return try ChildRecord(
-                id: row["id"], name: name, gender: row["gender", as: String?.self].flatMap(Gender.init(rawValue:)),
-                accent: row["accent", as: String?.self].flatMap(Accent.init) ?? .sea, schoolID: row["school_id"],
-                classID: row["class_id"], className: className, accountNumber: row["account_number"], pupilCode: row["pupil_code"],
-                rosterNumber: row["roster_number"], hasLeft: row["ended"])
+        let recalled = tx.memory(Recalled.self)
+        return try tx.records(sql) { try child(in: $0, into: recalled) }
+    }
+
+    /// The pupil of a row of `childFields`, who is noted with his class and his school's zone.
+    static func child(in row: DatabaseRow, into recalled: Recalled) throws -> ChildRecord {
+        let (id, school, classID) = try (row["id", as: UUID.self], row["school_id", as: UUID.self], row["class_id", as: UUID?.self])
+        if let known = recalled.children[id] { return known }
+        var name: PersonName?
+        if let surname = try row["surname", as: String?.self], let given = try row["given_name", as: String?.self] {
+            name = try PersonName(surname: surname, given: given, patronymic: row["patronymic"])
         }
+        if let classID, !recalled.classes.knows(classID), let classSchool = try row["class_school_id", as: UUID?.self] {
+            let name = try ClassName(grade: row["grade"], letter: row["letter"])
+            recalled.classes.note(try ClassRecord(id: classID, schoolID: classSchool, name: name, hasEnded: row["class_has_ended"]), for: classID)
+        }
+        if recalled.zones[school] == nil {
+            recalled.zones[school] = try row["time_zone", as: String?.self].flatMap(SchoolZone.init) ?? .moscow
+        }
+        let child = try ChildRecord(
+            id: id, name: name, gender: row["gender", as: String?.self].flatMap(Gender.init(rawValue:)),
+            accent: row["accent", as: String?.self].flatMap(Accent.init) ?? .sea, schoolID: school, classID: classID,
+            className: classID.flatMap { recalled.classes[$0]?.name }, accountNumber: row["account_number"], pupilCode: row["pupil_code"],
+            rosterNumber: row["roster_number"], hasLeft: row["has_left"])
+        recalled.children.note(child, for: id)
+        return child
     }
 
     /// One pupil; also one who has left. None when he was never heard of.
     public static func child(_ id: UUID, in tx: borrowing Transaction) throws -> ChildRecord? {
-        try childRows("\(childColumns) where p.id = \(id)", in: tx).first
+        try children([id], in: tx).first
     }
 
     public static func child(accountNumber: String, in tx: borrowing Transaction) throws -> ChildRecord? {
@@ -98,8 +116,17 @@ extension Directory {
 
     /// These pupils, in the order of the list; unknown ones are left out.
     public static func children(_ ids: [UUID], in tx: borrowing Transaction) throws -> [ChildRecord] {
-        guard !ids.isEmpty else { return [] }
-        return try childRows("\(childColumns) where p.id = any(\(ids)) order by array_position(\(ids), p.id)", in: tx)
+        try children(ids, tx.memory(Recalled.self), in: tx)
+    }
+
+    /// The same, asking only for those who are not recalled.
+    static func children(_ ids: [UUID], _ recalled: Recalled, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        let unknown = recalled.children.unknown(of: ids)
+        if !unknown.isEmpty {
+            _ = try tx.records("\(childColumns) where p.id \(unknown.matched)") { try child(in: $0, into: recalled) }
+            recalled.children.noteAsked(unknown)
+        }
+        return ids.withoutRepeats.compactMap { recalled.children[$0] }
     }
 
     /// These pupils by surname (by account number where names are not known).
@@ -127,11 +154,20 @@ extension Directory {
 
     /// The pupils of a class who have not left, by surname (by account number where names are not known).
     public static func pupils(of schoolClass: UUID, in tx: borrowing Transaction) throws -> [ChildRecord] {
-        try childRows(
+        try pupils(ofClasses: [schoolClass], in: tx)[schoolClass] ?? []
+    }
+
+    /// The same of several classes, by class; one without pupils is not there.
+    public static func pupils(ofClasses classes: [UUID], in tx: borrowing Transaction) throws -> [UUID: [ChildRecord]] {
+        guard !classes.isEmpty else { return [:] }
+        let pupils = try childRows(
             """
-            \(childColumns) where p.class_id = \(schoolClass) and not p.ended
+            \(childColumns) where p.class_id \(classes.matched) and not p.ended
             order by n.surname, n.given_name, n.patronymic, p.account_number
             """, in: tx)
+        return pupils.reduce(into: [:]) { byClass, pupil in
+            if let home = pupil.classID { byClass[home, default: []].append(pupil) }
+        }
     }
 
     /// The pupils of a school who have not left, by class and surname.
@@ -147,7 +183,7 @@ extension Directory {
     public static func pupilIDs(ofClasses classes: Set<UUID>, in tx: borrowing Transaction) throws -> [UUID] {
         guard !classes.isEmpty else { return [] }
         return try tx.rows(
-            "select id from directory_pupil where class_id = any(\(Array(classes))) and not ended", as: UUID.self)
+            "select id from directory_pupil where class_id \(classes.sorted().matched) and not ended", as: UUID.self)
     }
 
     /// What several guardians may see of which children on this day.
@@ -209,7 +245,7 @@ extension Directory {
     }
 }
 
-// MARK: - People, classes, schools
+// MARK: - People
 
 extension Directory {
     private static let personColumns: SQL = """
@@ -218,24 +254,30 @@ extension Directory {
         """
 
     private static func personRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [PersonRecord] {
-        try tx.records(sql) { row in
-            try PersonRecord(
+        let recalled = tx.memory(Recalled.self)
+        return try tx.records(sql) { row in
+            let person = try PersonRecord(
                 id: row["id"], name: PersonName(surname: row["surname"], given: row["given_name"], patronymic: row["patronymic"]),
                 gender: Gender(rawValue: row["gender"]), schoolID: row["school_id"], classID: row["class_id"],
                 rosterNumber: row["roster_number"], isPupil: row["is_pupil"])
+            recalled.people.note(person, for: person.id)
+            return person
         }
     }
 
     public static func person(_ id: UUID, in tx: borrowing Transaction) throws -> PersonRecord? {
-        try personRows("\(personColumns) where id = \(id)", in: tx).first
+        try people([id], in: tx)[id]
     }
 
     /// By their ids; unknown ones are left out.
     public static func people(_ ids: [UUID], in tx: borrowing Transaction) throws -> [UUID: PersonRecord] {
-        guard !ids.isEmpty else { return [:] }
-        return Dictionary(
-            try personRows("\(personColumns) where id = any(\(ids))", in: tx).map { ($0.id, $0) },
-            uniquingKeysWith: { $1 })
+        let recalled = tx.memory(Recalled.self)
+        let unknown = recalled.people.unknown(of: ids)
+        if !unknown.isEmpty {
+            for person in try personRows("\(personColumns) where id \(unknown.matched)", in: tx) { recalled.people.note(person, for: person.id) }
+            recalled.people.noteAsked(unknown)
+        }
+        return ids.reduce(into: [:]) { $0[$1] = recalled.people[$1] }
     }
 
     /// The person, pupil or staff, whom the roster of a school names so.
@@ -256,9 +298,9 @@ extension Directory {
     ) throws -> [PersonRecord] {
         try personRows(
             """
-            \(personColumns) where not ended and id in (
+            \(personColumns) where not ended and id = any(array(
                 select held.person_id from \(rolesHeld) held
-                where held.school_id = \(school) and held.role = any(\(roles.map(\.rawValue))))
+                where held.school_id = \(school) and held.role = any(\(roles.map(\.rawValue).sorted()))))
             order by surname, given_name, patronymic, id
             """, in: tx)
     }
@@ -275,86 +317,6 @@ extension Directory {
                 and (\(school)::uuid is null or school_id = \(school) or school_id is null)
             """, as: String.self, UUID.self)
         return Dictionary(rows, uniquingKeysWith: { first, _ in first })
-    }
-
-    private static func classRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [ClassRecord] {
-        try tx.records(sql) { row in
-            try ClassRecord(
-                id: row["id"], schoolID: row["school_id"], name: ClassName(grade: row["grade"], letter: row["letter"]),
-                hasEnded: row["ended"])
-        }
-    }
-
-    /// These classes, ended ones too; unknown ones are left out.
-    public static func classes(_ ids: [UUID], in tx: borrowing Transaction) throws -> [ClassRecord] {
-        guard !ids.isEmpty else { return [] }
-        return try classRows("select id, school_id, grade, letter, ended from directory_class where id = any(\(ids))", in: tx)
-    }
-
-    public static func schoolClass(_ id: UUID, in tx: borrowing Transaction) throws -> ClassRecord? {
-        try classRows("select id, school_id, grade, letter, ended from directory_class where id = \(id)", in: tx).first
-    }
-
-    public static func schoolClass(
-        _ name: ClassName, school: UUID, in tx: borrowing Transaction
-    ) throws -> ClassRecord? {
-        try classRows(
-            """
-            select id, school_id, grade, letter, ended from directory_class
-            where school_id = \(school) and grade = \(name.grade) and letter = \(name.letter) and not ended
-            """, in: tx
-        ).first
-    }
-
-    /// The classes of a school as it is now, by grade and letter.
-    public static func classes(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [ClassRecord] {
-        try classRows(
-            "select id, school_id, grade, letter, ended from directory_class where school_id = \(school) and not ended", in: tx
-        ).sorted { $0.name < $1.name }
-    }
-
-    private static func schoolRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [SchoolRecord] {
-        try tx.records(sql) { row in
-            try SchoolRecord(
-                id: row["id"], name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
-                contacts: row["contacts", as: JSON<[SchoolContact]>.self].value)
-        }
-    }
-
-    public static func school(_ id: UUID, in tx: borrowing Transaction) throws -> SchoolRecord? {
-        try schoolRows(
-            "select id, name, time_zone, modules, contacts from directory_school where id = \(id)", in: tx
-        ).first
-    }
-
-    public static func school(named name: String, in tx: borrowing Transaction) throws -> SchoolRecord? {
-        try schoolRows(
-            """
-            select id, name, time_zone, modules, contacts from directory_school
-            where name = \(name) and not ended limit 1
-            """, in: tx
-        ).first
-    }
-
-    /// These schools by name; all that there are, when no ids are given.
-    public static func schools(_ ids: [UUID]? = nil, in tx: borrowing Transaction) throws -> [SchoolRecord] {
-        try schoolRows(
-            """
-            select id, name, time_zone, modules, contacts from directory_school
-            where not ended and (\(ids as [UUID]?) is null or id = any(\(ids as [UUID]?))) order by name, id
-            """, in: tx)
-    }
-
-    /// The time zones in which there are schools.
-    public static func zones(in tx: borrowing Transaction) throws -> [SchoolZone] {
-        try tx.rows("select distinct time_zone from directory_school where not ended order by 1", as: String.self)
-            .compactMap(SchoolZone.init)
-    }
-
-    /// The time zone of a school; Moscow's until the school has been heard of.
-    public static func zone(of school: UUID, in tx: borrowing Transaction) throws -> SchoolZone {
-        try tx.first("select time_zone from directory_school where id = \(school)", as: String.self)
-            .flatMap(SchoolZone.init) ?? .moscow
     }
 }
 
@@ -387,9 +349,8 @@ extension Directory {
 
     /// The sessions that ended in the last day; of some, where they are named.
     public static func endedSessions(among sessions: [UUID]? = nil, in tx: borrowing Transaction) throws -> Set<UUID> {
-        Set(
-            try tx.rows(
-                "select id from directory_ended_session where \(sessions)::uuid[] is null or id = any(\(sessions))", as: UUID.self))
+        let named: SQL = sessions.map { "id \($0.matched)" } ?? "true"
+        return Set(try tx.rows("select id from directory_ended_session where \(named)", as: UUID.self))
     }
 
     public static func isEnded(session: UUID, in tx: borrowing Transaction) throws -> Bool {

@@ -14,7 +14,7 @@ extension Directory {
     /// `person_id`: pupils who have left, and do not work at a school either.
     public static let leavers: SQL = """
         (select p.id as person_id from directory_pupil p where p.ended and not exists (
-            select from directory_rights r where r.id = p.id and not r.ended and jsonb_array_length(r.roles) > 0))
+            select from directory_role r where r.person_id = p.id))
         """
 
     /// `guardian_id, child_id, until_on, time_zone`: children who have not left, with the last day of the grant and the school's zone.
@@ -36,11 +36,9 @@ extension Directory {
         (select id as person_id, surname || ' ' || given_name as listed from directory_person)
         """
 
-    /// `person_id, school_id, role, class_id, time_zone`: every role that somebody holds.
+    /// `person_id, school_id, role, class_id, time_zone`: every role that somebody holds. Ask by person, or by school.
     public static let rolesHeld: SQL = """
-        (select r.id as person_id, s.id as school_id, held.role, held."classID" as class_id, s.time_zone
-        from directory_rights r
-        cross join lateral jsonb_to_recordset(r.roles) as held ("schoolID" uuid, role text, "classID" uuid)
-        join directory_school s on s.id = held."schoolID" where not r.ended)
+        (select r.person_id, r.school_id, r.role, r.class_id, s.time_zone
+        from directory_role r join directory_school s on s.id = r.school_id)
         """
 }

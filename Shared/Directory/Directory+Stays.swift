@@ -14,21 +14,28 @@ public struct ClassStay: Sendable, Hashable {
     public let until: Day?
 
     public func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+
+    /// A class that was entered and left on the same day is no stay.
+    fileprivate var lasted: Bool { until.map(includes) ?? true }
 }
 
 extension Directory {
     /// Every stay in these classes, past and present, oldest first.
     public static func stays(inClasses classes: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        try stays(where: "t.class_id = any(\(classes))", in: tx)
+        try placements(where: "t.class_id \(classes.matched)", in: tx).filter(\.lasted)
     }
 
     /// Every stay of these pupils, past and present, oldest first.
     public static func stays(ofPupils pupils: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        try stays(where: "t.person_id = any(\(pupils))", in: tx)
+        try placements(of: pupils, in: tx).filter(\.lasted)
     }
 
-    /// A class that was entered and left on the same day is no stay.
-    private static func stays(where condition: SQL, in tx: borrowing Transaction) throws -> [ClassStay] {
+    /// Every class that these pupils were put in, oldest first, those that they left on the same day included.
+    static func placements(of pupils: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
+        pupils.isEmpty ? [] : try placements(where: "t.person_id \(pupils.matched)", in: tx)
+    }
+
+    private static func placements(where condition: SQL, in tx: borrowing Transaction) throws -> [ClassStay] {
         try tx.records(
             """
             select t.person_id, t.school_id, t.class_id, t.from_at, t.until_at, s.time_zone
@@ -37,7 +44,7 @@ extension Directory {
                 from directory_pupil where not ended and class_id is not null
                 union all
                 select person_id, school_id, class_id, from_at, until_at from directory_past_class
-            ) t left join directory_school s on s.id = t.school_id
+            ) t \(joinZone(of: "t.school_id"))
             where \(condition) order by t.until_at nulls last, t.person_id
             """
         ) { row in
@@ -46,7 +53,7 @@ extension Directory {
                 personID: row["person_id"], schoolID: row["school_id"], classID: row["class_id"],
                 from: row["from_at", as: Date?.self].map { zone.day(of: $0) },
                 until: row["until_at", as: Date?.self].map { zone.day(of: $0) - 1 })
-        }.filter { stay in stay.until.map(stay.includes) ?? true }
+        }
     }
 
     /// Replaces the pupils' dates with those that their events name.

@@ -10,14 +10,13 @@ extension Directory {
         let found = try tx.rows(
             """
             select distinct on (a.id) a.id, s.time_zone
-            from unnest(\(Array(Set(people)))) as a (id) cross join lateral (
+            from unnest(\(people.withoutRepeats.sorted())) as a (id) cross join lateral (
                 select school_id, 0 as rank from directory_pupil where id = a.id and not ended
                 union all
                 select p.school_id, 1 from directory_guardianship g join directory_pupil p on p.id = g.child_id
                 where g.guardian_id = a.id and not p.ended
                 union all
-                select (held ->> 'schoolID')::uuid, 2 from directory_rights r cross join jsonb_array_elements(r.roles) as held
-                where r.id = a.id and not r.ended) as place
+                select school_id, 2 from directory_role where person_id = a.id) as place
             join directory_school s on s.id = place.school_id
             order by a.id, place.rank, s.id
             """, as: UUID.self, String.self)

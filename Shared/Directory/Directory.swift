@@ -75,19 +75,8 @@ public enum Directory {
     public static func children(
         of viewer: Viewer, _ permissions: [Permission], at moment: Date, in tx: borrowing Transaction
     ) throws -> [[ChildRecord]] {
-        let known = try Known(of: viewer, about: .oneself, in: tx)
-        let all = known.rights?.children ?? []
-        var zones: [UUID: SchoolZone] = [:]
-        if all.contains(where: { $0.until != nil }) {
-            for (child, zone) in try tx.rows(
-                """
-                select p.id, s.time_zone from directory_pupil p join directory_school s on s.id = p.school_id
-                where p.id = any(\(all.map(\.childID)))
-                """, as: UUID.self, String.self)
-            {
-                zones[child] = SchoolZone(zone)
-            }
-        }
+        let household = try Household(of: viewer, in: tx)
+        let (known, zones) = (household.own, household.zones)
         let entitlement = Entitlement(
             viewer: viewer, rights: known.rights, sessionHasEnded: known.sessionHasEnded,
             on: SchoolZone.moscow.day(of: moment))
@@ -98,7 +87,7 @@ public enum Directory {
         let places = Dictionary(viewer.children.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { first, _ in first })
         let ids = allowed.reduce(into: Set()) { $0.formUnion($1) }
             .sorted { (places[$0] ?? .max, $0.text) < (places[$1] ?? .max, $1.text) }
-        let records = try children(ids, in: tx)
+        let records = ids.compactMap { household.children[$0] }
         return allowed.map { own in records.filter { own.contains($0.id) } }
     }
 
@@ -124,7 +113,8 @@ public enum Directory {
 
     /// All roles that a person holds; empty when nothing is known of him.
     public static func roles(of person: UUID, in tx: borrowing Transaction) throws -> [RoleHeld] {
-        try tx.first(
+        if let known = tx.memory(Recalled.self).own(ofPerson: person) { return known.rights?.roles ?? [] }
+        return try tx.first(
             "select roles from directory_rights where id = \(person) and not ended", as: JSON<[RoleHeld]>.self)?.value
             ?? []
     }
@@ -133,19 +123,13 @@ public enum Directory {
     public static func roles(of people: Set<UUID>, in tx: borrowing Transaction) throws -> [UUID: [RoleHeld]] {
         guard !people.isEmpty else { return [:] }
         let rows = try tx.rows(
-            "select id, roles from directory_rights where id = any(\(Array(people))) and not ended", as: UUID.self, JSON<[RoleHeld]>.self)
+            "select id, roles from directory_rights where id \(people.sorted().matched) and not ended", as: UUID.self, JSON<[RoleHeld]>.self)
         return Dictionary(rows.map { ($0.0, $0.1.value) }, uniquingKeysWith: { $1 })
     }
 
     private static func places(
         of people: [UUID], in tx: borrowing Transaction
     ) throws -> [UUID: Entitlement.Place] {
-        guard !people.isEmpty else { return [:] }
-        let rows = try tx.rows(
-            "select id, school_id, class_id, ended from directory_pupil where id = any(\(people))",
-            as: UUID.self, UUID.self, UUID?.self, Bool.self)
-        return Dictionary(
-            rows.map { id, school, schoolClass, hasLeft in (id, Entitlement.Place(schoolID: school, classID: schoolClass, hasLeft: hasLeft)) },
-            uniquingKeysWith: { $1 })
+        try children(people, in: tx).reduce(into: [:]) { $0[$1.id] = Entitlement.Place($1) }
     }
 }

@@ -42,7 +42,7 @@ extension Directory {
     ) throws -> GroupPowers {
         let known = try Known(of: viewer, about: .oneself, in: tx)
         let entitlement = Entitlement(viewer: viewer, rights: known.rights, sessionHasEnded: known.sessionHasEnded, on: day)
-        let schools = Array(Set((known.rights?.roles ?? []).map(\.schoolID)))
+        let schools = (known.rights?.roles ?? []).map(\.schoolID).withoutRepeats
         guard !schools.isEmpty else { return GroupPowers(entitlement, [:]) }
         let groups = try tx.records(
             """
@@ -50,7 +50,7 @@ extension Directory {
                 g.ended, array(
                     select t.subject from directory_group_teacher t
                     where t.group_id = g.id and not g.ended and \(TaughtBy(viewer.personID, on: day).teaches)) as subjects
-            from directory_group g where g.school_id = any(\(schools))
+            from directory_group g where g.school_id \(schools.matched)
             """
         ) { row in
             let place = try Entitlement.Place(schoolID: row["school_id"], classID: row["class_id"], hasLeft: row["ended"])

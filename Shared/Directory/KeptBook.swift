@@ -115,15 +115,19 @@ public struct KeptBook: Sendable {
 
     /// What is kept about a person, as far as the reader may know it.
     public func file(_ reading: KeptReading, service: String, in tx: borrowing Transaction) throws -> KeptFile {
-        var parts: [KeptFile.Part] = []
-        for table in tables {
+        var all: SQL?
+        for (place, table) in tables.enumerated() {
             guard let shown = try table.rows(for: reading, in: tx) else { continue }
-            let rows = try tx.rows(
-                "select jsonb_strip_nulls(to_jsonb(t) - \(table.hides)::text[]) from (\(shown)) t order by 1",
-                as: JSON<[String: KeptValue]>.self
-            ).map { $0.value.mapValues(\.text) }
-            if !rows.isEmpty { parts.append(KeptFile.Part(table: table.name, rows: rows)) }
+            let one: SQL = "select \(place) as place, jsonb_strip_nulls(to_jsonb(t) - \(table.hides)::text[]) from (\(shown)) t"
+            all = all.map { "\($0) union all \(one)" } ?? one
         }
+        var rows: [Int: [[String: String]]] = [:]
+        if let all {
+            for (place, row) in try tx.rows("\(all) order by 1, 2", as: Int.self, JSON<[String: KeptValue]>.self) {
+                rows[place, default: []].append(row.value.mapValues(\.text))
+            }
+        }
+        let parts = tables.indices.compactMap { place in rows[place].map { KeptFile.Part(table: tables[place].name, rows: $0) } }
         return KeptFile(service: service, personID: reading.person, parts: parts)
     }
 

@@ -8,15 +8,46 @@ struct Known {
     var rights: Entitlement.Rights?
     var sessionHasEnded = false
     var place: Entitlement.Place?
+
+    /// Without a role it decides nothing whom he teaches.
+    var hasRoles: Bool { rights?.roles.isEmpty == false }
 }
 
 extension Known: Record {
+    /// No statement when the read has learned the rights and the place already.
+    ///
     /// - Parameter day: on which it matters who teaches whom; nil where no role reaches its own groups.
     init(of viewer: Viewer, about subject: Subject, groupsOn day: Day? = nil, in tx: borrowing Transaction) throws {
+        let recalled = tx.memory(Recalled.self)
+        if let known = recalled.own(of: viewer)?.about(subject, asksGroups: day != nil, recalled) {
+            self = known
+            return
+        }
         self = try tx.record(Known.statement(viewer, subject, groupsOn: day), as: Known.self) ?? Known()
+        recalled.note(self, of: viewer)
     }
 
-    init(row: DatabaseRow) throws {
+    /// These rights with the place of a subject; nil when the database has to be asked for it.
+    private func about(_ subject: Subject, asksGroups: Bool, _ recalled: Recalled) -> Known? {
+        var known = self
+        switch subject {
+        case .oneself, .anySchool: return known
+        case .group: return nil
+        case .child(let id):
+            guard !(asksGroups && hasRoles), recalled.children.knows(id) else { return nil }
+            known.place = recalled.children[id].map { Entitlement.Place($0) }
+        case .schoolClass(let id):
+            guard !(asksGroups && hasRoles), recalled.classes.knows(id) else { return nil }
+            known.place = recalled.classes[id].map { Entitlement.Place(schoolID: $0.schoolID, classID: id, hasLeft: $0.hasEnded) }
+        case .school(let id):
+            guard let school = recalled.schools[id] else { return nil }
+            known.place = Entitlement.Place(schoolID: id, classID: nil, hasLeft: school.hasEnded)
+        }
+        return known
+    }
+
+    /// From a row with `rightsColumns`, without a place.
+    init(rightsIn row: DatabaseRow) throws {
         let isVoid = try row["ended", as: Bool?.self] ?? true
         rights = try row["version", as: Int64?.self].map { version in
             try Entitlement.Rights(
@@ -24,6 +55,10 @@ extension Known: Record {
                 children: isVoid ? [] : row["children", as: JSON<[Guardianship]>?.self]?.value ?? [])
         }
         sessionHasEnded = try row["session_has_ended"]
+    }
+
+    init(row: DatabaseRow) throws {
+        try self.init(rightsIn: row)
         place = try row["school_id", as: UUID?.self].map { school in
             try Entitlement.Place(
                 schoolID: school, classID: row["class_id", as: UUID?.self], hasLeft: row["has_left", as: Bool?.self] ?? false,
@@ -31,13 +66,19 @@ extension Known: Record {
         }
     }
 
+    /// Of the viewer's rights, whose row the statement calls `r`. An empty list comes as null: nearly everybody has one, and it needs no
+    /// decoder.
+    static func rightsColumns(_ viewer: Viewer) -> SQL {
+        """
+        r.version, r.ended, nullif(r.roles, '[]') as roles, nullif(r.children, '[]') as children,
+            exists (select from directory_ended_session where id = \(viewer.sessionID)) as session_has_ended
+        """
+    }
+
     /// The texts are constant, so that each is prepared once per connection.
     static func statement(_ viewer: Viewer, _ subject: Subject, groupsOn day: Day?) -> SQL {
         let isTaught: SQL = day.flatMap { TaughtBy(viewer.personID, on: $0).condition(for: subject) } ?? "false"
-        let known: SQL = """
-            select r.version, r.ended, r.roles, r.children,
-                exists (select from directory_ended_session where id = \(viewer.sessionID)) as session_has_ended
-            """
+        let known: SQL = "select \(rightsColumns(viewer))"
         let viewers: SQL = "from (values (1)) one left join directory_rights r on r.id = \(viewer.personID)"
         switch subject {
         case .child(let id):

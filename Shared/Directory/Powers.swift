@@ -39,29 +39,8 @@ extension Directory {
     public static func powers(
         of viewer: Viewer, about children: Set<UUID>, at moment: Date, on day: Day, in tx: borrowing Transaction
     ) throws -> Powers {
-        let rows = try tx.records(
-            """
-            select r.version, r.ended, r.roles, r.children,
-                exists (select from directory_ended_session where id = \(viewer.sessionID)) as session_has_ended,
-                p.id as child_id, p.school_id, p.class_id, p.ended as has_left, s.time_zone,
-                \(TaughtBy(viewer.personID, on: day).child) as is_taught
-            from (values (1)) one
-            left join directory_rights r on r.id = \(viewer.personID)
-            left join directory_pupil p on p.id = any(\(Array(children)) || array(
-                select (grants.one ->> 'childID')::uuid
-                from directory_rights own, jsonb_array_elements(own.children) as grants(one) where own.id = \(viewer.personID)))
-            left join directory_school s on s.id = p.school_id
-            """
-        ) { row in try (known: Known(row: row), child: row["child_id", as: UUID?.self], zone: row["time_zone", as: String?.self]) }
-        var places: [UUID: Entitlement.Place] = [:]
-        var zones: [UUID: SchoolZone] = [:]
-        for row in rows {
-            guard let child = row.child, let place = row.known.place else { continue }
-            places[child] = place
-            zones[child] = row.zone.flatMap { SchoolZone($0) }
-        }
-        let known = rows.first?.known ?? Known()
-        return Powers(
-            Entitlement(viewer: viewer, rights: known.rights, sessionHasEnded: known.sessionHasEnded, on: day), places, zones, at: moment)
+        let household = try Household(of: viewer, and: children, teachingOn: day, in: tx)
+        let entitlement = Entitlement(viewer: viewer, rights: household.own.rights, sessionHasEnded: household.own.sessionHasEnded, on: day)
+        return Powers(entitlement, household.places, household.zones, at: moment)
     }
 }

@@ -55,8 +55,13 @@ public struct SchoolDays: Sendable, Equatable {
 extension Directory {
     /// The school days of a school; an empty calendar until Journal has published one.
     public static func schoolDays(of school: UUID, in tx: borrowing Transaction) throws -> SchoolDays {
-        try tx.first("select days from directory_school_days where id = \(school) and not ended", as: JSON<SchoolDaysChanged>.self)
-            .map { SchoolDays($0.value) } ?? SchoolDays()
+        let recalled = tx.memory(Recalled.self)
+        if let known = recalled.schoolDays[school] { return known }
+        let told = try tx.first(
+            "select days from directory_school_days where id = \(school) and not ended", as: JSON<SchoolDaysChanged>.self)
+        let days = told.map { SchoolDays($0.value) } ?? SchoolDays()
+        recalled.schoolDays[school] = days
+        return days
     }
 
     /// Stores Journal's calendars, unless newer ones are stored.

@@ -11,16 +11,16 @@ import Testing
     private let database = TestDatabase.current.database
     private static let service = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appending(path: "../../Services/Ledger").standardizedFileURL
+    private static let directory = service.appending(path: "../../Shared/Directory").standardizedFileURL
 
-    /// Every file of SQL that is no migration, by its name.
+    /// Every file of SQL that is no migration, by its name: Ledger's own, and those of Directory, which lives in the same schema.
     private func files() throws -> [String: String] {
-        let found = try FileManager.default.subpathsOfDirectory(atPath: Self.service.path)
-            .filter { $0.hasSuffix(".sql") && !$0.hasPrefix("Migrations/") }
+        let found = try [Self.service, Self.directory].flatMap { folder in
+            try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+                .filter { $0.hasSuffix(".sql") && !$0.hasPrefix("Migrations/") }.map { folder.appending(path: $0) }
+        }
         return try Dictionary(
-            uniqueKeysWithValues: found.map { path in
-                let file = Self.service.appending(path: path)
-                return (file.deletingPathExtension().lastPathComponent, try String(contentsOf: file, encoding: .utf8))
-            })
+            uniqueKeysWithValues: found.map { ($0.deletingPathExtension().lastPathComponent, try String(contentsOf: $0, encoding: .utf8)) })
     }
 
     private func definitions() async throws -> [String: String] {
@@ -40,7 +40,7 @@ import Testing
         let fresh = try await definitions()
         #expect(fresh.keys.sorted() == files.keys.sorted())
         // A file that the package does not name is not part of the program.
-        let applied = try await database.rows("select name from living_text where series = 'ledger'", as: String.self)
+        let applied = try await database.rows("select name from living_text where series in ('ledger', 'directory')", as: String.self)
         #expect(applied.sorted() == files.keys.sorted())
         try await database.transaction { transaction in
             for (_, text) in files { try transaction.script(text) }

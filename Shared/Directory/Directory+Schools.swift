@@ -1,0 +1,111 @@
+import Events
+public import Foundation
+public import Kernel
+public import Postgres
+
+// MARK: - Classes
+
+extension Directory {
+    private static func classes(where condition: SQL, _ recalled: Recalled, in tx: borrowing Transaction) throws -> [ClassRecord] {
+        try tx.records("select id, school_id, grade, letter, ended from directory_class where \(condition)") { row in
+            let record = try ClassRecord(
+                id: row["id"], schoolID: row["school_id"], name: ClassName(grade: row["grade"], letter: row["letter"]),
+                hasEnded: row["ended"])
+            recalled.classes.note(record, for: record.id)
+            return record
+        }
+    }
+
+    /// These classes, ended ones too, in the order of the list; unknown ones are left out.
+    public static func classes(_ ids: [UUID], in tx: borrowing Transaction) throws -> [ClassRecord] {
+        let recalled = tx.memory(Recalled.self)
+        let unknown = recalled.classes.unknown(of: ids)
+        if !unknown.isEmpty {
+            _ = try classes(where: "id \(unknown.matched)", recalled, in: tx)
+            recalled.classes.noteAsked(unknown)
+        }
+        return ids.withoutRepeats.compactMap { recalled.classes[$0] }
+    }
+
+    public static func schoolClass(_ id: UUID, in tx: borrowing Transaction) throws -> ClassRecord? { try classes([id], in: tx).first }
+
+    public static func schoolClass(_ name: ClassName, school: UUID, in tx: borrowing Transaction) throws -> ClassRecord? {
+        try classes(
+            where: "school_id = \(school) and grade = \(name.grade) and letter = \(name.letter) and not ended", tx.memory(Recalled.self),
+            in: tx
+        ).first
+    }
+
+    /// The classes of a school as it is now, by grade and letter.
+    public static func classes(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [ClassRecord] {
+        try classes(ofSchools: [school], in: tx)[school] ?? []
+    }
+
+    /// The same of several schools, by school; one without classes is not there.
+    public static func classes(ofSchools schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: [ClassRecord]] {
+        guard !schools.isEmpty else { return [:] }
+        let all = try classes(where: "school_id \(schools.matched) and not ended", tx.memory(Recalled.self), in: tx)
+        return Dictionary(grouping: all.sorted { $0.name < $1.name }, by: \.schoolID)
+    }
+}
+
+// MARK: - Schools
+
+extension Directory {
+    /// By name.
+    private static func schools(where condition: SQL, _ recalled: Recalled, in tx: borrowing Transaction) throws -> [SchoolRecord] {
+        try tx.records("select id, name, time_zone, modules, contacts, ended from directory_school where \(condition) order by name, id") {
+            row in
+            let id = try row["id", as: UUID.self]
+            if let known = recalled.schools[id] { return known.record }
+            let record = try SchoolRecord(
+                id: id, name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
+                contacts: row["contacts", as: JSON<[SchoolContact]>.self].value)
+            recalled.schools.note((record, try row["ended"]), for: id)
+            recalled.zones[id] = record.zone
+            return record
+        }
+    }
+
+    private static func anySchool(_ id: UUID, in tx: borrowing Transaction) throws -> (record: SchoolRecord, hasEnded: Bool)? {
+        let recalled = tx.memory(Recalled.self)
+        if !recalled.schools.knows(id) { _ = try schools(where: "id = \(id)", recalled, in: tx) }
+        return recalled.schools[id]
+    }
+
+    /// One school; also one that has ended.
+    public static func school(_ id: UUID, in tx: borrowing Transaction) throws -> SchoolRecord? { try anySchool(id, in: tx)?.record }
+
+    public static func school(named name: String, in tx: borrowing Transaction) throws -> SchoolRecord? {
+        try schools(where: "name = \(name) and not ended", tx.memory(Recalled.self), in: tx).first
+    }
+
+    /// These schools by name; all that there are, when no ids are given.
+    public static func schools(_ ids: [UUID]? = nil, in tx: borrowing Transaction) throws -> [SchoolRecord] {
+        guard let ids = ids?.withoutRepeats.sorted() else { return try schools(where: "not ended", tx.memory(Recalled.self), in: tx) }
+        if ids.count > 1 { return try schools(where: "id = any(\(ids)) and not ended", tx.memory(Recalled.self), in: tx) }
+        guard let only = ids.first, let school = try anySchool(only, in: tx), !school.hasEnded else { return [] }
+        return [school.record]
+    }
+
+    /// Adds `s.time_zone` to rows that name a school. The limit makes the planner look the school up, where it would read them all.
+    static func joinZone(of school: SQL) -> SQL {
+        "left join lateral (select time_zone from directory_school where id = \(school) limit 1) s on true"
+    }
+
+    /// The time zones in which there are schools.
+    public static func zones(in tx: borrowing Transaction) throws -> [SchoolZone] {
+        try tx.rows("select distinct time_zone from directory_school where not ended order by 1", as: String.self)
+            .compactMap(SchoolZone.init)
+    }
+
+    /// The time zone of a school; Moscow's until the school has been heard of.
+    public static func zone(of school: UUID, in tx: borrowing Transaction) throws -> SchoolZone {
+        let recalled = tx.memory(Recalled.self)
+        if let known = recalled.zones[school] { return known }
+        let name = try tx.first("select time_zone from directory_school where id = \(school)", as: String.self)
+        let zone = name.flatMap(SchoolZone.init) ?? .moscow
+        recalled.zones[school] = zone
+        return zone
+    }
+}

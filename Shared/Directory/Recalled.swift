@@ -1,0 +1,57 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// What one read has learned of Directory so far, by identifier: a page asks for the same child, class and zone in many places.
+final class Recalled: ReadMemory {
+    /// Records by their identifiers, and the identifiers that have none.
+    struct Records<Value> {
+        private var asked: [UUID: Value?] = [:]
+
+        subscript(id: UUID) -> Value? { asked[id] ?? nil }
+
+        func knows(_ id: UUID) -> Bool { asked.index(forKey: id) != nil }
+
+        /// Those about which the database has to be asked.
+        func unknown(of ids: [UUID]) -> [UUID] { ids.filter { !knows($0) }.withoutRepeats }
+
+        mutating func note(_ value: Value, for id: UUID) { asked[id] = value }
+
+        /// Notes that the database was asked about these: one without a record by now has none.
+        mutating func noteAsked(_ ids: [UUID]) {
+            for id in ids where !knows(id) { asked.updateValue(nil, forKey: id) }
+        }
+    }
+
+    var children = Records<ChildRecord>()
+    var people = Records<PersonRecord>()
+    var classes = Records<ClassRecord>()
+    /// Those that Journal has told of and that have not ended.
+    var groups = Records<GroupRecord>()
+    var schools = Records<(record: SchoolRecord, hasEnded: Bool)>()
+    var zones: [UUID: SchoolZone] = [:]
+    var schoolDays: [UUID: SchoolDays] = [:]
+    /// By person: the rights of a viewer and whether this session of his has ended, without a place.
+    private var viewers: [UUID: (session: UUID, known: Known)] = [:]
+
+    func own(of viewer: Viewer) -> Known? { viewers[viewer.personID].flatMap { $0.session == viewer.sessionID ? $0.known : nil } }
+
+    func own(ofPerson person: UUID) -> Known? { viewers[person]?.known }
+
+    func note(_ known: Known, of viewer: Viewer) {
+        viewers[viewer.personID] = (viewer.sessionID, Known(rights: known.rights, sessionHasEnded: known.sessionHasEnded))
+    }
+}
+
+extension [UUID] {
+    /// Each once, where it stands first.
+    var withoutRepeats: [UUID] {
+        guard count > 1 else { return self }
+        var met: Set<UUID> = []
+        return filter { met.insert($0).inserted }
+    }
+
+    /// What follows a column that must be one of these. For a list the server plans anew whenever it is shorter than ten; for a
+    /// single value it keeps its plan.
+    var matched: SQL { count == 1 ? "= \(self[0])" : "= any(\(self))" }
+}
