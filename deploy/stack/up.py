@@ -46,8 +46,9 @@ def build(layout: Layout):
     if "ZVONOK_BIN" in os.environ:
         return
     say("building (the first time takes minutes)")
+    swift = "deploy/swift" if layout.build == "debug" else "swift"
     for name in SERVICES:
-        done = subprocess.run(["swift", "build", "-c", layout.build, "--product", name.capitalize()], cwd=ROOT)
+        done = subprocess.run([swift, "build", "-c", layout.build, "--product", name.capitalize()], cwd=ROOT)
         if done.returncode != 0:
             raise servers.Failed("the build failed")
 

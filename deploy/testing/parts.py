@@ -47,7 +47,7 @@ def build(run: Run, modules: list[str] | None) -> None:
     """The tests of these modules, of all for none; for `None` the programs alone. Under another clock they are built already."""
     if "FAKETIME" in os.environ or (modules is None and "ZVONOK_BIN" in os.environ):
         return
-    command = ["swift", "build", *([] if modules is None else ["--build-tests"])]
+    command = ["deploy/swift", "build", *([] if modules is None else ["--build-tests"])]
     # Progress line by line is for somebody who watches.
     shown = None if sys.stdout.isatty() else re.compile(r"^(?!\[\d+/\d+\] |warning: 'swift-|.*/CMakeLists\.txt$)")
     run.phase("build", command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown)

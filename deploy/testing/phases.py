@@ -120,7 +120,7 @@ def threads(process: int) -> str:
         return ""
     asked = ["gdb", "-p", str(process), "-batch", "-ex", "set pagination off", "-ex", "thread apply all bt 30"]
     told = subprocess.run(asked, capture_output=True, text=True, errors="replace").stdout
-    ours = [line[:200] for line in told.splitlines() if re.search(r"^Thread|/(Tests|Shared|Services)/|libTesting|libFoundation", line)]
+    ours = [line[:200] for line in told.splitlines() if re.search(r"^Thread|^#", line) and not re.search(r"libdispatch|libc\.so", line)]
     print(*ours[:80], sep="\n", file=sys.stderr)
     return told
 
