@@ -15,14 +15,14 @@ enum JournalStates {
         .of(ClassDayChanged.self) { tx, after, limit in
             try tx.records(
                 """
-                select id, class_id, school_id, day, version, lessons, term_name from class_day
+                select id, class_id, school_id, day, version, lessons, term_name, moves from class_day
                 where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
                 """
             ) { row in
                 try ClassDayChanged(
                     classDayID: row["id"], classID: row["class_id"], schoolID: row["school_id"], day: row["day"],
                     version: row["version"], lessons: row["lessons", as: JSON<[LessonSlot]>.self].value, termName: row["term_name"],
-                    ended: false)
+                    moves: row["moves", as: JSON<[LessonMove]>?.self]?.value, ended: false)
             }
         },
         .of(MarkChanged.self) { tx, after, limit in

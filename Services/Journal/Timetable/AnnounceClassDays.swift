@@ -9,6 +9,14 @@ import Postgres
 struct AnnounceClassDays {
     let school: UUID
 
+    /// A day as it was last published.
+    private struct Published {
+        let version: Int64
+        let lessons: [LessonSlot]
+        let term: String?
+        let moves: [LessonMove]?
+    }
+
     /// - Returns: how many days of classes were told.
     @discardableResult
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
@@ -18,15 +26,18 @@ struct AnnounceClassDays {
         let timetable = try SchoolTimetable.of(school: school, in: transaction)
         let names = try TeacherNames(of: timetable, in: transaction)
         let (from, to) = (today.monday, today + 7)
-        var known: [UUID: (version: Int64, lessons: [LessonSlot], term: String?)] = [:]
-        for row in try transaction.rows(
+        let stored = try transaction.records(
             """
-            select id, version, lessons, term_name from class_day
+            select id, version, lessons, term_name, moves from class_day
             where school_id = \(school) and day between \(from) and \(to)
-            """, as: UUID.self, Int64.self, JSON<[LessonSlot]>.self, String?.self)
-        {
-            known[row.0] = (row.1, row.2.value, row.3)
+            """
+        ) { row -> (UUID, Published) in
+            let day = try Published(
+                version: row["version"], lessons: row["lessons", as: JSON<[LessonSlot]>.self].value, term: row["term_name"],
+                moves: row["moves", as: JSON<[LessonMove]>?.self]?.value)
+            return (try row["id"], day)
         }
+        let known = Dictionary(stored) { $1 }
         let works = Dictionary(grouping: try ControlWork.planned(at: school, from: from, to: to, in: transaction), by: \.day)
         var changed: [ClassDayChanged] = []
         for schoolClass in try Directory.classes(ofSchool: school, in: transaction) {
@@ -37,16 +48,17 @@ struct AnnounceClassDays {
                 }
                 let present = timetable.calendar.term(on: day, grade: schoolClass.name.grade)
                 let (term, termStarts) = (present?.name, present?.starts)
+                let moves = timetable.moves(of: schoolClass.id, on: day)
                 if let old = known[id] {
-                    guard old.lessons != lessons || old.term != term else { continue }
-                } else if lessons.isEmpty {
+                    guard old.lessons != lessons || old.term != term || old.moves != moves else { continue }
+                } else if lessons.isEmpty, moves == nil {
                     continue
                 }
                 changed.append(
                     ClassDayChanged(
                         classDayID: id, classID: schoolClass.id, schoolID: school, day: day,
                         version: (known[id]?.version ?? 0) + 1, lessons: lessons, termName: term,
-                        termStarts: termStarts, ended: false))
+                        termStarts: termStarts, moves: moves, ended: false))
             }
         }
         try Self.store(changed, in: transaction)
@@ -62,13 +74,15 @@ struct AnnounceClassDays {
         guard !days.isEmpty else { return }
         try transaction.execute(
             """
-            insert into class_day (id, class_id, school_id, day, version, term_name, lessons)
-            select id, class_id, school_id, day, version, term_name, \(JSON(days.map(\.lessons)))::jsonb -> (place::integer - 1)
+            insert into class_day (id, class_id, school_id, day, version, term_name, lessons, moves)
+            select id, class_id, school_id, day, version, term_name, \(JSON(days.map(\.lessons)))::jsonb -> (place::integer - 1),
+                nullif(\(JSON(days.map(\.moves)))::jsonb -> (place::integer - 1), 'null')
             from unnest(
                 \(days.map(\.classDayID)), \(days.map(\.classID)), \(days.map(\.schoolID)), \(days.map(\.day)), \(days.map(\.version)),
                 \(days.map(\.termName))
             ) with ordinality as d (id, class_id, school_id, day, version, term_name, place)
-            on conflict (id) do update set version = excluded.version, lessons = excluded.lessons, term_name = excluded.term_name
+            on conflict (id) do update set version = excluded.version, lessons = excluded.lessons, term_name = excluded.term_name,
+                moves = excluded.moves
             """)
     }
 }
