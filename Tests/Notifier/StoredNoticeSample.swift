@@ -119,6 +119,8 @@ struct StoredNoticeSample: Sendable {
         Self(
             "course", #"{"text": "Шахматы", "value": "offered", "answerBy": 820000000.5}"#,
             .course(.offered, title: "Шахматы", answerBy: Date(timeIntervalSinceReferenceDate: 820_000_000.5))),
+        lesson(#""value": "cancelled""#, .cancelled), lesson(#""value": "restored""#, .restored),
+        lesson(#""value": "moved", "movedOn": "2026-12-27", "movedToNumber": 5"#, .moved(day: day + 1, number: 5)),
         Self("enrolment", #"{"text": "Роботы", "value": "enrolled"}"#, .enrolment(.enrolled, programme: "Роботы", objectionUntil: nil)),
         Self(
             "enrolment", #"{"text": "Роботы", "until": "2026-12-26", "value": "prolonged"}"#,
@@ -130,4 +132,12 @@ struct StoredNoticeSample: Sendable {
             "enrolment", #"{"below": 0, "until": "2026-12-26", "amount": 3200}"#,
             .shrinkingCertificate(thisMonth: sum, nextMonth: .zero, lastDayOfMonth: day)),
     ]
+
+    private static func lesson(_ keys: String, _ state: Notice.ChangedLesson.State) -> Self {
+        let (id, staleAt) = (UUID.v7(), Date(timeIntervalSinceReferenceDate: 820_000_000.5))
+        let common = #""subject": "Алгебра", "lessonDay": "2026-12-26", "lessonNumber": 3, "staleAt": 820000000.5"#
+        return Self(
+            "lesson", #"{"lesson": "\#(id.uuidString)", \#(common), \#(keys)}"#,
+            .lesson(Notice.ChangedLesson(id: id, subject: "Алгебра", day: day, number: 3, state: state, staleAt: staleAt)))
+    }
 }

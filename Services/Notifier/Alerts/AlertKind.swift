@@ -6,10 +6,12 @@ enum AlertKind: String, Sendable, CaseIterable {
     case passages, absences, marks, remarks, meals, money, books
     /// What organisations of supplementary education do with the child's certificate (BY-20).
     case contracts
+    /// Lessons of today and tomorrow that are cancelled or moved.
+    case lessons
     /// These concern the reader himself and no child of his.
     case messages, announcements
 
-    static let ofChildren: [AlertKind] = [.passages, .absences, .marks, .remarks, .meals, .money, .books, .contracts]
+    static let ofChildren: [AlertKind] = [.passages, .absences, .lessons, .marks, .remarks, .meals, .money, .books, .contracts]
     static let ofOneself: [AlertKind] = [.messages, .announcements]
 
     /// Nil for what is only told in the evening.
@@ -17,6 +19,7 @@ enum AlertKind: String, Sendable, CaseIterable {
         switch notice {
         case .entered, .left: self = .passages
         case .absence, .late: self = .absences
+        case .lesson: self = .lessons
         case .mark: self = .marks
         case .remark, .comment: self = .remarks
         case .purchase, .refusal, .answer: self = .meals
@@ -37,20 +40,27 @@ enum AlertKind: String, Sendable, CaseIterable {
         switch self {
         case .passages, .meals: 3600
         case .absences: 4 * 3600
+        case .lessons: 48 * 3600
         case .marks, .remarks, .money, .books, .contracts, .messages, .announcements: 24 * 3600
         }
     }
 
-    /// Whether it is sent to telephones without delay and with high urgency.
-    var isUrgent: Bool { self == .passages }
+    /// When an alert of this notice is no longer worth sending.
+    func expiry(of notice: Notice) -> Date { min(notice.at.addingTimeInterval(lifetime), notice.lesson?.staleAt ?? .distantFuture) }
+
+    /// Whether it goes before other pings and wakes a sleeping telephone.
+    var isUrgent: Bool { [.passages, .absences, .lessons].contains(self) }
+
+    /// Whether it goes to telephones without gathering. The others wait a minute, in which a wrong entry can be taken back.
+    var isImmediate: Bool { self == .passages }
 
     /// The default until the reader chooses. Mail is on only for what cannot wait for the evening letter.
     func isOn(by channel: AlertChannel) -> Bool {
         switch channel {
         case .cabinet: true
-        case .email: [.absences, .money, .books, .contracts, .announcements].contains(self)
+        case .email: [.absences, .lessons, .money, .books, .contracts, .announcements].contains(self)
         // Who asks on a telephone to be told wants to know whether his child has come.
-        case .push: [.passages, .absences, .money, .books, .contracts, .messages, .announcements].contains(self)
+        case .push: [.passages, .absences, .lessons, .money, .books, .contracts, .messages, .announcements].contains(self)
         // It may cost the school money.
         case .gateway: false
         }

@@ -90,7 +90,7 @@ struct DueAlerts: Sendable {
 
     /// Whether the notice is still valid and recent, and the person may and can still be told of it.
     private func isWanted(_ notice: Notice, _ kind: AlertKind?, by person: UUID, at now: Date) -> Bool {
-        guard let kind, AlertKind(notice) == kind, !notice.isEnded, now.timeIntervalSince(notice.at) < kind.lifetime,
+        guard let kind, AlertKind(notice) == kind, !notice.isEnded, now < kind.expiry(of: notice),
             reach.gets(person, from: children[notice.childID]?.schoolID),
             !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
             let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)

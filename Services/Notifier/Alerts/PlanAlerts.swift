@@ -17,7 +17,7 @@ enum PlanAlerts {
         let channel: AlertChannel
 
         /// Nobody who waits for his child to arrive waits for what else may happen.
-        var isAtOnce: Bool { channel != .email && kind.isUrgent }
+        var isAtOnce: Bool { channel != .email && kind.isImmediate }
     }
 
     private struct ChildsDay: Hashable {
@@ -40,11 +40,12 @@ enum PlanAlerts {
         return Set(unpaid.filter { !told.insert(ChildsDay(child: $0.childID, day: $0.day)).inserted }.map(\.id))
     }
 
-    static func plan(_ notices: [Notice], at now: Date, in tx: borrowing Transaction) throws {
+    /// - Parameter isNews: whether a notice tells a person anything that he has not been told by a channel.
+    static func plan(
+        _ notices: [Notice], at now: Date, in tx: borrowing Transaction, isNews: (Notice, UUID, AlertChannel) -> Bool = { _, _, _ in true }
+    ) throws {
         let all = notices.compactMap { notice -> (notice: Notice, kind: AlertKind)? in
-            guard !notice.isOld, !notice.isEnded, let kind = AlertKind(notice), now.timeIntervalSince(notice.at) < kind.lifetime else {
-                return nil
-            }
+            guard !notice.isOld, !notice.isEnded, let kind = AlertKind(notice), now < kind.expiry(of: notice) else { return nil }
             return (notice, kind)
         }
         let repeated = try toldOfUnpaid(all.map(\.notice), in: tx)
@@ -66,7 +67,9 @@ enum PlanAlerts {
             for grant in guardians[notice.childID] ?? [] where Sharing(guardianWith: grant.topics).alerts(notice) {
                 let person = grant.guardianID
                 for channel in AlertChannel.sending where channel != .push || withDevice.contains(person) {
-                    guard choices.isOn(kind, by: channel, for: person, about: notice.childID) else { continue }
+                    guard choices.isOn(kind, by: channel, for: person, about: notice.childID), isNews(notice, person, channel) else {
+                        continue
+                    }
                     alerts.append(Alert(notice: notice, kind: kind, person: person, channel: channel))
                 }
             }

@@ -58,7 +58,7 @@ struct Sharing: Sendable, Equatable, Codable {
     func offers(_ kind: AlertKind) -> Bool {
         switch kind {
         case .passages, .absences: attendance
-        case .marks, .books: diary
+        case .lessons, .marks, .books: diary
         case .remarks: remarks || diary
         case .meals: meals
         case .money: money

@@ -31,7 +31,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .purchase, .refusal, .complaintAnswer, .mealsCancelled: .canteen
         case .lowBalance, .topUp, .refund, .service, .movement: .wallet
         case .loanReminder: .library
-        case .mark, .attendance, .discrepancy, .remark, .comment, .transfer, .course: nil
+        case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate: nil
         }
     }
@@ -42,7 +42,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .meals: .canteen
         case .money: .wallet
         case .books: .library
-        case .absences, .marks, .remarks, .contracts, .messages, .announcements: nil
+        case .absences, .lessons, .marks, .remarks, .contracts, .messages, .announcements: nil
         }
     }
 }

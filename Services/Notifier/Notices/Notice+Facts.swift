@@ -14,6 +14,7 @@ extension Notice {
         case discrepancy(DiscrepancyKind, lessonNumbers: [Int], passedGateAt: TimeOfDay?)
         case remark(subject: String?, text: String)
         case comment(subject: String?, text: String)
+        case lesson(ChangedLesson)
 
         case purchase(Bill, kind: PurchaseKind, meal: String?)
         /// A sale was refused. The oldest notices have no kind; `bannedGoods` lists names as the reader sees them.
@@ -53,6 +54,7 @@ extension Notice {
             case .discrepancy, .mealsCancelled: .absence
             case .remark: .remark
             case .comment: .comment
+            case .lesson: .lesson
             case .purchase: .purchase
             case .refusal: .refusal
             case .complaintAnswer: .answer
@@ -91,6 +93,25 @@ extension Notice {
         var minutesLate: Int?
     }
 
+    /// What has become of one lesson of the timetable.
+    struct ChangedLesson: Sendable, Equatable {
+        enum State: Sendable, Equatable {
+            case cancelled
+            case moved(day: Day, number: Int)
+            /// As in the timetable again.
+            case restored
+        }
+
+        let id: UUID
+        let subject: String
+        /// Where the timetable has it.
+        let day: Day
+        let number: Int
+        let state: State
+        /// When the lesson is over, and an alert would come too late.
+        let staleAt: Date
+    }
+
     /// What was rung up at a till.
     struct Bill: Sendable, Equatable {
         let tillName: String
@@ -108,6 +129,8 @@ extension Notice {
     }
 
     var mark: Mark? { if case .mark(let mark) = facts { mark } else { nil } }
+
+    var lesson: ChangedLesson? { if case .lesson(let lesson) = facts { lesson } else { nil } }
 
     var attendance: Attendance? { if case .attendance(let attendance) = facts { attendance } else { nil } }
 

@@ -17,6 +17,8 @@ struct Notice: Sendable, Equatable {
         case course
         /// Of an organisation of supplementary education, about a child's place.
         case enrolment
+        /// A lesson is cancelled, moved, or as in the timetable again.
+        case lesson
     }
 
     /// Who may read it.
@@ -139,6 +141,14 @@ struct Notice: Sendable, Equatable {
             \(columns) where child_id = any(\(people)) and kind = \(Kind.loan.rawValue) and not ended
             order by happened_at, id
             """, in: transaction
+        ).map(\.notice)
+    }
+
+    /// What was said of children's changed lessons since a day, ended notices too; each lesson's in their order.
+    static func ofLessons(of children: [UUID], since day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
+        try found(
+            "\(columns) where child_id = any(\(children)) and day >= \(day) and kind = \(Kind.lesson.rawValue) order by version, id",
+            in: transaction
         ).map(\.notice)
     }
 

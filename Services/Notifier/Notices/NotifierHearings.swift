@@ -130,22 +130,25 @@ enum NotifierHearings {
         LiveFeed.touch(states.map(\.personID))
     }
 
-    static func remember(days: [Received<ClassDayChanged>], in tx: borrowing Transaction) throws {
+    static func remember(days: [Received<ClassDayChanged>], at now: Date = Date(), in tx: borrowing Transaction) throws {
         let newest = newest(days.map { ("\($0.event.classID.text) \($0.event.day.iso)", $0.version, $0.event) })
         guard !newest.isEmpty else { return }
         let events = newest.map(\.value)
+        let changes = try ChangesOfDay.all(in: days, tx)
         try tx.execute(
             """
-            insert into class_day as known (class_id, day, lessons, term_name, term_starts, version, school_id)
+            insert into class_day as known (class_id, day, lessons, term_name, term_starts, version, school_id, moves)
             select * from unnest(\(events.map(\.classID)), \(events.map(\.day)),
                 \(events.map { JSON($0.ended ? [] : $0.lessons.map(\.nameless)) }),
-                \(events.map(\.termName)), \(events.map(\.termStarts)), \(newest.map(\.version)), \(events.map(\.schoolID)))
-            on conflict (class_id, day) do update set lessons = excluded.lessons, term_name = excluded.term_name,
+                \(events.map(\.termName)), \(events.map(\.termStarts)), \(newest.map(\.version)), \(events.map(\.schoolID)),
+                \(events.map { JSON($0.ended ? [] : $0.moves ?? []) }))
+            on conflict (class_id, day) do update set lessons = excluded.lessons, moves = excluded.moves, term_name = excluded.term_name,
                 term_starts = case when excluded.term_name = known.term_name
                     then coalesce(excluded.term_starts, known.term_starts) else excluded.term_starts end,
                 version = excluded.version, school_id = excluded.school_id
             where excluded.version > known.version
             """)
+        try NewsOfLessons.tell(changes, at: now, in: tx)
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)
         // The day of a club has no term and no other lessons, and concerns the club's members.
         for event in events where event.termName == nil && event.lessons.allSatisfy(\.isClub) {

@@ -39,6 +39,10 @@ struct StoredFacts: Codable, Sendable {
     private var late: [CancelledMeal]?
     private var sale: UUID?
     private var answerBy: Date?
+    private var lesson: UUID?
+    private var lessonDay: Day?
+    private var movedToNumber: Int?
+    private var staleAt: Date?
 
     // MARK: - Writing
 
@@ -57,6 +61,7 @@ struct StoredFacts: Codable, Sendable {
             (value, by) = (kind.rawValue, passedGateAt?.text)
             text = lessonNumbers.isEmpty ? nil : lessonNumbers.map(String.init).joined(separator: ", ")
         case .remark(let subject, let text), .comment(let subject, let text): (self.subject, self.text) = (subject, text)
+        case .lesson(let changed): store(changed)
         case .purchase(let bill, let kind, let meal):
             (place, items, amount) = (bill.tillName, bill.items, bill.amount)
             (purchaseKind, self.meal) = (kind, meal)
@@ -94,6 +99,15 @@ struct StoredFacts: Codable, Sendable {
         }
     }
 
+    private mutating func store(_ changed: Notice.ChangedLesson) {
+        (lesson, subject, lessonDay, lessonNumber, staleAt) = (changed.id, changed.subject, changed.day, changed.number, changed.staleAt)
+        switch changed.state {
+        case .cancelled: value = "cancelled"
+        case .moved(let day, let number): (value, movedOn, movedToNumber) = ("moved", day, number)
+        case .restored: value = "restored"
+        }
+    }
+
     // MARK: - Reading
 
     /// A key that the kind of notice needs is absent, or has a value that this version does not know.
@@ -119,6 +133,7 @@ struct StoredFacts: Codable, Sendable {
                     minutesLate: minutes))
         case .remark: try .remark(subject: subject, text: required(text))
         case .comment: try .comment(subject: subject, text: required(text))
+        case .lesson: try .lesson(changedLesson())
         case .purchase: try .purchase(bill(), kind: required(purchaseKind), meal: meal)
         case .refusal: try .refusal(bill(), kind: purchaseKind, reason: required(reason), bannedGoods: text)
         case .answer: try .complaintAnswer(saleID: required(sale), items: required(items), text: required(text))
@@ -145,6 +160,19 @@ struct StoredFacts: Codable, Sendable {
     private func state<State: RawRepresentable<String>>() throws -> State { try required(value.flatMap(State.init(rawValue:))) }
 
     private func lessonNumbers() throws -> [Int] { try (text ?? "").split(separator: ", ").map { try required(Int($0)) } }
+
+    private func changedLesson() throws -> Notice.ChangedLesson {
+        let state: Notice.ChangedLesson.State =
+            switch value {
+            case "cancelled": .cancelled
+            case "moved": try .moved(day: required(movedOn), number: required(movedToNumber))
+            case "restored": .restored
+            default: throw Unreadable()
+            }
+        return try Notice.ChangedLesson(
+            id: required(lesson), subject: required(subject), day: required(lessonDay), number: required(lessonNumber), state: state,
+            staleAt: required(staleAt))
+    }
 
     private func bill() throws -> Notice.Bill {
         try Notice.Bill(tillName: required(place), items: required(items), amount: required(amount))

@@ -43,6 +43,7 @@ struct Words: Sendable {
         case .discrepancy(let kind, let lessonNumbers, let passedGateAt): return discrepancy(kind, lessonNumbers, passedGateAt)
         case .remark(let subject, let text): return tr("Remark") + ": " + joined(subject, text)
         case .comment(let subject, let text): return tr("Comment") + ": " + joined(subject, text)
+        case .lesson(let lesson): return changed(lesson)
         case .purchase(let bill, let kind, _):
             return kind == .collective ? joined(goods(bill), tr("by the class's request")) : joined(tr("Buffet"), goods(bill))
         case .refusal(let bill, let kind, let why, let bannedGoods):
@@ -66,6 +67,18 @@ struct Words: Sendable {
             return tr("The contract for «%@» goes on by itself unless you refuse it until %@", programme, format.date(objectionUntil))
         case .shrinkingCertificate(let thisMonth, let nextMonth, let lastDay):
             return nominal(thisMonth, until: format.date(lastDay), nextMonth)
+        }
+    }
+
+    /// With dates and never «tomorrow»: it may be read on another day.
+    private func changed(_ lesson: Notice.ChangedLesson) -> String {
+        let (day, number) = (format.date(lesson.day), lesson.number)
+        switch lesson.state {
+        case .cancelled: return tr("Lesson %@ on %@ is cancelled: %@", number, day, lesson.subject)
+        case .moved(lesson.day, let new): return tr("Lesson %@ on %@ is moved to lesson %@: %@", number, day, new, lesson.subject)
+        case .moved(let other, let new):
+            return tr("Lesson %@ on %@ is moved to %@, lesson %@: %@", number, day, format.date(other), new, lesson.subject)
+        case .restored: return tr("Lesson %@ on %@ is as in the timetable again: %@", number, day, lesson.subject)
         }
     }
 

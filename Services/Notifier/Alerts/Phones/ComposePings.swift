@@ -13,10 +13,10 @@ struct ComposePings: Sendable {
     /// So many alerts are looked at together.
     static let portion = 500
 
-    /// The notices that share one ping; a child's entry and exit get a ping of their own.
+    /// The notices that share one ping; each urgent kind gets a ping of its own.
     private struct Group: Hashable {
         let child: UUID
-        let isUrgent: Bool
+        let urgentKind: AlertKind?
     }
 
     /// The new state and due time of each alert.
@@ -87,16 +87,18 @@ struct ComposePings: Sendable {
             """)
     }
 
-    /// One for each child, and one more for his coming and going.
+    /// One for each child, and one more for each urgent kind.
     private func pings(
         _ told: [Notice], to person: UUID, by channel: AlertChannel, _ due: DueAlerts, at now: Date
     ) -> [Ping] {
         let words = due.words(for: person, catalogue)
-        let groups = Dictionary(grouping: told) { Group(child: $0.childID, isUrgent: AlertKind($0)?.isUrgent == true) }
+        let groups = Dictionary(grouping: told) { notice in
+            Group(child: notice.childID, urgentKind: AlertKind(notice).flatMap { $0.isUrgent ? $0 : nil })
+        }
         return groups.sorted { ($0.key.child, $0.value[0].at) < ($1.key.child, $1.value[0].at) }.map { group, notices in
             let said = PingText(notices, of: due.children[group.child], words)
             let kind = notices.last.flatMap { AlertKind($0) } ?? .passages
-            let expires = notices.map(\.at).min()?.addingTimeInterval(kind.lifetime) ?? now
+            let expires = notices.map(kind.expiry).min() ?? now
             return Ping(
                 id: .v7(at: now), personID: person, channel: channel, kind: kind, title: said.title, text: said.text,
                 path: Routes.address("/notifier/children/{child}/day", group.child), expiresAt: expires,

@@ -1,0 +1,115 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// Tells families of a lesson that is cancelled or moved for today or tomorrow, and of whatever becomes of that lesson afterwards.
+///
+/// A child has at most one standing notice for a lesson. A move between two days comes in the events of both, in any order: the second
+/// finds the notice of the first.
+struct NewsOfLessons {
+    /// Notices of a lesson are looked for so many days back: more than Journal publishes ahead.
+    private static let memory = 14
+
+    private struct Key: Hashable {
+        let child: UUID
+        let lesson: UUID
+    }
+
+    private struct Reader: Hashable {
+        let key: Key
+        let person: UUID
+        let channel: String
+    }
+
+    private let changes: ChangesOfDay
+    private let zone: SchoolZone
+    private let now: Date
+    private var today: Day { zone.day(of: now) }
+
+    /// - Parameter days: by class, so that copies take their locks in one order.
+    static func tell(_ days: [ChangesOfDay], at now: Date, in tx: borrowing Transaction) throws {
+        for changes in days where changes.isNews || !changes.removed.isEmpty {
+            // Two copies may have the two days of one move.
+            try tx.execute("select pg_advisory_xact_lock(hashtext('lesson_news'), hashtext(\(changes.event.classID.text)))")
+            try NewsOfLessons(changes: changes, zone: try Directory.zone(of: changes.event.schoolID, in: tx), now: now).tell(in: tx)
+        }
+    }
+
+    private func tell(in tx: borrowing Transaction) throws {
+        let pupils = try Directory.pupilIDs(ofClasses: [changes.event.classID], in: tx)
+        let earlier = try Notice.ofLessons(of: pupils, since: today - Self.memory, in: tx)
+        let latest = Dictionary(earlier.compactMap { notice in Self.key(of: notice).map { ($0, notice) } }) { $1 }
+        let fresh = changes.added + changes.restored
+        let groups = try fresh.allSatisfy { $0.groupID == nil } ? [:] : Directory.groups(beside: pupils, on: changes.event.day, in: tx)
+        var notices: [Notice] = []
+        for child in pupils {
+            for change in changes.removed where !fresh.contains(where: { $0.lessonID == change.lessonID }) {
+                let last = latest[Key(child: child, lesson: change.lessonID)]
+                if let last, !last.isEnded, last.lesson?.state == change.state { notices.append(ended(last)) }
+            }
+            for change in fresh {
+                let last = latest[Key(child: child, lesson: change.lessonID)]
+                if let last, !last.isEnded {
+                    if last.lesson?.state == change.state { continue }
+                    notices.append(ended(last))
+                }
+                guard changes.isNews, change.groupID.map({ groups[child]?[$0] != nil }) ?? true else { continue }
+                if let told = notice(of: change, for: child, after: last) { notices.append(told) }
+            }
+        }
+        guard !notices.isEmpty else { return }
+        try Notice.tell(notices, in: tx)
+        let heard = try Self.lastHeard(of: earlier, in: tx)
+        try PlanAlerts.plan(notices, at: now, in: tx) { notice, person, channel in
+            // Whoever was told nothing goes by the timetable.
+            let known = Self.key(of: notice).flatMap { heard[Reader(key: $0, person: person, channel: channel.rawValue)] } ?? .restored
+            return known != notice.lesson?.state
+        }
+        LiveFeed.touch(notices.map(\.childID))
+    }
+
+    /// Nil when the change is further off than tomorrow or over, unless it corrects a notice that still matters.
+    private func notice(of change: ChangesOfDay.Change, for child: UUID, after last: Notice?) -> Notice? {
+        func end(_ hour: LessonMove.Hour) -> Date { hour.endsAt.map { zone.date(hour.day, $0) } ?? zone.start(of: hour.day + 1) }
+        let isSoon = change.state != .restored && change.hours.contains { $0.day <= today + 1 && end($0) > now }
+        let corrected = last?.lesson.flatMap { $0.state != .restored && $0.staleAt > now ? $0 : nil }
+        guard isSoon || corrected != nil else { return nil }
+        let staleAt = (change.hours.map(end) + [corrected?.staleAt ?? now]).max() ?? now
+        let lesson = Notice.ChangedLesson(
+            id: change.lessonID, subject: change.subject, day: change.home.day, number: change.home.number, state: change.state,
+            staleAt: staleAt)
+        // The versions of a lesson's notices give their order; the number between is for ending the last one.
+        return Notice(
+            id: .v7(at: now), childID: child, schoolID: changes.event.schoolID, day: today, at: now, audience: .family, topic: .diary,
+            facts: .lesson(lesson), version: (last?.version ?? 0) + 2)
+    }
+
+    private func ended(_ notice: Notice) -> Notice {
+        Notice(
+            id: notice.id, childID: notice.childID, schoolID: notice.schoolID, day: notice.day, at: notice.at, audience: notice.audience,
+            topic: notice.topic, facts: notice.facts, version: notice.version + 1, isEnded: true, isOld: !changes.isNews)
+    }
+
+    private static func key(of notice: Notice) -> Key? { notice.lesson.map { Key(child: notice.childID, lesson: $0.id) } }
+
+    /// What each reader was told last of each lesson.
+    ///
+    /// - Parameter notices: each lesson's in their order.
+    private static func lastHeard(of notices: [Notice], in tx: borrowing Transaction) throws -> [Reader: Notice.ChangedLesson.State] {
+        guard !notices.isEmpty else { return [:] }
+        let told = try tx.rows(
+            "select notice_id, person_id, channel from alert where notice_id = any(\(notices.map(\.id))) and state = 'told'",
+            as: UUID.self, UUID.self, String.self)
+        let byNotice = Dictionary(grouping: told) { notice, _, _ in notice }
+        var heard: [Reader: Notice.ChangedLesson.State] = [:]
+        for notice in notices {
+            guard let key = key(of: notice) else { continue }
+            for (_, person, channel) in byNotice[notice.id] ?? [] {
+                heard[Reader(key: key, person: person, channel: channel)] = notice.lesson?.state
+            }
+        }
+        return heard
+    }
+}
