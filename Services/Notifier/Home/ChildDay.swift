@@ -69,20 +69,23 @@ struct Sharing: Sendable, Equatable, Codable {
 
     func alerts(_ notice: Notice) -> Bool { shows(notice) && AlertKind(notice).map(offers) == true }
 
-    /// Asked topic by topic of the one decision.
     init(of viewer: Viewer, for child: UUID, on day: Day, in tx: borrowing Transaction) throws {
-        func may(_ permission: Permission, _ tx: borrowing Transaction) throws -> Bool {
-            try Directory.decide(viewer, permission, about: .child(child), on: day, in: tx) == .allowed
-        }
+        // Decisions about one child go by the day; the moment is not asked for.
+        let powers = try Directory.powers(of: viewer, about: [child], at: SchoolZone.moscow.start(of: day), on: day, in: tx)
+        self.init(of: viewer, for: child, by: powers)
+    }
+
+    /// Asked topic by topic of the one decision.
+    init(of viewer: Viewer, for child: UUID, by powers: Powers) {
         isPupil = viewer.isPupil && viewer.personID == child
-        diary = try may(.seeDiary, tx)
-        remarks = try may(.seeRemarks, tx)
-        attendance = try may(.seeAttendance, tx)
-        meals = try may(.seeMeals, tx)
-        purchases = try may(.seePurchases, tx)
-        money = try may(.seeMoney, tx)
-        certificate = try may(.seeContracts, tx)
-        tellsAbsence = try may(.sendAbsenceNotes, tx)
+        diary = powers.may(.seeDiary, child)
+        remarks = powers.may(.seeRemarks, child)
+        attendance = powers.may(.seeAttendance, child)
+        meals = powers.may(.seeMeals, child)
+        purchases = powers.may(.seePurchases, child)
+        money = powers.may(.seeMoney, child)
+        certificate = powers.may(.seeContracts, child)
+        tellsAbsence = powers.may(.sendAbsenceNotes, child)
     }
 
     /// Whether it opens everything that another one opened.

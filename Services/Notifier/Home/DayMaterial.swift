@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What several children's days are told from: one statement for each kind of thing, however many children there are.
+/// What several children's days are told from: the same few statements, however many children there are.
 struct DayMaterial: Sendable {
     struct Account: Sendable { let balance: Money; let held: Money; let limit: Money?; let spent: Money; let day: Day }
     struct ClassDay: Sendable { let day: Day; let lessons: [LessonSlot]; let termName: String?; let termStarts: Day? }
@@ -22,6 +22,21 @@ struct DayMaterial: Sendable {
         let files: [HomeworkFile]
     }
 
+    /// A row of `class_day`: a whole day, or only its control works.
+    private struct StoredDay {
+        let place: UUID
+        let school: UUID?
+        let isWorks: Bool
+        let day: ClassDay
+    }
+
+    /// What is known of one child beside his notices and his timetable.
+    private struct Standing: Sendable {
+        let account: Account?
+        let meals: Money?
+        let absences: [WhenAbsenceIsTold.Lessons]
+    }
+
     let day: Day
     /// Newest first.
     private let notices: [UUID: [Notice]]
@@ -35,11 +50,9 @@ struct DayMaterial: Sendable {
     private let tasks: [Task]
     /// The groups of each child beside his class, with what is learned there.
     private let groups: [UUID: [UUID: String]]
-    private let absences: [UUID: [WhenAbsenceIsTold.Lessons]]
     /// By group, the day's meetings of clubs, courses and programmes, and the school or organisation that holds them.
     private let clubs: [UUID: (school: UUID?, meetings: [LessonSlot])]
-    private let accounts: [UUID: Account]
-    private let meals: [UUID: Money]
+    private let standings: [UUID: Standing]
     private let zones: [UUID: SchoolZone]
     private let modules: [UUID: ConnectedModules]
 
@@ -48,61 +61,38 @@ struct DayMaterial: Sendable {
         let classes = Array(Set(children.compactMap(\.classID)))
         self.day = day
         notices = Dictionary(grouping: try Notice.of(ids, on: day, in: tx), by: \.childID)
-        absences = try WhenAbsenceIsTold.noted(ids, on: day, in: tx)
-        let classDays = try tx.records(
-            """
-            select k.class_id, k.day, k.lessons, k.term_name, k.term_starts
-            from unnest(\(classes)) as wanted (id) cross join lateral (
-                (select * from class_day where class_id = wanted.id and day = \(day))
-                union all
-                (select * from class_day where class_id = wanted.id and day > \(day) and exists (
-                    select from jsonb_array_elements(lessons) as lesson
-                    where not (lesson ->> 'isCancelled')::boolean and not (lesson ->> 'isClub')::boolean)
-                order by day limit 1)) as k
-            order by k.class_id, k.day
-            """
-        ) { row -> (classID: UUID, day: ClassDay) in
-            let day = try ClassDay(
-                day: row["day"], lessons: row["lessons", as: JSON<[LessonSlot]>.self].value, termName: row["term_name"],
-                termStarts: row["term_starts"])
-            return (try row["class_id"], day)
-        }
-        days = Dictionary(grouping: classDays, by: \.classID).mapValues { $0.map(\.day) }
-        let planned = try tx.rows(
-            """
-            select k.class_id, k.day, lesson.value from class_day k cross join lateral jsonb_array_elements(k.lessons) as lesson
-            where k.class_id = any(\(classes)) and k.day > \(day) and k.day <= \(day + 7) and lesson.value ->> 'work' is not null
-            order by k.day, (lesson.value ->> 'number')::integer
-            """, as: UUID.self, Day.self, JSON<LessonSlot>.self)
-        works = Dictionary(grouping: planned, by: { classID, _, _ in classID })
-            .mapValues { $0.map { _, day, lesson in (day: day, lesson: lesson.value) } }
+        standings = try Self.standings(of: ids, on: day, in: tx)
         groups = try Directory.groups(beside: ids, on: day, in: tx)
-        let groupIDs = Array(Set(groups.values.flatMap(\.keys)))
-        let clubDays = try groupIDs.isEmpty ? [] : tx.rows(
-            "select class_id, school_id, lessons from class_day where class_id = any(\(groupIDs)) and day = \(day)",
-            as: UUID.self, UUID?.self, JSON<[LessonSlot]>.self)
-        clubs = Dictionary(clubDays.map { group, school, lessons in (group, (school: school, meetings: lessons.value)) }) { $1 }
+        let groupIDs = Set(groups.values.flatMap(\.keys))
+        let stored = try Self.storedDays(of: classes, and: Array(groupIDs), on: day, in: tx)
+        let whole = stored.filter { !$0.isWorks }
+        days = Dictionary(grouping: whole.filter { !groupIDs.contains($0.place) }, by: \.place).mapValues { $0.map(\.day) }
+        clubs = Dictionary(whole.filter { groupIDs.contains($0.place) }.map { ($0.place, (school: $0.school, meetings: $0.day.lessons)) }) { $1 }
+        works = Dictionary(grouping: stored.filter(\.isWorks), by: \.place).mapValues { days in
+            days.flatMap { one in one.day.lessons.sorted { $0.number < $1.number }.map { (day: one.day.day, lesson: $0) } }
+        }
+        let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(Array(groupIDs))))"
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
         for (group, subject, given, text) in try tx.rows(
             """
             select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id), subject, day, homework from lesson_record
-            where (class_id = any(\(classes)) and group_id is null or group_id = any(\(Array(Set(groups.values.flatMap(\.keys))))))
-                and day <= \(day) and day > \(day.adding(days: -14))
+            where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
             order by coalesce(group_id, class_id), subject, day desc, number desc
             """, as: UUID.self, String.self, Day.self, String?.self)
         {
             homework[group, default: [:]][subject] = (given, text)
         }
         self.homework = homework
+        let isComing: SQL = "not ended and due_on > \(day) and due_on < \(day.adding(days: 15))"
         tasks = try tx.records(
             """
             select id, coalesce(group_id, class_id) as group_or_class, subject, body, due_on, is_for_all,
                 array(select person_id from homework_task_pupil where task_id = id and person_id = any(\(ids))) as pupils, files
             from homework_task
-            where not ended and due_on > \(day) and due_on < \(day.adding(days: 15)) and (
-                is_for_all and (class_id = any(\(classes)) and group_id is null
-                    or group_id = any(\(Array(Set(groups.values.flatMap(\.keys))))))
-                or exists (select from homework_task_pupil where task_id = id and person_id = any(\(ids))))
+            where \(isComing) and id = any(array(
+                select id from homework_task where is_for_all and \(isTheirs) and \(isComing)
+                union all
+                select task_id from homework_task_pupil where person_id = any(\(ids))))
             order by id
             """
         ) { row in
@@ -110,37 +100,64 @@ struct DayMaterial: Sendable {
                 id: row["id"], group: row["group_or_class"], subject: row["subject"], text: row["body"], due: row["due_on"],
                 isForAll: row["is_for_all"], pupils: row["pupils"], files: row["files", as: JSON<[HomeworkFile]>.self].value)
         }
-        accounts = Dictionary(
-            try tx.records(
-                """
-                select child_id, balance_kopecks, held_kopecks, daily_limit_kopecks, spent_kopecks, day from child_account
-                where child_id = any(\(ids))
-                """
-            ) { row -> (UUID, Account) in
-                let account = try Account(
-                    balance: row["balance_kopecks"], held: row["held_kopecks"], limit: row["daily_limit_kopecks"],
-                    spent: row["spent_kopecks"], day: row["day"])
-                return (try row["child_id"], account)
-            }, uniquingKeysWith: { first, _ in first })
-        meals = Dictionary(
-            try tx.rows(
-                """
-                select wanted.id, (
-                    select sum(\(StoredFacts.purchaseKopecks))::bigint from notice n
-                    where n.child_id = wanted.id and not n.ended and n.day = last.day and \(StoredFacts.isClassMeal))
-                from unnest(\(ids)) as wanted (id) cross join lateral (
-                    select n.day from notice n where n.child_id = wanted.id and not n.ended
-                        and \(StoredFacts.isClassMeal) and n.day > \(day.adding(days: -30))
-                    order by n.day desc limit 1) as last
-                """, as: UUID.self, Money?.self
-            ).compactMap { id, sum in sum.map { (id, $0) } }, uniquingKeysWith: { first, _ in first })
         let schools = try Directory.schools(Array(Set(children.map(\.schoolID))), in: tx)
         zones = Dictionary(schools.map { ($0.id, $0.zone) }, uniquingKeysWith: { first, _ in first })
         modules = Dictionary(schools.map { ($0.id, ConnectedModules($0.modules)) }, uniquingKeysWith: { first, _ in first })
     }
 
+    /// Oldest first: the day of each class and group, each class's next day with lessons, and its control works of the next seven days.
+    private static func storedDays(of classes: [UUID], and groups: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [StoredDay] {
+        let works: SQL = "'$[*] ? (@.work != null)'"
+        return try tx.records(
+            """
+            select class_id, school_id, day, term_name, term_starts, lessons, false as is_works from class_day
+            where class_id = any(\(classes + groups)) and day = \(day)
+            union all
+            select class_id, school_id, day, term_name, term_starts, lessons, false
+            from unnest(\(classes)) as wanted (id) cross join lateral (
+                select * from class_day where class_id = wanted.id and day > \(day) and exists (
+                    select from jsonb_array_elements(lessons) as lesson
+                    where not (lesson ->> 'isCancelled')::boolean and not (lesson ->> 'isClub')::boolean)
+                order by day limit 1) as next
+            union all
+            select class_id, school_id, day, term_name, term_starts, jsonb_path_query_array(lessons, \(works)), true from class_day
+            where class_id = any(\(classes)) and day > \(day) and day <= \(day + 7) and lessons @? \(works)
+            order by day
+            """
+        ) { row in
+            let day = try ClassDay(
+                day: row["day"], lessons: row["lessons", as: JSON<[LessonSlot]>.self].value, termName: row["term_name"],
+                termStarts: row["term_starts"])
+            return try StoredDay(place: row["class_id"], school: row["school_id"], isWorks: row["is_works"], day: day)
+        }
+    }
+
+    private static func standings(of children: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: Standing] {
+        let rows = try tx.records(
+            """
+            select wanted.id, a.balance_kopecks, a.held_kopecks, a.daily_limit_kopecks, a.spent_kopecks, a.day,
+                \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
+                (select sum(\(StoredFacts.purchaseKopecks))::bigint from notice n
+                where n.child_id = wanted.id and not n.ended and \(StoredFacts.isClassMeal) and n.day = (
+                    select last.day from notice last where last.child_id = wanted.id and not last.ended
+                        and \(StoredFacts.isClassMeal) and last.day > \(day.adding(days: -30))
+                    order by last.day desc limit 1)) as meals
+            from unnest(\(children)) as wanted (id) left join child_account a on a.child_id = wanted.id
+            """
+        ) { row -> (UUID, Standing) in
+            let account = try row["balance_kopecks", as: Money?.self].map { balance in
+                try Account(
+                    balance: balance, held: row["held_kopecks"], limit: row["daily_limit_kopecks"], spent: row["spent_kopecks"],
+                    day: row["day"])
+            }
+            let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
+            return try (row["id"], Standing(account: account, meals: row["meals"], absences: absences))
+        }
+        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
+    }
+
     func notices(of child: UUID) -> [Notice] { notices[child] ?? [] }
-    func absences(of child: UUID) -> [WhenAbsenceIsTold.Lessons] { absences[child] ?? [] }
+    func absences(of child: UUID) -> [WhenAbsenceIsTold.Lessons] { standings[child]?.absences ?? [] }
     func days(of schoolClass: UUID?) -> [ClassDay] { schoolClass.flatMap { days[$0] } ?? [] }
     /// What his class writes in the next days, as far as he learns there.
     func works(of child: ChildRecord) -> [(day: Day, lesson: LessonSlot)] {
@@ -171,9 +188,9 @@ struct DayMaterial: Sendable {
         }
     }
 
-    func account(of child: UUID) -> Account? { accounts[child] }
+    func account(of child: UUID) -> Account? { standings[child]?.account }
     /// What the last school day's meals cost by the class's request; nil when none is known.
-    func mealsOfDay(of child: UUID) -> Money? { meals[child] }
+    func mealsOfDay(of child: UUID) -> Money? { standings[child]?.meals }
     func zone(of school: UUID) -> SchoolZone { zones[school] ?? .moscow }
     func modules(of school: UUID) -> ConnectedModules { modules[school] ?? ConnectedModules([]) }
 }

@@ -28,14 +28,15 @@ extension HomeNews {
                 address: Routes.address("/notifier/announcements/{announcement}", $0.id),
                 isWaiting: $0.asksConfirmation)
         }
-        let answered = try Appeal.unseen(by: reader, in: tx).prefix(maximumShown).map {
+        let unread = try UnreadPost(of: reader, in: tx)
+        let answered = unread.answers.prefix(maximumShown).map {
             HomeNews(
                 title: $0.subject, note: visit.tr("answered"), address: Routes.address("/notifier/appeals/{appeal}", $0.id),
                 isWaiting: false)
         }
-        let unread = try Mailbox(owner: reader).unread(in: tx)
         let messages = HomeNews(
-            title: visit.trn(unread, "%d new message", "%d new messages"), note: "", address: "/notifier/messages", isWaiting: false)
-        return announced + answered + (unread == 0 ? [] : [messages])
+            title: visit.trn(unread.messages, "%d new message", "%d new messages"), note: "", address: "/notifier/messages",
+            isWaiting: false)
+        return announced + answered + (unread.messages == 0 ? [] : [messages])
     }
 }

@@ -202,18 +202,16 @@ extension HomePage {
     }
 
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
-        let read = try await database.read { tx -> Read in
-            let children: [ChildRecord]
-            if visit.viewer.isPupil {
-                children = try Directory.child(visit.viewer.personID, in: tx).map { [$0] } ?? []
-            } else {
-                children = try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx).filter { !$0.hasLeft }
-            }
+        let read = try await database.read(keepingPlans: true) { tx -> Read in
+            // This brings a pupil's own record along.
+            let family = try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx).filter { !$0.hasLeft }
+            let children = try visit.viewer.isPupil ? Directory.children([visit.viewer.personID], in: tx) : family
             var materials: [Day: DayMaterial] = [:]
             let days = try children.map { child in
-                let zone = try Directory.zone(of: child.schoolID, in: tx)
-                let day = visit.day("day") ?? zone.day(of: visit.now)
-                let sharing = try Sharing(of: visit.viewer, for: child.id, on: zone.day(of: visit.now), in: tx)
+                let today = try Directory.zone(of: child.schoolID, in: tx).day(of: visit.now)
+                let day = visit.day("day") ?? today
+                let powers = try Directory.powers(of: visit.viewer, about: Set(children.map(\.id)), at: visit.now, on: today, in: tx)
+                let sharing = Sharing(of: visit.viewer, for: child.id, by: powers)
                 // Children of one family mostly live in one zone: one reading for all of them.
                 let material = try materials[day] ?? DayMaterial(of: children, on: day, in: tx)
                 materials[day] = material
@@ -256,9 +254,9 @@ extension Words {
 extension KidPage {
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let id = try visit.uuid("child")
-        let found = try await database.read { tx -> ChildDay? in
-            guard let child = try Directory.child(id, in: tx) else { return nil }
+        let found = try await database.read(keepingPlans: true) { tx -> ChildDay? in
             let sharing = try Sharing(of: visit.viewer, for: id, on: visit.today, in: tx)
+            guard let child = try Directory.child(id, in: tx) else { return nil }
             return try ChildDay(child, on: visit.day("day") ?? visit.today, for: sharing, at: visit.now, in: tx)
         }
         guard let found else { throw Problem.notFound }
@@ -288,13 +286,12 @@ struct LivePage: Sendable {
     /// The inside of the article as it is now; what the reader may see is decided anew each time.
     func fragment(of child: UUID, for visit: Visit) async throws -> String? {
         let pages = pages
-        return try await database.read { tx -> String? in
+        return try await database.read(keepingPlans: true) { tx -> String? in
             let now = max(visit.now, Date())
-            guard try Directory.decide(visit.viewer, .seeFeed, about: .child(child), on: visit.zone.day(of: now), in: tx) == .allowed,
-                let record = try Directory.child(child, in: tx)
-            else { return nil }
             let day = visit.zone.day(of: now)
-            let sharing = try Sharing(of: visit.viewer, for: child, on: day, in: tx)
+            let powers = try Directory.powers(of: visit.viewer, about: [child], at: now, on: day, in: tx)
+            guard powers.may(.seeFeed, child), let record = try Directory.child(child, in: tx) else { return nil }
+            let sharing = Sharing(of: visit.viewer, for: child, by: powers)
             let story = try ChildDay(record, on: day, for: sharing, at: now, in: tx)
             return pages.render(
                 KidView(story, visit.words(pages.catalogue)), template: "home/kid", language: visit.language)

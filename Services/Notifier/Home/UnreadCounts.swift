@@ -17,12 +17,13 @@ struct UnreadCounts: Encodable, Sendable {
 
     init(for visit: Visit, _ database: Database) async throws {
         let reader = visit.viewer.personID
-        let (announcements, messages) = try await database.read { tx in
+        let (announcements, messages) = try await database.read(keepingPlans: true) { tx in
             let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
+            let unread = try UnreadPost(of: reader, in: tx)
             return (
                 try Announcement.countOpen(for: audiences, by: reader, on: visit.today, in: tx)
                     + StaffErrand.open(for: visit.viewer, on: visit.today, in: tx).count,
-                try Mailbox(owner: reader).unread(in: tx) + Appeal.waiting(for: reader, in: tx)
+                try unread.messages + Appeal.waiting(for: reader, in: tx)
             )
         }
         counts = [("announcements", announcements), ("messages", messages)].map {

@@ -19,7 +19,7 @@ struct WaitingPage: Page {
 
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let hasHome = visit.viewer.isPupil || !visit.viewer.children.isEmpty
-        let (waits, news) = try await database.read { tx -> ([WaitsForReader], [HomeNews]) in
+        let (waits, news) = try await database.read(keepingPlans: true) { tx -> ([WaitsForReader], [HomeNews]) in
             (try WaitsAtWork.all(for: visit, catalogue, in: tx), try hasHome ? [] : HomeNews.all(for: visit, in: tx))
         }
         (title, missing, self.waits, self.news) = (visit.tr("What waits for you"), [], waits, news)
@@ -41,10 +41,9 @@ enum WaitsAtWork {
         let own = Set(try Directory.places(of: visit.viewer, .giveReasons, in: tx).compactMap(\.classID))
         guard !own.isEmpty else { return [] }
         let classes = try Directory.classes(Array(own), in: tx).filter { !$0.hasEnded }.sorted { $0.name < $1.name }
-        return try classes.compactMap { one -> WaitsForReader? in
-            let pupils = try Directory.pupilIDs(ofClasses: [one.id], in: tx)
-            let count = try WhenAbsenceIsTold.waiting(about: pupils, on: visit.today, in: tx)
-            guard count > 0 else { return nil }
+        let counts = try WhenAbsenceIsTold.waiting(inClasses: classes.map(\.id), on: visit.today, in: tx)
+        return classes.compactMap { one -> WaitsForReader? in
+            guard let count = counts[one.id] else { return nil }
             let text = visit.trn(count, "%d note of absence waits for your consent", "%d notes of absence wait for your consent")
             return WaitsForReader(
                 text: classes.count == 1 ? text : "\(one.name.text): \(text)", action: visit.tr("Read and confirm"),

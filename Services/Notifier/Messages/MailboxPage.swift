@@ -84,7 +84,8 @@ extension MailboxPage {
                 lines = messages.map { people.line($0.writtenBy, visit) }
             }
             return try Reading(
-                messages: messages, readers: isSent ? Mailbox.readers(of: messages.map(\.id), in: tx) : [:], unread: box.unread(in: tx),
+                messages: messages, readers: isSent ? Mailbox.readers(of: messages.map(\.id), in: tx) : [:],
+                unread: UnreadPost(of: box.owner, in: tx).messages,
                 lines: lines, isHead: !Directory.places(of: visit.viewer, .seeCorrespondence, in: tx).isEmpty,
                 managesPeople: !Directory.places(of: visit.viewer, .managePeople, in: tx).isEmpty,
                 waiting: Appeal.waiting(for: visit.viewer.personID, in: tx))

@@ -13,9 +13,7 @@ struct StaffNames: Sendable {
     init(for notices: [StaffNotice], in tx: borrowing Transaction) throws {
         let ids = Array(Set(notices.map(\.childID)))
         children = try Directory.people(ids, in: tx).mapValues(\.name)
-        var classes: [UUID: ClassName] = [:]
-        for id in Set(notices.compactMap(\.aboutClassID)) { classes[id] = try Directory.schoolClass(id, in: tx)?.name }
-        self.classes = classes
+        classes = Dictionary(try Directory.classes(notices.compactMap(\.aboutClassID), in: tx).map { ($0.id, $0.name) }) { $1 }
     }
 }
 

@@ -22,17 +22,26 @@ struct LetterConsents: Sendable {
 
     /// - Parameter people: readers, and the children of whom letters tell.
     init(of people: [UUID], in tx: borrowing Transaction) throws {
+        states = try Self.states(of: people, in: tx)
+        pupils = Set(try Directory.people(states.filter { $0.value == .open }.keys.sorted(), in: tx).values.filter(\.isPupil).map(\.id))
+    }
+
+    /// For the letters of one reader about his children.
+    init(of reader: Viewer, in tx: borrowing Transaction) throws {
+        states = try Self.states(of: [reader.personID] + reader.children.map(\.id), in: tx)
+        pupils = reader.isPupil ? [reader.personID] : []
+    }
+
+    private static func states(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: State] {
         // Identity counts decisions by the version: none yet is 0, under whatever epoch.
         let rows = try tx.rows(
             """
             select person_id, holds, version % (1::bigint << 40) = 0 from consent
             where person_id = any(\(people)) and kind = \(ConsentKind.personalData.rawValue)
             """, as: UUID.self, Bool.self, Bool.self)
-        states = Dictionary(
+        return Dictionary(
             rows.map { person, holds, isUndecided -> (UUID, State) in (person, holds ? .given : isUndecided ? .open : .takenBack) },
             uniquingKeysWith: { $1 })
-        let open = rows.compactMap { person, holds, isUndecided in !holds && isUndecided ? person : nil }
-        pupils = open.isEmpty ? [] : Set(try Directory.people(open, in: tx).values.filter(\.isPupil).map(\.id))
     }
 
     /// Of which of these children no letter tells anybody, the staff included.

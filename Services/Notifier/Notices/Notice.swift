@@ -120,11 +120,13 @@ struct Notice: Sendable, Equatable {
         ).map(\.notice)
     }
 
+    // The next three write their kind out, for a plan that is kept can use `notice_waiting` only so.
+
     /// The sum below which each child's account was last said to have fallen, as his guardians have named it.
     static func lowBalances(of children: [UUID], since day: Day, in transaction: borrowing Transaction) throws -> [UUID: Money] {
         let told = try found(
             """
-            \(columns) where child_id = any(\(children)) and day >= \(day) and kind = \(Kind.lowBalance.rawValue) and not ended
+            \(columns) where child_id = any(\(children)) and day >= \(day) and kind = 'lowBalance' and not ended
             order by happened_at, id
             """, in: transaction)
         var thresholds: [UUID: Money] = [:]
@@ -138,7 +140,7 @@ struct Notice: Sendable, Equatable {
     static func remindersOfBooks(of people: [UUID], in transaction: borrowing Transaction) throws -> [Notice] {
         try found(
             """
-            \(columns) where child_id = any(\(people)) and kind = \(Kind.loan.rawValue) and not ended
+            \(columns) where child_id = any(\(people)) and kind = 'loan' and not ended
             order by happened_at, id
             """, in: transaction
         ).map(\.notice)
@@ -155,7 +157,7 @@ struct Notice: Sendable, Equatable {
     /// What a pupil has last heard of his courses, the oldest first.
     static func ofCourses(of pupil: UUID, in transaction: borrowing Transaction) throws -> [Notice] {
         try found(
-            "\(columns) where child_id = \(pupil) and kind = \(Kind.course.rawValue) and not ended order by happened_at, id",
+            "\(columns) where child_id = \(pupil) and kind = 'course' and not ended order by happened_at, id",
             in: transaction
         ).map(\.notice)
     }

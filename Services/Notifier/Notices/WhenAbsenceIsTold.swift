@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -26,35 +27,33 @@ enum WhenAbsenceIsTold {
     }
 
     /// The lessons of a day that a note covers; nil at an end that is open.
-    struct Lessons: Sendable {
+    struct Lessons: Sendable, Codable {
         let first: Int?
         let last: Int?
 
         func contains(_ number: Int) -> Bool { (first ?? .min) <= number && number <= (last ?? .max) }
     }
 
-    /// By child, what each note for a day covers.
-    static func noted(_ children: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [Lessons]] {
-        try tx.rows(
-            """
-            select child_id, first_lesson, last_lesson from absence_note
-            where child_id = any(\(children)) and not ended and \(day) between from_on and until_on
-            """, as: UUID.self, Int?.self, Int?.self
-        ).reduce(into: [:]) { noted, row in
-            let (child, first, last) = row
-            noted[child, default: []].append(Lessons(first: first, last: last))
-        }
+    /// What each note about a child covers of a day, as a JSON list of `Lessons`; null without a note.
+    static func noted(about child: SQL, on day: Day) -> SQL {
+        """
+        (select jsonb_agg(jsonb_build_object('first', note.first_lesson, 'last', note.last_lesson)) from absence_note note
+        where note.child_id = \(child) and not note.ended and \(day) between note.from_on and note.until_on)
+        """
     }
 
     /// So far ahead the class's page shows notes, in days.
     private static let ahead = 180
 
-    /// How many notes about these children nobody has confirmed, of those that are not over on a day.
-    static func waiting(about children: [UUID], on day: Day, in tx: borrowing Transaction) throws -> Int {
-        try tx.first(
+    /// By class, how many notes about its pupils nobody has confirmed, of those that are not over on a day.
+    static func waiting(inClasses classes: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: Int] {
+        let rows = try tx.rows(
             """
-            select count(*) from absence_note
-            where child_id = any(\(children)) and not ended and not is_confirmed and until_on >= \(day) and from_on <= \(day + ahead)
-            """, as: Int.self) ?? 0
+            select p.class_id, count(*) from \(Directory.pupilsInClasses) p join absence_note note on note.child_id = p.person_id
+            where p.class_id = any(\(classes)) and not note.ended and not note.is_confirmed and note.until_on >= \(day)
+                and note.from_on <= \(day + ahead)
+            group by 1
+            """, as: UUID.self, Int.self)
+        return Dictionary(rows, uniquingKeysWith: { $1 })
     }
 }

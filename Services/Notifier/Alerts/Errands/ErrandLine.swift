@@ -12,16 +12,27 @@ struct ErrandLine: Sendable, Equatable {
     let action: String
     let address: String
 
+    /// The children and classes that errands speak of.
+    struct Names: Sendable {
+        fileprivate let people: [UUID: PersonRecord]
+        fileprivate let classes: [UUID: String]
+
+        init(for errands: [StaffErrand], in tx: borrowing Transaction) throws {
+            people = try Directory.people(errands.compactMap(\.childID), in: tx)
+            classes = Dictionary(try Directory.classes(errands.compactMap(\.classID), in: tx).map { ($0.id, $0.name.text) }) { $1 }
+        }
+    }
+
     /// - Parameter errands: at least one; of one kind, class and day.
-    init(_ errands: [StaffErrand], _ words: Words, in tx: borrowing Transaction) throws {
+    init(_ errands: [StaffErrand], _ words: Words, _ names: Names) {
         let first = errands[0]
         let day = words.format.date(first.day)
+        let schoolClass = first.classID.flatMap { names.classes[$0] } ?? ""
         switch first.kind {
         case .unpaidMeal:
-            let names = try Directory.people(errands.compactMap(\.childID), in: tx).values.map(\.name.listed).sorted()
-            let schoolClass = try first.classID.flatMap { try Directory.schoolClass($0, in: tx) }?.name.text ?? ""
+            let children = Set(errands.compactMap(\.childID)).compactMap { names.people[$0]?.name.listed }.sorted()
             title = words.tr("%@: no money for the meals of %@", schoolClass, day)
-            text = words.tr("There is no money on the account: %@. The parents have been told.", names.joined(separator: "; "))
+            text = words.tr("There is no money on the account: %@. The parents have been told.", children.joined(separator: "; "))
             action = words.tr("Who has eaten")
             address = Routes.address("/canteen/classes/{class}/eaten", first.classID?.text ?? "", query: ["day": first.day])
         case .missingMenu:
@@ -36,7 +47,6 @@ struct ErrandLine: Sendable, Equatable {
             action = words.tr("My visitors")
             address = "/access/visitors"
         case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined:
-            let schoolClass = try first.classID.flatMap { try Directory.schoolClass($0, in: tx) }?.name.text ?? ""
             title =
                 switch first.kind {
                 case .controlWorkAllowed: words.tr("%@: your control work is allowed", schoolClass)
@@ -56,9 +66,11 @@ struct ErrandLine: Sendable, Equatable {
 
     /// All that waits for the reader, to be shown above everything else.
     static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
-        return try StaffErrand.open(for: visit.viewer, on: visit.today, in: tx).map { together in
+        let open = try StaffErrand.open(for: visit.viewer, on: visit.today, in: tx)
+        let names = try Names(for: Array(open.joined()), in: tx)
+        return try open.map { together in
             let zone = try Directory.zone(of: together[0].schoolID, in: tx)
-            let line = try ErrandLine(together, visit.words(catalogue, zone: zone), in: tx)
+            let line = ErrandLine(together, visit.words(catalogue, zone: zone), names)
             return WaitsForReader(text: "\(line.title). \(line.text)", action: line.action, address: line.address)
         }
     }

@@ -35,6 +35,7 @@ struct TellErrands: RepeatedWork {
             // ID-38: of such a child the staff read in the cabinet alone.
             let unnamed = try LetterConsents.takenBack(among: errands.compactMap(\.childID), in: tx)
             let told = errands.filter { errand in !unnamed.contains { $0 == errand.childID } }
+            let names = try ErrandLine.Names(for: told, in: tx)
             for together in Dictionary(grouping: told, by: \.place).values {
                 guard let first = together.first else { continue }
                 let readers = try Self.readers(of: first, in: tx)
@@ -42,7 +43,7 @@ struct TellErrands: RepeatedWork {
                 let zone = try Directory.zone(of: first.schoolID, in: tx)
                 for (language, people) in Dictionary(grouping: readers, by: { languages[$0] ?? .russian }) {
                     let words = Words(catalogue: copies.pages.catalogue, language: language, zone: zone)
-                    try copies.send(try Self.said(together, words, in: tx), to: people, at: now, in: tx)
+                    try copies.send(Self.said(together, words, names), to: people, at: now, in: tx)
                 }
             }
             return errands.count
@@ -56,8 +57,8 @@ struct TellErrands: RepeatedWork {
         return try Directory.roles(of: Set(staff), in: tx).filter { $0.value.contains(where: errand.isFor) }.keys.sorted()
     }
 
-    private static func said(_ errands: [StaffErrand], _ words: Words, in tx: borrowing Transaction) throws -> SendCopies.Said {
-        let line = try ErrandLine(errands, words, in: tx)
+    private static func said(_ errands: [StaffErrand], _ words: Words, _ names: ErrandLine.Names) -> SendCopies.Said {
+        let line = ErrandLine(errands, words, names)
         // A request and its answer are one errand, and two letters.
         let all = errands.map { "\($0.id.text) \($0.day) \($0.kind.rawValue)" }.sorted().joined(separator: " ")
         let id = UUID.derived(from: errands[0].schoolID, "errands \(all)")

@@ -93,7 +93,8 @@ struct Appeal: Sendable, Equatable {
         guard !places.isEmpty else { return [] }
         return try found(
             """
-            (school_id, addressee) in (select * from unnest(\(places.map(\.school)), \(places.map(\.addressee))))
+            school_id = any(\(places.map(\.school)))
+            and (school_id, addressee) in (select * from unnest(\(places.map(\.school)), \(places.map(\.addressee))))
             and \(rest)
             """, in: tx)
     }
@@ -115,20 +116,10 @@ struct Appeal: Sendable, Equatable {
         }
     }
 
-    /// Answers that whoever asked has not seen yet.
-    static func unseen(by person: UUID, in tx: borrowing Transaction) throws -> [Appeal] {
-        try found(
-            """
-            written_by = \(person) and exists (
-                select from appeal_entry e where e.appeal_id = appeal.id and e.is_answer and e.said_at > appeal.seen_at)
-            order by asked_at desc, id
-            """, in: tx)
-    }
-
     /// How many wait for somebody: questions that he answers, and answers that he has not seen.
     static func waiting(for person: UUID, in tx: borrowing Transaction) throws -> Int {
         let open = try toAnswer(by: Directory.roles(of: person, in: tx), in: tx)
-        return try open.count + unseen(by: person, in: tx).count
+        return try open.count + UnreadPost(of: person, in: tx).answers.count
     }
 
     // MARK: - Said
