@@ -11,10 +11,10 @@ extension Audience {
     /// Every audience of announcements that a reader is part of at a moment.
     static func all(with reader: Viewer, at now: Date, in tx: borrowing Transaction) throws -> Set<Audience> {
         var all: Set<Audience> = []
-        if reader.isPupil, let own = try Directory.child(reader.personID, in: tx), !own.hasLeft { all.formUnion(of(.pupils, own)) }
         for child in try Directory.children(of: reader, .readMessages, at: now, in: tx) where !child.hasLeft {
             all.formUnion(of(.guardians, child))
         }
+        if reader.isPupil, let own = try Directory.child(reader.personID, in: tx), !own.hasLeft { all.formUnion(of(.pupils, own)) }
         return try all.union(ofStaff(reader.personID, Directory.roles(of: reader.personID, in: tx), at: now, in: tx))
     }
 

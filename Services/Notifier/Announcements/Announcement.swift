@@ -135,8 +135,8 @@ extension Announcement {
 
     /// Everybody whom it is said to today, but its author.
     func people(on today: Day, in tx: borrowing Transaction) throws -> [UUID] {
-        let all = try Set(audiences.flatMap { try $0.members(on: today, in: tx).map(\.personID) })
-        return all.subtracting([writtenBy]).sorted()
+        let members = try AudienceMembers(of: audiences, on: today, in: tx)
+        return Set(audiences.flatMap(members.of).map(\.personID)).subtracting([writtenBy]).sorted()
     }
 
     /// Who has opened it.

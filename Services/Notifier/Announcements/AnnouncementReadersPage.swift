@@ -64,11 +64,12 @@ extension AnnouncementReadersPage {
             guard audience.people.roles.isEmpty, audience.place == announcement.schoolID else { return [audience] }
             return classes.map { Audience(audience.people, $0.id) }
         }
-        let names = try AudienceNames(of: Set(audiences), in: tx)
-        return try audiences.compactMap { audience in
-            let members = try audience.members(on: visit.today, in: tx).filter { $0.personID != announcement.writtenBy }
+        let told = try AudienceMembers(of: Set(audiences), on: visit.today, in: tx)
+        let names = try AudienceNames(at: told.places, in: tx)
+        let people = try Directory.people(audiences.flatMap(told.of).flatMap { [$0.personID, $0.childID].compactMap(\.self) }, in: tx)
+        return audiences.compactMap { audience in
+            let members = told.of(audience).filter { $0.personID != announcement.writtenBy }
             guard !members.isEmpty else { return nil }
-            let people = try Directory.people(members.flatMap { [$0.personID, $0.childID].compactMap(\.self) }, in: tx)
             let named = members.map { member -> (UUID, String) in
                 let child = member.childID.flatMap { people[$0]?.name.listed }
                 return (member.personID, [people[member.personID]?.name.full ?? "", child.map { "(\($0))" } ?? ""].joined(separator: " "))

@@ -57,13 +57,13 @@ struct WriteAnnouncement: Sendable {
     /// The announcement of the visit's address. Whoever it is for has read it by opening it.
     static func open(by visit: Visit, _ database: Database) async throws -> AnnouncementPage.Found {
         let id = try visit.uuid("announcement")
-        return try await database.transaction { tx in
-            let found = try AnnouncementPage.Found(id, for: visit, in: tx)
-            if found.isTold, found.announcement.readAt == nil {
-                try Announcement.note(id, readBy: visit.viewer.personID, isConfirmed: false, at: visit.now, in: tx)
+        let found = try await database.read { try AnnouncementPage.Found(id, for: visit, in: $0) }
+        if found.isTold, found.announcement.readAt == nil {
+            try await database.transaction {
+                try Announcement.note(id, readBy: visit.viewer.personID, isConfirmed: false, at: visit.now, in: $0)
             }
-            return found
         }
+        return found
     }
 
     func confirm(_ visit: Visit) async throws -> Answer {

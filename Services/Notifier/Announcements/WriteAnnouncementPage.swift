@@ -68,7 +68,8 @@ struct AnnouncementPlaces: Sendable {
         let places = try Directory.places(of: viewer, .writeAnnouncements, in: tx)
         schools = try Directory.schools(Array(Set(places.filter { $0.classID == nil }.map(\.schoolID))), in: tx)
         let own = try Directory.classes(places.compactMap(\.classID), in: tx).filter { !$0.hasEnded }
-        let whole = try schools.flatMap { try Directory.classes(ofSchool: $0.id, in: tx) }
+        let bySchool = try Directory.classes(ofSchools: schools.map(\.id), in: tx)
+        let whole = schools.flatMap { bySchool[$0.id] ?? [] }
         classes = whole + own.filter { one in !whole.contains { $0.id == one.id } }.sorted { $0.name < $1.name }
     }
 

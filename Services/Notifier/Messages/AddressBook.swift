@@ -31,18 +31,19 @@ struct AddressBook: Sendable {
     static let further: Set<GroupKind> = [.club, .course, .supplementary]
 
     init(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws {
-        let children: [ChildRecord]
-        if writer.isPupil {
-            children = try Directory.child(writer.personID, in: tx).map { [$0] } ?? []
-            family = []
-        } else {
-            children = try Directory.children(of: writer, .readMessages, at: now, in: tx)
-            family = Set(children.map(\.id))
-        }
-        for child in children where !child.hasLeft { try add(familyOf: child, isPupil: writer.isPupil, at: now, in: tx) }
+        let children = try Self.children(of: writer, at: now, in: tx)
+        family = writer.isPupil ? [] : Set(children.map(\.id))
+        let present = children.filter { !$0.hasLeft }
+        let further = try Self.furtherGroups(of: present, at: now, in: tx)
+        for child in present { add(familyOf: child, further[child.id] ?? [], isPupil: writer.isPupil) }
         let roles = try Directory.roles(of: writer.personID, in: tx)
-        schools = Set(children.filter { !$0.hasLeft }.map(\.schoolID) + roles.map(\.schoolID))
-        for held in roles { try add(held, in: tx) }
+        schools = Set(present.map(\.schoolID) + roles.map(\.schoolID))
+        let wide = roles.filter { $0.classID == nil && Self.ofEverybody.contains($0.role) }
+        let classes = try Directory.classes(ofSchools: Set(wide.map(\.schoolID)).sorted(), in: tx)
+        for held in roles {
+            let reached = wide.contains(held) ? (classes[held.schoolID] ?? []).map(\.id) : [held.classID].compactMap(\.self)
+            for schoolClass in reached { add([.guardians, .pupils], schoolClass, isWhole: true) }
+        }
         if let school = roles.first(where: { $0.role == .subjectTeacher })?.schoolID {
             let today = try Directory.zone(of: school, in: tx).day(of: now)
             let schools = roles.filter { $0.role == .subjectTeacher }.map(\.schoolID)
@@ -51,6 +52,33 @@ struct AddressBook: Sendable {
             }
         }
         for school in Set(roles.map(\.schoolID)).sorted() { add([.colleagues], school, isWhole: true) }
+    }
+
+    /// Whether somebody's address book is empty, without reading it: he works and learns nowhere, and has no child at a school.
+    static func isEmpty(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> Bool {
+        try children(of: writer, at: now, in: tx).allSatisfy(\.hasLeft) && Directory.roles(of: writer.personID, in: tx).isEmpty
+    }
+
+    /// Through whom he belongs to a school; for a pupil, himself.
+    private static func children(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        // This brings a pupil's own record and roles along.
+        let family = try Directory.children(of: writer, .readMessages, at: now, in: tx)
+        return try writer.isPupil ? Directory.children([writer.personID], in: tx) : family
+    }
+
+    /// By child, his clubs, courses and programmes of today, by subject and title.
+    private static func furtherGroups(of children: [ChildRecord], at now: Date, in tx: borrowing Transaction) throws -> [UUID: [UUID]] {
+        var beside: [UUID: [UUID: String]] = [:]
+        // It is the same day at all their schools, unless those are in different zones.
+        for (today, same) in try Dictionary(grouping: children, by: { try Directory.zone(of: $0.schoolID, in: tx).day(of: now) }) {
+            beside.merge(try Directory.groups(beside: same.map(\.id), on: today, in: tx)) { $1 }
+        }
+        // With their classes, which whoever reads the book asks for next.
+        let groups = try Directory.groups(beside.values.flatMap(\.keys) + children.compactMap(\.classID), in: tx)
+        return beside.mapValues { own in
+            own.keys.compactMap { groups[$0] }.filter { further.contains($0.kind) }
+                .sorted { ($0.subject ?? "", $0.title, $0.id) < ($1.subject ?? "", $1.title, $1.id) }.map(\.id)
+        }
     }
 
     private mutating func add(_ people: [Audience.People], _ place: UUID, isWhole: Bool) {
@@ -63,26 +91,13 @@ struct AddressBook: Sendable {
         }
     }
 
-    private mutating func add(familyOf child: ChildRecord, isPupil: Bool, at now: Date, in tx: borrowing Transaction) throws {
+    private mutating func add(familyOf child: ChildRecord, _ further: [UUID], isPupil: Bool) {
         let others: [Audience.People] = isPupil ? [.pupils] : [.guardians, .pupils]
         if let schoolClass = child.classID { add([.teachers], schoolClass, isWhole: false) }
         add([.administration, .specialists], child.schoolID, isWhole: false)
         if isPupil { add([.guardians], child.id, isWhole: false) }
         if let schoolClass = child.classID { add(others, schoolClass, isWhole: false) }
-        let today = try Directory.zone(of: child.schoolID, in: tx).day(of: now)
-        for group in try Directory.groups(of: child.id, on: today, in: tx) where Self.further.contains(group.kind) {
-            add([.teachers] + others, group.id, isWhole: false)
-        }
-    }
-
-    private mutating func add(_ held: RoleHeld, in tx: borrowing Transaction) throws {
-        if let schoolClass = held.classID {
-            add([.guardians, .pupils], schoolClass, isWhole: true)
-        } else if Self.ofEverybody.contains(held.role) {
-            for schoolClass in try Directory.classes(ofSchool: held.schoolID, in: tx) {
-                add([.guardians, .pupils], schoolClass.id, isWhole: true)
-            }
-        }
+        for group in further { add([.teachers] + others, group, isWhole: false) }
     }
 }
 
@@ -120,11 +135,16 @@ extension AddressBook {
 
     /// Who is meant by what was chosen; nil when somebody is among them whom he may not write to.
     func addressees(_ chosen: [Recipient], on today: Day, in tx: borrowing Transaction) throws -> Addressees? {
+        let byAudience = Dictionary(grouping: chosen, by: \.audience)
+        let own = entries.filter { byAudience[$0.audience] != nil }
+        guard own.count == byAudience.count else { return nil }
+        let all = try AudienceMembers(of: Set(byAudience.keys), on: today, in: tx)
         var found = Addressees()
-        for (audience, recipients) in Dictionary(grouping: chosen, by: \.audience) {
-            guard let entry = entries.first(where: { $0.audience == audience }) else { return nil }
-            if let school = try audience.school(in: tx) { found.schools.insert(school) }
-            let members = Set(try audience.members(on: today, in: tx).map(\.personID))
+        var othersChildren: [UUID] = []
+        for entry in own {
+            let (audience, recipients) = (entry.audience, byAudience[entry.audience] ?? [])
+            if let school = all.places.school(of: audience) { found.schools.insert(school) }
+            let members = Set(all.of(audience).map(\.personID))
             if recipients.contains(where: { $0.personID == nil }) {
                 guard entry.isWhole else { return nil }
                 found.audiences.insert(audience)
@@ -133,14 +153,12 @@ extension AddressBook {
             let named = recipients.compactMap(\.personID)
             guard members.isSuperset(of: named) else { return nil }
             for person in named { found.people[person] = true }
-            // What an adult writes to a child of another family, its parents read too.
-            if audience.people == .pupils, !entry.isWhole, !family.isEmpty {
-                let others = named.filter { !family.contains($0) }
-                for (guardian, _) in try Directory.guardians(ofChildren: others, topic: .messages, on: today, in: tx)
-                where found.people[guardian] == nil {
-                    found.people[guardian] = true
-                }
-            }
+            if audience.people == .pupils, !entry.isWhole, !family.isEmpty { othersChildren += named.filter { !family.contains($0) } }
+        }
+        // What an adult writes to a child of another family, its parents read too.
+        for (guardian, _) in try Directory.guardians(ofChildren: othersChildren, topic: .messages, on: today, in: tx)
+        where found.people[guardian] == nil {
+            found.people[guardian] = true
         }
         return found
     }

@@ -35,9 +35,9 @@ extension CorrespondencePage {
                 order by sent_at desc, id limit 1000
                 """, as: UUID.self, UUID.self, [String].self, Date.self)
             // One message may go to people of several schools.
-            let here = try Set(sent.flatMap { _, _, audiences, _ in audiences }.compactMap(Audience.init(key:))).filter { audience in
-                try audience.school(in: tx).map(schools.contains) ?? true
-            }
+            let all = Set(sent.flatMap { _, _, audiences, _ in audiences }.compactMap(Audience.init(key:)))
+            let places = try AudiencePlaces(of: all, in: tx)
+            let here = all.filter { places.school(of: $0).map(schools.contains) ?? true }
             let messages = sent.map { id, writer, audiences, sentAt in
                 Message(
                     id: id, writtenBy: writer, subject: "", text: "", signature: nil, answers: nil,

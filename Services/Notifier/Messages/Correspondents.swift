@@ -21,10 +21,13 @@ struct Correspondents: Sendable {
 
     /// As they are known at these schools: their work and their children elsewhere are nobody's business there.
     init(of ids: Set<UUID>, at schools: Set<UUID>, on today: Day, in tx: borrowing Transaction) throws {
-        people = try Directory.people(Array(ids), in: tx)
-        roles = try Directory.roles(of: ids, in: tx).mapValues { $0.filter { schools.contains($0.schoolID) } }
-        let grants = try Directory.grants(of: Array(ids), on: today, in: tx)
+        let people = try Directory.people(Array(ids), in: tx)
+        let roles = try Directory.roles(of: ids, in: tx).mapValues { $0.filter { schools.contains($0.schoolID) } }
+        (self.people, self.roles) = (people, roles)
         let pupils = people.values.filter(\.isPupil).map(\.id)
+        // Pupils are known by their class and the staff by their work, not by children.
+        let parents = ids.subtracting(pupils).filter { roles[$0]?.isEmpty != false }
+        let grants = try Directory.grants(of: parents.sorted(), on: today, in: tx)
         let all = try Directory.children(Array(Set(grants.map(\.childID) + pupils)), in: tx)
         let guests = try Directory.belonging(of: Set(all.filter { !schools.contains($0.schoolID) }.map(\.id)), on: today, in: tx)
         let here = all.filter { schools.contains($0.schoolID) || guests[$0.id]?.isDisjoint(with: schools) == false }
@@ -32,6 +35,20 @@ struct Correspondents: Sendable {
         var children = Dictionary(grouping: grants, by: \.guardianID).mapValues { $0.compactMap { known[$0.childID] } }
         for pupil in pupils { children[pupil] = known[pupil].map { [$0] } }
         self.children = children
+    }
+
+    /// By their names alone.
+    init(named people: [UUID: PersonRecord]) { (self.people, roles, children) = (people, [:], [:]) }
+
+    /// The pupils or staff of an audience as they are known at its school, from what was read with its members.
+    ///
+    /// - Parameter pupils: the records of those of the people who are pupils.
+    init(of audience: Audience, _ members: AudienceMembers, people: [UUID: PersonRecord], pupils: [UUID: ChildRecord]) {
+        let school = members.places.school(of: audience)
+        let isOpenToGuests = audience.people == .pupils && members.places.groups[audience.place]?.kind.takesWholeClasses == false
+        self.people = people
+        roles = members.roles(around: audience)
+        children = pupils.filter { isOpenToGuests || $0.value.schoolID == school }.mapValues { [$0] }
     }
 
     /// Whoever is forgotten has no name any more.
@@ -79,7 +96,7 @@ struct Addressed: Sendable {
             named = named.mapValues { $0.filter { belonging[$0]?.isDisjoint(with: schools) != true } }
         }
         self.named = named
-        people = try Correspondents(of: Set(named.values.joined()), at: [], on: today, in: tx)
+        people = try Correspondents(named: Directory.people(Array(named.values.joined()), in: tx))
         audiences = try AudienceNames(of: messages.reduce(into: []) { $0.formUnion($1.audiences) }, in: tx)
     }
 

@@ -19,6 +19,8 @@ struct Message: Sendable, Equatable {
     let readAt: Date?
     /// The page on the web that was attached.
     var link: String?
+    /// Where its writer and those whom he wrote to belong together.
+    var schools: Set<UUID> = []
 }
 
 extension Message: Record {
@@ -27,7 +29,8 @@ extension Message: Record {
             id: row["id"], writtenBy: row["written_by"], subject: row["subject"], text: row["body"], signature: row["signature"],
             answers: row["answers"], audiences: Set(row["audiences", as: [String].self].compactMap(Audience.init(key:))),
             files: row["files"],
-            sentAt: row["sent_at"], isOwn: row["is_sent"], readAt: row["read_at"], link: row["link"])
+            sentAt: row["sent_at"], isOwn: row["is_sent"], readAt: row["read_at"], link: row["link"],
+            schools: Set(row["school_ids", as: [UUID].self]))
     }
 }
 
@@ -41,7 +44,8 @@ struct Mailbox: Sendable {
     }
 
     private static let columns: SQL = """
-        select m.id, m.written_by, m.subject, m.body, m.signature, m.answers, m.audiences, m.files, m.sent_at, c.is_sent, c.read_at, m.link
+        select m.id, m.written_by, m.subject, m.body, m.signature, m.answers, m.audiences, m.files, m.sent_at, c.is_sent, c.read_at, m.link,
+            m.school_ids
         from message_copy c join message m on m.id = c.message_id
         """
 
@@ -51,6 +55,21 @@ struct Mailbox: Sendable {
 
     /// One of his; nil for everybody else's.
     func message(_ id: UUID, in tx: borrowing Transaction) throws -> Message? { try found("m.id = \(id)", in: tx).first }
+
+    /// What a message answers, and what that one answers, the last first; as far as the owner has it.
+    func chain(before message: Message, limit: Int = 10, in tx: borrowing Transaction) throws -> [Message] {
+        guard let first = message.answers else { return [] }
+        let isHis: SQL = "c.person_id = \(owner) and c.deleted_at is null"
+        return try tx.records(
+            """
+            with recursive chain (id, depth) as (
+                select \(first), 1
+                union all
+                select m.answers, chain.depth + 1 from chain join message m on m.id = chain.id join message_copy c on c.message_id = m.id
+                where \(isHis) and chain.depth < \(limit))
+            \(Self.columns) join chain on chain.id = m.id where \(isHis) order by chain.depth
+            """, as: Message.self)
+    }
 
     /// One page of a box.
     ///
@@ -112,12 +131,5 @@ struct Mailbox: Sendable {
             where c.person_id = \(owner) and c.is_sent = \(sent) and c.deleted_at is null and other.is_sent <> \(sent)
                 and (other.is_sent or other.is_named) and other.person_id = any(\(called))
             """, as: UUID.self)
-    }
-
-    /// How many he has not opened.
-    func unread(in tx: borrowing Transaction) throws -> Int {
-        try tx.first(
-            "select count(*) from message_copy where person_id = \(owner) and read_at is null and deleted_at is null and not is_sent",
-            as: Int.self) ?? 0
     }
 }

@@ -49,10 +49,7 @@ extension MessagePage {
         let chain = try box.chain(before: message, in: tx)
         let people = try Correspondents(of: Set([message.writtenBy] + chain.map(\.writtenBy)), for: visit, in: tx)
         let files = try AttachedFile.on([id], in: tx)[id] ?? []
-        let mayAnswer =
-            try !message.isOwn
-            && AddressBook(of: visit.viewer, at: visit.now, in: tx)
-                .addressees(answering: message, as: visit.viewer, at: visit.now, on: today, in: tx) != nil
+        let mayAnswer = try AddressBook.addressees(answering: message, as: visit.viewer, at: visit.now, on: today, in: tx) != nil
         let opened = message.isOwn ? try Mailbox.readers(of: [id], in: tx)[id] : nil
         return MessagePage(
             title: message.subject, id: id, box: message.isOwn ? "sent" : "received",
@@ -79,18 +76,5 @@ extension MessagePage {
             "select person_id from message_copy where message_id = \(message.id) and person_id = any(\(parents)) limit 1", as: UUID.self)
         return copy == nil
             ? visit.tr("You cannot write to this person any more.") : visit.tr("Your parents have this message too, and can answer it.")
-    }
-}
-
-extension Mailbox {
-    /// What a message answers, and what that one answers, the last first; as far as the owner has it.
-    func chain(before message: Message, limit: Int = 10, in tx: borrowing Transaction) throws -> [Message] {
-        var chain: [Message] = []
-        var next = message.answers
-        while let id = next, chain.count < limit, let earlier = try self.message(id, in: tx) {
-            chain.append(earlier)
-            next = earlier.answers
-        }
-        return chain
     }
 }

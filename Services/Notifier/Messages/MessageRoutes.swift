@@ -40,11 +40,12 @@ struct MessageRoutes: Sendable {
     /// Whoever opens a message has read it.
     private func open(_ visit: Visit) async throws -> MessagePage {
         let (id, box) = (try visit.uuid("message"), Mailbox(owner: visit.viewer.personID))
-        return try await database.transaction { tx in
+        let (page, isNew) = try await database.read { tx in
             guard let message = try box.message(id, in: tx) else { throw Problem.notFound }
-            if !message.isOwn, message.readAt == nil { try box.mark([id], .read, at: visit.now, in: tx) }
-            return try MessagePage.of(message, for: visit, in: tx)
+            return (try MessagePage.of(message, for: visit, in: tx), !message.isOwn && message.readAt == nil)
         }
+        if isNew { try await database.transaction { try box.mark([id], .read, at: visit.now, in: $0) } }
+        return page
     }
 
     private func mark(_ visit: Visit) async throws -> Answer {

@@ -72,13 +72,13 @@ struct SendMessage: Sendable {
         _ chosen: [Recipient], answering answered: UUID?, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> AddressBook.Addressees {
         let (writer, today) = (visit.viewer, visit.today)
-        let book = try AddressBook(of: writer, at: visit.now, in: tx)
         if let answered {
             guard let message = try Mailbox(owner: writer.personID).message(answered, in: tx),
-                let to = try book.addressees(answering: message, as: writer, at: visit.now, on: today, in: tx)
+                let to = try AddressBook.addressees(answering: message, as: writer, at: visit.now, on: today, in: tx)
             else { throw Problem.notFound }
             return to
         }
+        let book = try AddressBook(of: writer, at: visit.now, in: tx)
         guard var to = try book.addressees(chosen, on: today, in: tx) else { throw Problem.notFound }
         to.people[writer.personID] = nil
         if to.audiences.isEmpty, to.people.count > maximumRecipientsOfFamily {

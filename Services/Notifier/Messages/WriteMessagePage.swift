@@ -85,25 +85,33 @@ extension WriteMessagePage {
         init(for visit: Visit, answering: UUID?, ticked: Set<String>, maximumExpanded: Int, in tx: borrowing Transaction) throws {
             let (reader, today) = (visit.viewer, visit.today)
             signature = try tx.first("select signature from contact where person_id = \(reader.personID)", as: String?.self) ?? nil
-            let book = try AddressBook(of: reader, at: visit.now, in: tx)
             if let answering {
                 guard let message = try Mailbox(owner: reader.personID).message(answering, in: tx),
-                    let to = try book.addressees(answering: message, as: reader, at: visit.now, on: today, in: tx)
+                    let to = try AddressBook.addressees(answering: message, as: reader, at: visit.now, on: today, in: tx)
                 else { throw Problem.notFound }
                 isCopied = to.people.count > 1
                 receiver = try Correspondents(of: [message.writtenBy], for: visit, in: tx).line(message.writtenBy, visit)
                 subject = message.subject
                 return
             }
-            let names = try AudienceNames(of: Set(book.entries.map(\.audience)), in: tx)
+            let book = try AddressBook(of: reader, at: visit.now, in: tx)
             let opened = visit.query(WriteMessagePage.opened)
+            let shown = book.entries.filter { entry in
+                let key = entry.audience.key
+                return !entry.isWhole || book.entries.count <= maximumExpanded || opened == key
+                    || ticked.contains { $0.hasPrefix(key + " ") }
+            }
+            let places = try AudiencePlaces(of: Set(book.entries.map(\.audience)), in: tx)
+            let schoolIDs = Set(book.entries.compactMap { places.school(of: $0.audience) })
+            // Their zones come along, which the members of each organisation's groups are asked by.
+            let schools = try schoolIDs.count > 1 ? Directory.schools(schoolIDs.sorted(), in: tx) : []
+            let names = try AudienceNames(at: places, in: tx)
+            let boxes = try Self.boxes(of: Set(shown.map(\.audience)), at: places, ticked, visit, in: tx)
             for (index, entry) in book.entries.enumerated() {
                 let (audience, key) = (entry.audience, entry.audience.key)
-                let isShown =
-                    !entry.isWhole || book.entries.count <= maximumExpanded || opened == key || ticked.contains { $0.hasPrefix(key + " ") }
-                let people = isShown ? try Self.people(entry, ticked, visit, in: tx) : []
+                let (isShown, people) = (boxes[audience] != nil, boxes[audience] ?? [])
                 if isShown, people.isEmpty { continue }
-                let isFurther = try Directory.group(audience.place, in: tx).map { AddressBook.further.contains($0.kind) } ?? false
+                let isFurther = places.groups[audience.place].map { AddressBook.further.contains($0.kind) } ?? false
                 let whole = Box(
                     id: "to-\(index)", value: key, name: visit.tr("All of them"),
                     note: isShown ? visit.trn(people.count, "%d person", "%d people") : nil,
@@ -111,7 +119,7 @@ extension WriteMessagePage {
                 let isOpen =
                     opened == key || whole.isTicked || people.contains(where: \.isTicked) || (index == 0 && opened == nil && ticked.isEmpty)
                 var title = names.name(of: audience, visit)
-                if book.schools.count > 1, let id = try audience.school(in: tx), let school = try Directory.school(id, in: tx) {
+                if book.schools.count > 1, let school = schools.first(where: { $0.id == places.school(of: audience) }) {
                     title += " · \(school.name)"
                 }
                 let section = Section(
@@ -125,22 +133,31 @@ extension WriteMessagePage {
             }
         }
 
-        private static func people(
-            _ entry: AddressBook.Entry, _ ticked: Set<String>, _ visit: Visit, in tx: borrowing Transaction
-        ) throws -> [Box] {
-            let members = try entry.audience.members(on: visit.today, in: tx).filter { $0.personID != visit.viewer.personID }
-            let all = Dictionary(grouping: members, by: \.personID)
-            let people = try Correspondents(
-                of: Set(members.flatMap { [$0.personID, $0.childID].compactMap(\.self) }),
-                at: try entry.audience.school(in: tx).map { [$0] } ?? [], on: visit.today, in: tx)
-            return all.map { id, own -> Box in
+        /// The people of each audience, but the reader.
+        private static func boxes(
+            of audiences: Set<Audience>, at places: AudiencePlaces, _ ticked: Set<String>, _ visit: Visit, in tx: borrowing Transaction
+        ) throws -> [Audience: [Box]] {
+            let all = try AudienceMembers(of: audiences, at: places, on: visit.today, in: tx)
+            let members = audiences.map { (audience: $0, listed: all.of($0).filter { $0.personID != visit.viewer.personID }) }
+            let people = try Directory.people(members.flatMap(\.listed).flatMap { [$0.personID, $0.childID].compactMap(\.self) }, in: tx)
+            let pupils = Dictionary(try Directory.children(people.values.filter(\.isPupil).map(\.id), in: tx).map { ($0.id, $0) }) { $1 }
+            return members.reduce(into: [:]) { byAudience, one in
+                let known = Correspondents(of: one.audience, all, people: people, pupils: pupils)
+                byAudience[one.audience] = boxes(of: one.listed, in: one.audience, known, ticked, visit)
+            }
+        }
+
+        private static func boxes(
+            of members: [Audience.Member], in audience: Audience, _ people: Correspondents, _ ticked: Set<String>, _ visit: Visit
+        ) -> [Box] {
+            Dictionary(grouping: members, by: \.personID).map { id, own -> Box in
                 let subjects = own.flatMap(\.subjects)
                 let children = own.compactMap(\.childID).map { people.name($0, visit) }
                 // A parent stands there for the child of this class, a teacher for what he teaches here.
                 let note =
                     !children.isEmpty
                     ? children.joined(separator: ", ") : subjects.isEmpty ? people.what(id, visit) : subjects.joined(separator: ", ")
-                let key = Recipient(entry.audience, id).key
+                let key = Recipient(audience, id).key
                 return Box(
                     id: "to-\(key.replacing(" ", with: "-"))", value: key, name: people.name(id, visit), note: note,
                     isTicked: ticked.contains(key))

@@ -1,9 +1,6 @@
-import Directory
 import Events
 import Foundation
 import Kernel
-import Postgres
-import Web
 
 /// People who are spoken to together: the parents of a class, the teachers of a child, the specialists of a school.
 ///
@@ -52,59 +49,5 @@ struct Audience: Sendable, Hashable, Codable {
             return nil
         }
         self.init(people, place)
-    }
-}
-
-// MARK: - Who belongs to it
-
-extension Audience {
-    struct Member: Sendable, Hashable {
-        let personID: UUID
-        /// Of a guardian: for whom he answers.
-        var childID: UUID?
-        /// Of a teacher: what he teaches there.
-        var subjects: [String] = []
-    }
-
-    /// Who it is today; a guardian once for each child.
-    func members(on today: Day, in tx: borrowing Transaction) throws -> [Member] {
-        switch people {
-        case .pupils: return try pupils(on: today, in: tx).map { Member(personID: $0) }
-        case .guardians:
-            return try Directory.guardians(ofChildren: pupils(on: today, in: tx), topic: .messages, on: today, in: tx).map {
-                Member(personID: $0.guardianID, childID: $0.childID)
-            }
-        case .teachers:
-            let taught = try Directory.teachers(ofPlace: place, on: today, in: tx)
-            let subjects = Dictionary(grouping: taught, by: \.personID).mapValues { Set($0.map(\.subject)).sorted() }
-            let own = try holders(of: Self.classTeachers(place), in: tx)
-            return (own + subjects.keys.filter { !own.contains($0) }.sorted()).map { Member(personID: $0, subjects: subjects[$0] ?? []) }
-        case .subjectTeachers:
-            let taught = try Directory.teachers(ofPlace: place, on: today, in: tx).map(\.personID)
-            return try Set(taught + holders(of: self, in: tx)).sorted().map { Member(personID: $0) }
-        case .classTeachers, .staff, .administration, .specialists, .colleagues:
-            return try holders(of: self, in: tx).map { Member(personID: $0) }
-        }
-    }
-
-    /// Whose people they are.
-    func school(in tx: borrowing Transaction) throws -> UUID? {
-        try Directory.group(place, in: tx)?.schoolID ?? Directory.child(place, in: tx)?.schoolID ?? Directory.school(place, in: tx)?.id
-    }
-
-    private static func classTeachers(_ place: UUID) -> Audience { Audience(.classTeachers, place) }
-
-    /// Who holds one of its roles at the school or over the class.
-    private func holders(of audience: Audience, in tx: borrowing Transaction) throws -> [UUID] {
-        try tx.rows(
-            """
-            select distinct held.person_id from \(Directory.rolesHeld) held
-            where held.role = any(\(audience.people.roles.map(\.rawValue))) and \(audience.place) in (held.school_id, held.class_id) order by 1
-            """, as: UUID.self)
-    }
-
-    private func pupils(on today: Day, in tx: borrowing Transaction) throws -> [UUID] {
-        if try Directory.group(place, in: tx) != nil { return try Directory.members(of: place, on: today, in: tx).map(\.id) }
-        return try Directory.child(place, in: tx).map { [$0.id] } ?? Directory.pupils(ofSchool: place, in: tx).map(\.id)
     }
 }

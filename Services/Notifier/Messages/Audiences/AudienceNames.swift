@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -7,15 +8,17 @@ import Web
 /// What audiences are called: «Parents, pupils: 7 «А», 7 «Б»».
 struct AudienceNames: Sendable {
     private let classes: [UUID: ClassName]
-    /// Clubs and courses.
+    /// Every group's title, for clubs and courses.
     private let groups: [UUID: String]
 
     init(of audiences: Set<Audience>, in tx: borrowing Transaction) throws {
-        let places = Set(audiences.map(\.place))
-        classes = Dictionary(try Directory.classes(Array(places), in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
-        var groups: [UUID: String] = [:]
-        for place in places where classes[place] == nil { groups[place] = try Directory.group(place, in: tx)?.title }
-        self.groups = groups
+        try self.init(at: AudiencePlaces(of: audiences, in: tx), in: tx)
+    }
+
+    init(at places: AudiencePlaces, in tx: borrowing Transaction) throws {
+        let whole = places.groups.values.filter { $0.kind == .wholeClass }.map(\.id)
+        classes = Dictionary(try Directory.classes(whole, in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
+        groups = places.groups.mapValues(\.title)
     }
 
     /// Nil for a whole school.

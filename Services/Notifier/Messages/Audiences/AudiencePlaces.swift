@@ -1,0 +1,31 @@
+import Directory
+import Foundation
+import Postgres
+
+/// What the places of some audiences are: groups, single pupils or schools.
+struct AudiencePlaces: Sendable {
+    /// Classes too.
+    let groups: [UUID: GroupRecord]
+    /// Pupils whose own parents are an audience.
+    let children: [UUID: ChildRecord]
+    let schools: Set<UUID>
+
+    /// People who are always those of a whole school, so that nobody has to ask what their place is.
+    private static let ofSchools: Set<Audience.People> = [.administration, .specialists, .colleagues]
+
+    init(of audiences: Set<Audience>, in tx: borrowing Transaction) throws {
+        let known = Set(audiences.filter { Self.ofSchools.contains($0.people) }.map(\.place))
+        let asked = Set(audiences.filter { !Self.ofSchools.contains($0.people) }.map(\.place)).sorted()
+        let groups = try Directory.groups(asked, in: tx)
+        let children = Dictionary(try Directory.children(asked.filter { groups[$0] == nil }, in: tx).map { ($0.id, $0) }) { $1 }
+        let others = asked.filter { groups[$0] == nil && children[$0] == nil }
+        (self.groups, self.children) = (groups, children)
+        schools = known.union(try Directory.schools(others, in: tx).map(\.id))
+    }
+
+    /// Whose people they are; nil where their place is there no more.
+    func school(of audience: Audience) -> UUID? {
+        let place = audience.place
+        return groups[place]?.schoolID ?? children[place]?.schoolID ?? (schools.contains(place) ? place : nil)
+    }
+}
