@@ -6,16 +6,16 @@ import Postgres
 /// The parts of a person's file that depend on who reads it: he finds there what the cabinet lets him read.
 enum KeptRows {
     static func notices(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
-        let ids = try tx.rows("select id from notice where child_id = \(reading.person)", as: UUID.self)
-        return "select * from notice where id = any(\(try readable(ids, reading, in: tx)))"
+        let isHis: SQL = "child_id = \(reading.person)"
+        let shown = try readable(where: isHis, reading, in: tx)
+        return "select * from notice where \(isHis) and id in (select unnest(\(shown)))"
     }
 
     /// The reader's own; that there was an alert says that something had happened.
     static func alerts(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
         let reader = reading.viewer.personID
-        let ids = try tx.rows(
-            "select notice_id from alert where person_id = \(reader) and \(reading.person) in (person_id, child_id)", as: UUID.self)
-        return "select * from alert where person_id = \(reader) and notice_id = any(\(try readable(ids, reading, in: tx)))"
+        let isTold: SQL = "id in (select notice_id from alert where person_id = \(reader) and \(reading.person) in (person_id, child_id))"
+        return "select * from alert where person_id = \(reader) and notice_id = any(\(try readable(where: isTold, reading, in: tx)))"
     }
 
     /// Only the content of a letter says which topics it told of, so its text as it was mailed is left empty.
@@ -56,8 +56,8 @@ enum KeptRows {
     }
 
     /// Decides without decoding the facts, so that the file holds a damaged notice too.
-    private static func readable(_ notices: [UUID], _ reading: KeptReading, in tx: borrowing Transaction) throws -> [UUID] {
-        let stored = try tx.records("select id, child_id, kind, audience, topic from notice where id = any(\(notices)) and not ended") {
+    private static func readable(where condition: SQL, _ reading: KeptReading, in tx: borrowing Transaction) throws -> [UUID] {
+        let stored = try tx.records("select id, child_id, kind, audience, topic from notice where \(condition) and not ended") {
             try StoredNotice(
                 id: $0["id"], childID: $0["child_id"], kind: Notice.Kind(rawValue: $0["kind"]),
                 audience: Notice.Audience(rawValue: $0["audience"]), topic: Topic(rawValue: $0["topic"]))

@@ -50,7 +50,8 @@ extension ApplicationPage {
         let today = visit.today
         let read = try await database.read {
             tx -> (children: [ChildRecord], known: InformationApplication?, people: Correspondents, choices: AlertChoices) in
-            guard let children = try Applicants(for: visit, in: tx).children[person] else { throw Problem.notFound }
+            let applicants = try Applicants(for: visit, in: tx)
+            guard let children = try applicants.children(of: [person], in: tx)[person] else { throw Problem.notFound }
             let schools = Set(children.map(\.schoolID))
             return (
                 children, try InformationApplication.of([person], at: schools, in: tx).first,

@@ -30,7 +30,8 @@ struct ApplicationRoutes: Sendable {
         let (phone, email, day, on) = try await visit.formReader().read(inputs.phone, inputs.email, inputs.day, inputs.options)
         let options = ApplicationOption.all(by: offered.all)
         try await database.transaction { tx in
-            guard let children = try Applicants(for: visit, in: tx).children[person] else { throw Problem.notFound }
+            let applicants = try Applicants(for: visit, in: tx)
+            guard let children = try applicants.children(of: [person], in: tx)[person] else { throw Problem.notFound }
             for school in Set(children.map(\.schoolID)).sorted() {
                 let application = InformationApplication(personID: person, schoolID: school, email: email, phone: phone, day: day)
                 try application.record(by: visit.viewer.personID, in: tx)
@@ -47,7 +48,7 @@ struct ApplicationRoutes: Sendable {
         let person = try visit.uuid("person")
         try await database.transaction { tx in
             let applicants = try Applicants(for: visit, in: tx)
-            guard applicants.children[person] != nil else { throw Problem.notFound }
+            guard try !applicants.children(of: [person], in: tx).isEmpty else { throw Problem.notFound }
             try InformationApplication.end(of: person, at: applicants.schools, in: tx)
         }
         return .seeOther("/notifier/applications?done=end")

@@ -28,23 +28,34 @@ struct ApplicationsPage: Page {
 
 /// Adults who answer for a pupil of the reader's schools.
 struct Applicants: Sendable {
-    let schools: Set<UUID>
-    let children: [UUID: [ChildRecord]]
+    /// The reader's, by name.
+    private let own: [UUID]
+    private let today: Day
+
+    var schools: Set<UUID> { Set(own) }
 
     init(for visit: Visit, in tx: borrowing Transaction) throws {
+        own = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
+        today = visit.today
+    }
+
+    /// Their children at these schools, school by school; whoever has none there is left out.
+    func children(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: [ChildRecord]] {
+        let grants = try Directory.grants(of: people, on: today, in: tx).filter { $0.topics.contains(.attendance) }
+        let guardians = Dictionary(grouping: grants, by: \.childID)
+        let pupils = try Directory.children(guardians.keys.sorted(), in: tx).filter { !$0.hasLeft }
         var children: [UUID: [ChildRecord]] = [:]
-        let own = try Directory.schools(of: visit.viewer, .managePeople, in: tx)
-        schools = Set(own.map(\.id))
-        for school in own {
-            let pupils = Dictionary(try Directory.pupils(ofSchool: school.id, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
-            let all = try Directory.guardians(ofChildren: Array(pupils.keys), topic: .attendance, on: visit.today, in: tx)
-            for one in all { children[one.guardianID, default: []] += [pupils[one.childID]].compactMap(\.self) }
+        for pupil in own.flatMap({ school in pupils.filter { $0.schoolID == school } }) {
+            for grant in guardians[pupil.id] ?? [] { children[grant.guardianID, default: []].append(pupil) }
         }
-        self.children = children
+        return children
     }
 
     /// The adults whose name, or whose child's name, matches the search.
     func called(_ words: String, in tx: borrowing Transaction) throws -> [UUID] {
+        let pupils = Dictionary(try own.flatMap { try Directory.pupils(ofSchool: $0, in: tx) }.map { ($0.id, $0) }) { $1 }
+        let grants = try Directory.guardians(ofChildren: Array(pupils.keys), topic: .attendance, on: today, in: tx)
+        let children = Dictionary(grouping: grants, by: \.guardianID).mapValues { $0.compactMap { pupils[$0.childID] } }
         let people = try Directory.people(Array(children.keys), in: tx)
         return children.filter { person, children in
             SearchWords.match(words, in: people[person]?.name.full ?? "")
@@ -71,8 +82,9 @@ extension ApplicationsPage {
             let found = words.isEmpty ? [] : Array(try applicants.called(words, in: tx).prefix(Self.maximumFound))
             // One paper that holds for several schools of the reader stands there once.
             var seen: Set<[String]> = []
-            let all = try InformationApplication.of(Array(applicants.children.keys), at: applicants.schools, in: tx)
-                .filter { seen.insert([$0.personID.text, $0.email, $0.phone]).inserted }
+            let made = try InformationApplication.all(at: applicants.schools, in: tx)
+            let children = try applicants.children(of: made.map(\.personID), in: tx)
+            let all = made.filter { children[$0.personID] != nil && seen.insert([$0.personID.text, $0.email, $0.phone]).inserted }
             return (found, all, try Correspondents(of: Set(found + all.map(\.personID)), at: applicants.schools, on: today, in: tx))
         }
         func row(_ person: UUID, _ note: String) -> Row {

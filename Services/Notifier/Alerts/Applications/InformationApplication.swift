@@ -15,10 +15,19 @@ struct InformationApplication: Sendable, Equatable {
 
     /// Those that these people have made to these schools, the latest first.
     static func of(_ people: [UUID], at schools: Set<UUID>, in tx: borrowing Transaction) throws -> [InformationApplication] {
+        try found("person_id = any(\(people))", at: schools, in: tx)
+    }
+
+    /// All that were made to these schools, the latest first.
+    static func all(at schools: Set<UUID>, in tx: borrowing Transaction) throws -> [InformationApplication] {
+        try found("true", at: schools, in: tx)
+    }
+
+    private static func found(_ condition: SQL, at schools: Set<UUID>, in tx: borrowing Transaction) throws -> [InformationApplication] {
         try tx.records(
             """
             select person_id, school_id, email, phone, applied_on from information_application
-            where person_id = any(\(people)) and school_id = any(\(Array(schools))) order by applied_on desc, person_id, school_id
+            where \(condition) and school_id = any(\(Array(schools))) order by applied_on desc, person_id, school_id
             """, as: InformationApplication.self)
     }
 

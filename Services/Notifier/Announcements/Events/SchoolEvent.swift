@@ -32,25 +32,36 @@ struct SchoolEvent: Sendable, Equatable {
 
     static func one(_ id: UUID, in tx: borrowing Transaction) throws -> SchoolEvent? { try found("id = \(id)", in: tx).first }
 
+    private static func isHeld(by school: UUID?) -> SQL { school.map { "school_id = \($0)" } ?? "true" }
+
     /// What is still to come or goes on, the next one first; what was cancelled stands among it, so that nobody comes in vain.
     ///
     /// - Parameter school: nil for all of them.
     static func coming(of school: UUID?, at now: Date, in tx: borrowing Transaction) throws -> [SchoolEvent] {
-        try found("ends_at > \(now) and (\(school)::uuid is null or school_id = \(school)::uuid) order by begins_at, id limit 100", in: tx)
+        try found("ends_at > \(now) and \(isHeld(by: school)) order by begins_at, id limit 100", in: tx)
     }
 
     /// What has taken place, the last one first.
     static func past(of school: UUID?, at now: Date, in tx: borrowing Transaction) throws -> [SchoolEvent] {
         try found(
             """
-            ends_at <= \(now) and cancelled_at is null and (\(school)::uuid is null or school_id = \(school)::uuid)
+            ends_at <= \(now) and cancelled_at is null and \(isHeld(by: school))
             order by ends_at desc, id limit 30
             """, in: tx)
     }
 
     /// Schools that have held something, or will.
     static func schools(in tx: borrowing Transaction) throws -> [UUID] {
-        try tx.rows("select distinct school_id from school_event", as: UUID.self)
+        // From one school to the next, past all its events.
+        try tx.rows(
+            """
+            with recursive holder as (
+                (select school_id from school_event order by school_id limit 1)
+                union all
+                select next.school_id from holder h cross join lateral (
+                    select school_id from school_event where school_id > h.school_id order by school_id limit 1) next)
+            select school_id from holder
+            """, as: UUID.self)
     }
 
     func hold(by person: UUID, in tx: borrowing Transaction) throws {

@@ -41,11 +41,9 @@ struct NewsStory: Sendable, Equatable {
     ///   - publisher: nil for all of them.
     ///   - before: the last one of the page before.
     static func all(of publisher: UUID?, before: UUID?, in tx: borrowing Transaction) throws -> [NewsStory] {
-        try found(
-            """
-            withdrawn_at is null and (\(publisher)::uuid is null or publisher_id = \(publisher)::uuid)
-                and (\(before)::uuid is null or id < \(before)::uuid)
-            """, page + 1, in: tx)
+        let isHis: SQL = publisher.map { "publisher_id = \($0)" } ?? "true"
+        let isEarlier: SQL = before.map { "id < \($0)" } ?? "true"
+        return try found("withdrawn_at is null and \(isHis) and \(isEarlier)", page + 1, in: tx)
     }
 
     /// The news on a school's public page.

@@ -28,10 +28,16 @@ struct Publisher: Sendable, Hashable {
 
     /// Everybody of whom there is news: authorities before organisations, each by name.
     static func all(in tx: borrowing Transaction) throws -> [Publisher] {
+        // From one publisher's newest story to the next publisher's, past all others.
+        let newest: SQL = "select publisher_id, publisher_kind, publisher_name from news_story where withdrawn_at is null"
+        let order: SQL = "order by publisher_id desc, id desc limit 1"
         let found = try tx.records(
             """
-            select distinct on (publisher_id) publisher_id, publisher_kind, publisher_name from news_story
-            where withdrawn_at is null order by publisher_id, id desc
+            with recursive publisher as (
+                (\(newest) \(order))
+                union all
+                select next.* from publisher p cross join lateral (\(newest) and publisher_id < p.publisher_id \(order)) next)
+            select publisher_id, publisher_kind, publisher_name from publisher
             """, as: Publisher.self)
         return try named(found, in: tx).sorted { $0.place < $1.place }
     }
