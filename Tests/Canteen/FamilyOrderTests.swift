@@ -6,6 +6,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -41,6 +42,52 @@ import Web
             #expect(late.status == .conflict)
             let other = try await counter.reader(canteen.otherMother)
             #expect(try await other.post(orders, form.merging(["wanted": "yes"]) { $1 }).status == .notFound)
+        }
+    }
+
+    @Test("Children at two schools each have their own school's menu and orders, in at most 15 statements")
+    func twoSchools() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            let canteen = counter.canteen
+            let (other, tomorrow) = (UUID.v7(), canteen.today + 1)
+            for child in [canteen.masha, canteen.timur] { try await canteen.order(tomorrow, of: child, by: .family, at: canteen.now) }
+            let school = SchoolChanged(
+                schoolID: other, version: 1, name: "Школа № 8", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
+            let moved = PupilChanged(
+                personID: canteen.timur, version: 2, schoolID: other, accountNumber: "0270000002", pupilCode: "I44F2EUE2", ended: false)
+            let children = [canteen.masha, canteen.timur].map {
+                Guardianship(childID: $0, topics: Topic.allCases, isPrimary: true, until: tomorrow + 30)
+            }
+            let rights = RightsChanged(personID: canteen.mother, version: 2, roles: [], children: children, ended: false)
+            let menu = ImportMenu(
+                try NamedRows(text: "ration,shift,date,meal,dish,yield_g,price_rub\nОбщий,,\(tomorrow),Обед,Уха,250,90"), school: other)
+            try await canteen.database.transaction { tx in
+                try Directory.apply([Told(school)], in: tx)
+                try Directory.apply([Told(moved)], in: tx)
+                try Directory.apply([Told(rights)], in: tx)
+                _ = try menu.run(in: tx, outbox: canteen.outbox)
+            }
+            let (mother, child) = (try await counter.mother(), "/canteen/children/\(canteen.masha.text)")
+            struct Page: Decodable {
+                struct Table: Decodable { let meals: [Meal] }
+                struct Meal: Decodable {
+                    let price: String
+                    let state: String?
+                }
+                let tables: [Table]
+            }
+            let seen = try await mother.get("/canteen/meals?day=\(tomorrow)", accept: "application/json")
+            let tables = try JSONDecoder().decode(Page.self, from: Data(seen.body.utf8)).tables
+            #expect(tables.map { $0.meals.map { $0.price.prefix(2) } } == [["50", "80"], ["90"]])
+            // What was ordered for him at the school that he has left does not count.
+            #expect(tables.map { $0.meals.map(\.state) } == [["Не заказано.", "Заказано вами."], ["Не заказано."]])
+            let budgets = ["/canteen/meals?day=\(tomorrow)": 15, "\(child)/menu": 15, "\(child)/diet": 15, "\(child)/today": 6]
+            for (path, budget) in budgets {
+                let log = StatementLog()
+                #expect(try await log.noting { try await mother.get(path) }.status == .ok)
+                #expect((2...budget).contains(log.statements.count), "\(path): \(log.statements.count)")
+            }
         }
     }
 

@@ -49,6 +49,7 @@ extension DietPage {
         let people: [UUID: PersonRecord]
         let mayChange: Bool
         let isNurse: Bool
+        let isWithheld: Bool
         let risks: [Risk]
     }
 
@@ -78,7 +79,6 @@ extension DietPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), DietForm.inputs)
-        let isWithheld = try await database.read { try HealthConsent.isTakenBack(for: child, in: $0) }
         let read = try await database.read { tx -> Reading? in
             guard let record = try Directory.child(child, in: tx) else { return nil }
             let own = try Directory.children(of: visit.viewer, .seeDiet, at: visit.now, in: tx).map(\.id) + [visit.viewer.personID]
@@ -90,7 +90,8 @@ extension DietPage {
             }
             return try Reading(
                 child: record, diets: diets, people: Directory.people(Array(Set(diets.map(\.saidBy))), in: tx),
-                mayChange: may(.setDiet, tx), isNurse: may(.confirmDiets, tx), risks: Self.risks(for: record, diets, visit, in: tx))
+                mayChange: may(.setDiet, tx), isNurse: may(.confirmDiets, tx),
+                isWithheld: HealthConsent.isTakenBack(for: child, in: tx), risks: Self.risks(for: record, diets, visit, in: tx))
         }
         guard let read else { throw Problem.notFound }
         title = visit.tr("Diet and allergies")
@@ -100,8 +101,8 @@ extension DietPage {
         risks = read.risks
         accent = read.child.accent.rawValue
         address = Routes.address("/canteen/children/{child}/diet", child)
-        self.mayChange = read.mayChange && !isWithheld
-        withheld = isWithheld ? Self.noConsent(visit) : nil
+        self.mayChange = read.mayChange && !read.isWithheld
+        withheld = read.isWithheld ? Self.noConsent(visit) : nil
         diets = read.diets.map { diet in
             let said = visit.format.date(visit.zone.day(of: diet.saidAt), thisYear: visit.today.year)
             return Row(

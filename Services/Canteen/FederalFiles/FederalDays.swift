@@ -19,8 +19,9 @@ enum FederalDays {
     /// The days with meals in a period.
     static func all(from first: Day, through last: Day, for school: SchoolRecord, in tx: borrowing Transaction) throws -> [OneDay] {
         let calendar = try MealCalendar.of(school.id, from: first, through: last, in: tx)
-        return try (0...max(0, first.days(until: last))).map { first + $0 }.filter(calendar.hasMeals).map { day in
-            let served = calendar.served.contains(day) ? try MenuOfDay.served(school: school.id, day: day, in: tx) : []
+        let menus = try MenuOfDay.served(school: school.id, from: first, until: last, in: tx)
+        return (0...max(0, first.days(until: last))).map { first + $0 }.filter(calendar.hasMeals).map { day in
+            let served = menus[day] ?? []
             return OneDay(
                 day: day, deadline: rule.deadline(for: day, in: school.zone),
                 groups: FoodGroup.allCases.filter { !$0.meals(of: served).isEmpty })

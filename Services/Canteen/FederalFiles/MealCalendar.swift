@@ -45,14 +45,21 @@ struct MealCalendar: Sendable, Equatable {
     }
 
     static func of(_ school: UUID, from first: Day, through last: Day, in transaction: borrowing Transaction) throws -> MealCalendar {
-        let breaks = try transaction.records(
-            "select from_on, until_on from meal_break where school_id = \(school) and until_on >= \(first) and from_on <= \(last) order by from_on"
-        ) { row in
-            try Break(first: row["from_on"], last: row["until_on"])
-        }
-        let days = try transaction.rows(
-            "select day from menu where school_id = \(school) and day between \(first) and \(last)", as: Day.self)
-        return MealCalendar(schoolDays: try Directory.schoolDays(of: school, in: transaction), breaks: breaks, served: Set(days))
+        var calendar =
+            try transaction.record(
+                "select \(columns(from: first, through: last)) from (select \(school)::uuid as id) school", as: MealCalendar.self)
+            ?? MealCalendar()
+        calendar.schoolDays = try Directory.schoolDays(of: school, in: transaction)
+        return calendar
+    }
+
+    /// What the kitchen has said about a period, for a statement with the column `school.id`. The school days are Directory's.
+    static func columns(from first: Day, through last: Day) -> SQL {
+        let breaks: SQL = "meal_break where school_id = school.id and until_on >= \(first) and from_on <= \(last) order by from_on"
+        return """
+            array(select from_on from \(breaks)) as breaks_from, array(select until_on from \(breaks)) as breaks_until,
+                array(select day from menu where school_id = school.id and day between \(first) and \(last)) as served_days
+            """
     }
 
     static func add(_ new: Break, for school: UUID, by person: UUID, in transaction: borrowing Transaction, at now: Date) throws {
@@ -65,5 +72,13 @@ struct MealCalendar: Sendable, Equatable {
 
     static func end(from day: Day, for school: UUID, in transaction: borrowing Transaction) throws {
         try transaction.execute("delete from meal_break where school_id = \(school) and from_on = \(day)")
+    }
+}
+
+extension MealCalendar: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            breaks: zip(row["breaks_from", as: [Day].self], row["breaks_until", as: [Day].self]).map { Break(first: $0, last: $1) },
+            served: Set(row["served_days", as: [Day].self]))
     }
 }

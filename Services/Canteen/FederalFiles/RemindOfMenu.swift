@@ -24,9 +24,14 @@ struct RemindOfMenu: RepeatedWork {
     func remind(at now: Date) async throws -> Int {
         // Whoever has written no menu for a month does not work with them.
         let schools = try await database.read { tx in
+            let all = try Directory.schools(in: tx)
             let active = try tx.rows(
-                "select distinct school_id from menu where day > \(SchoolZone.moscow.day(of: now) - 30)", as: UUID.self)
-            return active.isEmpty ? [] : try Directory.schools(active, in: tx)
+                """
+                select school.id from unnest(\(all.map(\.id))) as school (id)
+                where (select max(day) from menu where school_id = school.id) > \(SchoolZone.moscow.day(of: now) - 30)
+                """, as: UUID.self)
+            let ids = Set(active)
+            return all.filter { ids.contains($0.id) }
         }
         var count = 0
         for school in schools {

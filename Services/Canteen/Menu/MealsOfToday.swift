@@ -16,12 +16,12 @@ struct MealsOfToday: Encodable, Sendable {
 
     static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
         let id = try visit.uuid("child")
-        let own = try await database.read { tx -> [MenuOfDay.Served] in
+        let own = try await database.read(keepingPlans: true) { tx -> [MenuOfDay.Served] in
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
-            let calendar = try MealCalendar.of(child.schoolID, on: visit.today, in: tx)
-            guard !calendar.isDayOff(visit.today, for: child.classID) else { return [] }
-            return try Eater.of(child, on: visit.today, in: tx).meals(
-                of: MenuOfDay.served(school: child.schoolID, day: visit.today, in: tx))
+            let served = try MenuOfDay.served(school: child.schoolID, day: visit.today, in: tx)
+            guard !served.isEmpty, try !MealCalendar.of(child.schoolID, on: visit.today, in: tx).isDayOff(visit.today, for: child.classID)
+            else { return [] }
+            return try Eater.of(child, on: visit.today, in: tx).meals(of: served)
         }
         let today = MealsOfToday(
             meals: own.map { one in

@@ -65,7 +65,7 @@ struct MealsPage: Page {
 extension MealsPage {
     init(for visit: Visit, children: [UUID]?, school chosen: UUID? = nil, _ database: Database) async throws {
         let day = visit.day("day") ?? visit.today
-        let read = try await database.read { tx in try Reading(children, chosen, on: day, for: visit, in: tx) }
+        let read = try await database.read(keepingPlans: true) { tx in try Reading(children, chosen, on: day, for: visit, in: tx) }
         title = visit.tr("Meals")
         days = Self.pager(visit, day, read.neighbours)
         dayField = .day("day", visit.tr("Another day"), value: day.iso)
@@ -169,26 +169,29 @@ extension MealsPage {
             for school in present.map(\.schoolID) where !schools.contains(school) { schools.append(school) }
             let first = try chosen ?? schools.first ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID
             if schools.isEmpty, let first { schools = [first] }
-            var served: [UUID: [MenuOfDay.Served]] = [:]
-            for school in schools { served[school] = try MenuOfDay.served(school: school, day: day, in: tx) }
-            var calendars: [UUID: MealCalendar] = [:]
-            for school in schools { calendars[school] = try MealCalendar.of(school, from: day.monday, through: day.monday + 6, in: tx) }
-            self.calendars = calendars
-            self.day = day
-            var (places, rules, zones): ([Place], [UUID: OrderRules], [UUID: SchoolZone]) = ([], [:], [:])
+            let served = try MenuOfDay.served(schools: schools, from: day, until: day, in: tx).compactMapValues { $0[day] }
+            let kitchens = try KitchenWeek.of(schools, around: day, in: tx)
+            let calendars = kitchens.mapValues(\.calendar)
             let eaters = try Eater.of(children, on: day, in: tx)
-            for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
-                places += try Places(of: own, school: school, on: day, served: served[school] ?? [], eaters: eaters, in: tx).all
-                rules[school] = try OrderRules.of(school, in: tx)
-                zones[school] = try Directory.zone(of: school, in: tx)
+            var places: [Place] = []
+            if !children.isEmpty, !served.isEmpty {
+                let recorded = try MealRecords(of: children.map(\.id), at: schools, on: day, in: tx)
+                for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
+                    places +=
+                        Places(
+                            of: own, school: school, on: day, served: served[school] ?? [], eaters: eaters,
+                            calendar: calendars[school] ?? MealCalendar(), records: recorded
+                        ).all
+                }
             }
-            (self.places, self.rules, self.zones) = (places, rules, zones)
+            contacts = try Directory.schools(schools, in: tx).flatMap(\.contacts).filter(\.isAboutMeals)
+            (self.day, self.calendars, self.places, rules) = (day, calendars, places, kitchens.mapValues(\.rules))
+            zones = try Dictionary(uniqueKeysWithValues: schools.map { ($0, try Directory.zone(of: $0, in: tx)) })
             // The menu of a day off is not offered; it is shown only beside what was charged from it.
             self.served = schools.filter { school in calendars[school]?.isDayOff(day) != true || places.contains { $0.child.schoolID == school } }
                 .flatMap { served[$0] ?? [] }
             weeks = try Self.weeks(of: children, eaters, calendars, around: day, in: tx)
-            neighbours = try first.map { try MenuOfDay.neighbours(school: $0, day: day, in: tx) } ?? (before: nil, after: nil)
-            contacts = try Directory.schools(schools, in: tx).flatMap(\.contacts).filter(\.isAboutMeals)
+            neighbours = first.flatMap { kitchens[$0]?.neighbours } ?? (before: nil, after: nil)
         }
 
         /// What each child's own meals give him from Monday to Friday, and on Saturday where one eats then.
@@ -196,15 +199,15 @@ extension MealsPage {
             of children: [ChildRecord], _ eaters: [UUID: Eater], _ calendars: [UUID: MealCalendar], around day: Day,
             in tx: borrowing Transaction
         ) throws -> [UUID: WeekOfFood] {
+            guard !children.isEmpty else { return [:] }
+            let schools = Set(children.map(\.schoolID)).sorted()
+            let served = try MenuOfDay.nutrition(schools: schools, from: day.monday, until: day.monday + 5, in: tx)
             var weeks: [UUID: WeekOfFood] = [:]
-            for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
-                let served = try MenuOfDay.nutrition(school: school, from: day.monday, until: day.monday + 5, in: tx)
-                for child in own {
-                    let eater = eaters[child.id] ?? Eater()
-                    let eaten = served.filter { calendars[school]?.isDayOff($0.key, for: child.classID) != true }
-                    let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
-                    weeks[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
-                }
+            for child in children {
+                let eater = eaters[child.id] ?? Eater()
+                let eaten = served[child.schoolID, default: [:]].filter { calendars[child.schoolID]?.isDayOff($0.key, for: child.classID) != true }
+                let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
+                weeks[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
             }
             return weeks
         }

@@ -21,12 +21,27 @@ enum MenuOfDay {
     static func served(
         school: UUID, from first: Day, until last: Day, in transaction: borrowing Transaction
     ) throws -> [Day: [Served]] {
+        try served(schools: [school], from: first, until: last, in: transaction)[school] ?? [:]
+    }
+
+    /// The meals of some schools and days, as `menu` and `meal`. Each is found from its menu: joined plainly, all schools' are read.
+    private static func meals(of schools: [UUID], from first: Day, until last: Day) -> SQL {
+        """
+        (select * from menu where school_id = any(\(schools)) and day between \(first) and \(last)) menu
+        cross join lateral (select * from meal where menu_id = menu.id offset 0) meal
+        """
+    }
+
+    /// The menus of several schools and days, by school and day.
+    static func served(
+        schools: [UUID], from first: Day, until last: Day, in transaction: borrowing Transaction
+    ) throws -> [UUID: [Day: [Served]]] {
         let rows = try transaction.records(
             """
-            select day, meal.id, meal.meal, ration, shift, dish.name, yield_grams, kilocalories, protein_grams,
+            select school_id, day, meal.id, meal.meal, ration, shift, dish.name, yield_grams, kilocalories, protein_grams,
                 fat_grams, carbohydrate_grams, recipe, price_kopecks, allergens, section
-            from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
-            where school_id = \(school) and day between \(first) and \(last)
+            from \(meals(of: schools, from: first, until: last))
+            cross join lateral (select * from dish where meal_id = meal.id offset 0) dish
             order by day, meal.position, dish.position
             """
         ) { row in
@@ -39,26 +54,28 @@ enum MenuOfDay {
         }
         var dishes: [UUID: [ImportMenu.Dish]] = [:]
         for row in rows { dishes[row.mealID, default: []].append(row.dish) }
-        var served: [Day: [Served]] = [:]
+        var served: [UUID: [Day: [Served]]] = [:]
         for row in rows {
             // The first row of a meal brings all its dishes.
             guard let own = dishes.removeValue(forKey: row.mealID) else { continue }
-            served[row.day, default: []].append(row.served(own))
+            served[row.schoolID, default: [:]][row.day, default: []].append(row.served(own))
         }
         return served
     }
 
-    /// What each meal of some days gives as a whole, by day: one dish stands for all of them, with their sums and no name.
+    /// What each meal of some days gives as a whole, by school and day: one dish stands for all of them, with their sums and no name.
     static func nutrition(
-        school: UUID, from first: Day, until last: Day, in transaction: borrowing Transaction
-    ) throws -> [Day: [Served]] {
+        schools: [UUID], from first: Day, until last: Day, in transaction: borrowing Transaction
+    ) throws -> [UUID: [Day: [Served]]] {
         let rows = try transaction.records(
             """
-            select day, meal.id, meal.meal, ration, shift, sum(kilocalories) as kilocalories, sum(protein_grams) as protein_grams,
-                sum(fat_grams) as fat_grams, sum(carbohydrate_grams) as carbohydrate_grams
-            from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
-            where school_id = \(school) and day between \(first) and \(last)
-            group by day, meal.id order by day, meal.position
+            select school_id, day, meal.id, meal.meal, ration, shift, kilocalories, protein_grams, fat_grams, carbohydrate_grams
+            from \(meals(of: schools, from: first, until: last))
+            cross join lateral (
+                select sum(kilocalories) as kilocalories, sum(protein_grams) as protein_grams, sum(fat_grams) as fat_grams,
+                    sum(carbohydrate_grams) as carbohydrate_grams
+                from dish where meal_id = meal.id having count(*) > 0) sums
+            order by day, meal.position
             """
         ) { row in
             let dish = try ImportMenu.Dish(
@@ -67,8 +84,8 @@ enum MenuOfDay {
                 carbohydrates: DraftDish.possible(row["carbohydrate_grams"]), recipe: "", price: .zero)
             return try DishOfMeal(dish, row: row)
         }
-        var served: [Day: [Served]] = [:]
-        for row in rows { served[row.day, default: []].append(row.served([row.dish])) }
+        var served: [UUID: [Day: [Served]]] = [:]
+        for row in rows { served[row.schoolID, default: [:]][row.day, default: []].append(row.served([row.dish])) }
         return served
     }
 
@@ -81,10 +98,15 @@ enum MenuOfDay {
         school: UUID, day: Day, in transaction: borrowing Transaction
     ) throws -> (before: Day?, after: Day?) {
         try transaction.first(
-            """
-            select max(day) filter (where day < \(day)), min(day) filter (where day > \(day))
-            from menu where school_id = \(school)
-            """, as: Day?.self, Day?.self) ?? (nil, nil)
+            "select \(neighbourColumns(of: day)) from (select \(school)::uuid as id) school", as: Day?.self, Day?.self) ?? (nil, nil)
+    }
+
+    /// The same for a statement with the column `school.id`.
+    static func neighbourColumns(of day: Day) -> SQL {
+        """
+        (select max(day) from menu where school_id = school.id and day < \(day)) as day_before,
+            (select min(day) from menu where school_id = school.id and day > \(day)) as day_after
+        """
     }
 
     /// The menu as everyone else hears of it; that of a day off has ended, and so has a withdrawn one, which has no meals.
@@ -131,6 +153,7 @@ enum MenuOfDay {
 
 /// A dish with the meal and the day that it belongs to.
 private struct DishOfMeal {
+    let schoolID: UUID
     let day: Day
     let mealID: UUID
     let kind: MealKind
@@ -139,6 +162,7 @@ private struct DishOfMeal {
     let dish: ImportMenu.Dish
 
     init(_ dish: ImportMenu.Dish, row: DatabaseRow) throws {
+        schoolID = try row["school_id"]
         day = try row["day"]
         mealID = try row["id"]
         kind = try MealKind(rawValue: row["meal"]) ?? .lunch

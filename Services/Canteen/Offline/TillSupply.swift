@@ -65,10 +65,11 @@ struct TillSupply: Encodable, Sendable {
             "select day from menu where school_id = \(school.id) and day > \(today) and day <= \(today + 7) order by day limit 2",
             as: Day.self)
         let products = try Product.all(of: school.id, in: tx)
+        let menus = try MenuOfDay.served(school: school.id, from: today, until: coming.last ?? today, in: tx)
         var served: [[MenuOfDay.Served]] = []
         var days: [OnDay] = []
         for day in [today] + coming {
-            let meals = try MenuOfDay.served(school: school.id, day: day, in: tx)
+            let meals = menus[day] ?? []
             let list = PriceList(school: school.id, day: day, served: meals, products: products)
             try list.keep(in: tx, at: visit.now)
             served.append(meals)

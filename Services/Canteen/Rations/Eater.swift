@@ -36,26 +36,21 @@ extension Eater {
     ) throws -> [UUID: Eater] {
         guard !children.isEmpty else { return [:] }
         func classID(_ child: ChildRecord) -> UUID? { classOf[child.id]?.id ?? child.classID }
-        let ofClass = try transaction.records(
-            "select class_id, ration, shift from class_ration where class_id = any(\(Array(Set(children.compactMap(classID)))))"
+        let grades = Dictionary(children.map { ($0.id, (classOf[$0.id]?.name ?? $0.className)?.grade) }, uniquingKeysWith: { $1 })
+        let eaters = try transaction.records(
+            """
+            select child.id, own.ration as own_ration, (\(KnownSubsidy.ration(on: day))) as subsidy_ration,
+                home.ration as class_ration, home.shift
+            from unnest(\(children.map(\.id)), \(children.map(classID))) as child (id, class_id)
+            left join child_ration own on own.person_id = child.id
+            left join class_ration home on home.class_id = child.class_id
+            """
         ) { row in
-            try (row["class_id", as: UUID.self], ServedRation(row: row))
+            let child: UUID = try row["id"]
+            let rations: [String?] = try [row["own_ration"], row["subsidy_ration"], row["class_ration"]]
+            return (child, try Eater(rations: rations.compactMap(\.self), shift: row["shift"], grade: grades[child] ?? nil))
         }
-        let ofChild = try transaction.rows(
-            "select person_id, ration from child_ration where person_id = any(\(children.map(\.id)))", as: UUID.self, String.self)
-        let subsidised = try KnownSubsidy.rations(of: children.map(\.id), on: day, in: transaction)
-        let classes = Dictionary(ofClass, uniquingKeysWith: { $1 })
-        let own = Dictionary(ofChild, uniquingKeysWith: { $1 })
-        return Dictionary(
-            children.map { child in
-                let home = classID(child).flatMap { classes[$0] }
-                return (
-                    child.id,
-                    Eater(
-                        rations: [own[child.id], subsidised[child.id], home?.ration].compactMap(\.self), shift: home?.shift,
-                        grade: (classOf[child.id]?.name ?? child.className)?.grade)
-                )
-            }, uniquingKeysWith: { $1 })
+        return Dictionary(eaters, uniquingKeysWith: { $1 })
     }
 
     static func of(_ child: ChildRecord, on day: Day, in transaction: borrowing Transaction) throws -> Eater {

@@ -31,12 +31,13 @@ struct RationsForm {
             let ofClass = (served + [standing].compactMap(\.self)).first { $0.key == key }
             if ofClass == nil, !key.isEmpty { errors[inputs.ofClass] = gone }
             var ofChildren: [UUID: String?] = [:]
-            for pupil in try Directory.pupils(of: schoolClass, in: tx) {
+            let pupils = try Directory.pupils(of: schoolClass, in: tx)
+            let chosen = try tx.rows(
+                "select person_id, ration from child_ration where person_id = any(\(pupils.map(\.id)))", as: UUID.self, String.self)
+            for pupil in pupils {
                 let field = inputs.ofChild.row(pupil.id.text)
                 guard reader.has(field), let ration = reader.read(field, noting: &errors) else { continue }
-                let isKnown =
-                    try ration.isEmpty || served.contains { $0.ration == ration }
-                    || tx.first("select ration from child_ration where person_id = \(pupil.id)", as: String.self) == ration
+                let isKnown = ration.isEmpty || served.contains { $0.ration == ration } || chosen.contains { $0 == (pupil.id, ration) }
                 if !isKnown { errors[field] = gone }
                 ofChildren[pupil.id] = .some(ration.isEmpty ? nil : ration)
             }

@@ -41,15 +41,17 @@ extension RationsPage {
             ) { row in
                 try (classID: row["class_id", as: UUID.self], ration: ServedRation(row: row))
             }
+            let records = try Directory.classes(ofSchool: school.id, in: tx)
             let others = try tx.records(
                 """
                 select p.class_id, count(*) as children
-                from child_ration c join \(Directory.pupilsInClasses) p on p.person_id = c.person_id group by 1
+                from child_ration c join \(Directory.pupilsInClasses) p on p.person_id = c.person_id
+                where p.class_id = any(\(records.map(\.id))) group by 1
                 """
             ) { row in
                 try (classID: row["class_id", as: UUID.self], children: row["children", as: Int.self])
             }
-            let classes = try Directory.classes(ofSchool: school.id, in: tx).map { record in
+            let classes = records.map { record in
                 let own = said.first { $0.classID == record.id }?.ration
                 let eater = Eater(rations: [own?.ration].compactMap(\.self), shift: own?.shift, grade: record.name.grade)
                 let meal = eater.meals(of: served).first?.meal

@@ -19,15 +19,13 @@ enum KnownSubsidy {
             """)
     }
 
-    /// The ration of each child whose subsidy has one, on a day.
-    static func rations(of children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: String] {
-        let rows = try transaction.rows(
-            """
-            select s.person_id, r.ration from known_subsidy s join subsidy_ration r on r.school_id = s.school_id and r.title = s.title
-            where s.person_id = any(\(children)) and not s.ended and \(day) between s.valid_from and s.valid_until
-            order by s.valid_until desc, s.id
-            """, as: UUID.self, String.self)
-        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
+    /// The query of the ration that a subsidy gives on a day, for a statement with the column `child.id`.
+    static func ration(on day: Day) -> SQL {
+        """
+        select r.ration from known_subsidy s join subsidy_ration r on r.school_id = s.school_id and r.title = s.title
+        where s.person_id = child.id and not s.ended and \(day) between s.valid_from and s.valid_until
+        order by s.valid_until desc, s.id limit 1
+        """
     }
 }
 

@@ -91,7 +91,7 @@ extension ClassMealsPage {
             let name = pupil.name?.listed ?? pupil.pupilCode
             let own = places.all.filter { $0.child.id == pupil.id }
             return Row(
-                number: index + 1, name: name, notes: Self.notes(own, visit),
+                number: index + 1, name: name, notes: Self.notes(own, free: read.free[pupil.id], visit),
                 cells: places.meals.map { meal in
                     let value = "\(pupil.id.text).\(meal.rawValue)"
                     let place = own.first { $0.meal == meal }
@@ -119,10 +119,11 @@ extension ClassMealsPage {
         alarm = errors.line
     }
 
-    private static func notes(_ places: [Place], _ visit: Visit) -> [Tag] {
+    private static func notes(_ places: [Place], free: Money?, _ visit: Visit) -> [Tag] {
         var notes = places.first?.diets.map { Tag.alarm($0.words(visit)) } ?? []
         if let absence = places.first?.absence { notes.append(absence.tag(visit)) }
-        if places.contains(where: { $0.isOrdered && $0.canPay == false && $0.bill?.state != .completed && $0.atTill == nil }) {
+        let toPay = places.filter { $0.isOrdered && $0.bill?.state != .completed && $0.atTill == nil }
+        if let free, toPay.contains(where: { free < $0.served.meal.price }) {
             notes.append(.wait(visit.tr("little money on the account")))
         }
         return notes
@@ -135,6 +136,8 @@ extension ClassMealsPage {
         let neighbours: (before: Day?, after: Day?)
         let rules: OrderRules
         let places: Places
+        /// What each child can spend, as last heard; without those of whom nothing is known.
+        let free: [UUID: Money]
         let mayConfirm: Bool
 
         init(_ schoolClass: UUID, _ asked: Day?, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -146,6 +149,12 @@ extension ClassMealsPage {
             neighbours = try MenuOfDay.neighbours(school: record.schoolID, day: day, in: tx)
             rules = try OrderRules.of(record.schoolID, in: tx)
             places = try Places(of: record, on: day, in: tx)
+            let accounts = try tx.rows(
+                """
+                select person_id, case when is_open then balance_kopecks - held_kopecks else 0 end from account_hint
+                where person_id = any(\(places.pupils.map(\.id)))
+                """, as: UUID.self, Money.self)
+            free = Dictionary(accounts, uniquingKeysWith: { $1 })
             mayConfirm =
                 try Directory.decide(
                     visit.viewer, .confirmClassMeals, about: .schoolClass(schoolClass), on: zone.day(of: visit.now), in: tx)

@@ -22,25 +22,31 @@ struct MealOrder: Sendable, Equatable {
 struct MealOrders: Sendable, Equatable {
     private struct Key: Hashable {
         let child: UUID
+        let school: UUID
         let meal: MealKind
     }
 
     private let said: [Key: MealOrder]
 
-    subscript(child: UUID, meal: MealKind) -> MealOrder { said[Key(child: child, meal: meal)] ?? MealOrder() }
+    /// What was ordered at another school does not count.
+    subscript(child: UUID, meal: MealKind, at school: UUID) -> MealOrder {
+        said[Key(child: child, school: school, meal: meal)] ?? MealOrder()
+    }
 
-    init(of children: [UUID], school: UUID, on day: Day, in transaction: borrowing Transaction) throws {
-        let rows = try transaction.rows(
+    init(of children: [UUID], at schools: [UUID], on day: Day, in transaction: borrowing Transaction) throws {
+        let rows = try transaction.records(
             """
-            select distinct on (person_id, meal, side) person_id, meal, side, is_wanted from meal_wish
-            where person_id = any(\(children)) and school_id = \(school)
-                and (from_on = \(day) or is_standing and from_on < \(day))
-            order by person_id, meal, side, is_standing, from_on desc
-            """, as: UUID.self, String.self, String.self, Bool.self)
+            select distinct on (person_id, school_id, meal, side) person_id, school_id, meal, side, is_wanted from meal_wish
+            where person_id = any(\(children)) and school_id = any(\(schools))
+                and (not is_standing and from_on = \(day) or is_standing and from_on <= \(day))
+            order by person_id, school_id, meal, side, is_standing, from_on desc
+            """
+        ) { row -> (key: Key, side: OrderSide, isWanted: Bool)? in
+            guard let meal = try MealKind(rawValue: row["meal"]), let side = try OrderSide(rawValue: row["side"]) else { return nil }
+            return try (Key(child: row["person_id"], school: row["school_id"], meal: meal), side, row["is_wanted"])
+        }
         var said: [Key: MealOrder] = [:]
-        for (child, meal, side, isWanted) in rows {
-            guard let meal = MealKind(rawValue: meal), let side = OrderSide(rawValue: side) else { continue }
-            let key = Key(child: child, meal: meal)
+        for case let (key, side, isWanted)? in rows {
             switch side {
             case .schoolClass: said[key, default: MealOrder()].schoolClass = isWanted
             case .family: said[key, default: MealOrder()].family = isWanted

@@ -16,10 +16,7 @@ struct OrderRules: Sendable, Equatable {
 
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> OrderRules {
         try transaction.record(
-            "select closes_at, is_day_before, is_uneaten_paid from order_rules where school_id = \(school)"
-        ) { row in
-            try OrderRules(closesAt: row["closes_at"], isDayBefore: row["is_day_before"], isUneatenPaid: row["is_uneaten_paid"])
-        } ?? usual
+            "select closes_at, is_day_before, is_uneaten_paid from order_rules where school_id = \(school)", as: OrderRules.self) ?? usual
     }
 
     func deadline(for day: Day, in zone: SchoolZone) -> Date {
@@ -38,5 +35,16 @@ struct OrderRules: Sendable, Equatable {
             on conflict (school_id) do update set closes_at = excluded.closes_at, is_day_before = excluded.is_day_before,
                 is_uneaten_paid = excluded.is_uneaten_paid, set_by = excluded.set_by, set_at = excluded.set_at
             """)
+    }
+}
+
+extension OrderRules: Record {
+    /// The usual rules where an outer join has found none.
+    init(row: DatabaseRow) throws {
+        guard let closesAt = try row["closes_at", as: TimeOfDay?.self] else {
+            self = .usual
+            return
+        }
+        try self.init(closesAt: closesAt, isDayBefore: row["is_day_before"], isUneatenPaid: row["is_uneaten_paid"])
     }
 }

@@ -35,8 +35,6 @@ struct Place: Sendable {
     let bills: [Bill]
     /// The same meal, sold to him at a till.
     let atTill: Serving?
-    /// Whether the account, as last heard, can pay for it; nil when nothing is known.
-    let canPay: Bool?
 
     var meal: MealKind { served.meal.kind }
     var bill: Bill? { bills.last }
@@ -81,54 +79,28 @@ struct Places: Sendable {
         }
         let byClass = Dictionary(grouping: try Directory.childrenBySurname(Array(classOf.keys), in: tx)) { classOf[$0.id]?.id }
         let children = classes.flatMap { byClass[$0.id] ?? [] } + others.filter { classOf[$0.id] == nil }
-        try self.init(
-            of: children, classes: classOf, school: school, on: day, served: MenuOfDay.served(school: school, day: day, in: tx),
-            eaters: Eater.of(children, classes: classOf, on: day, in: tx), in: tx)
+        try self.init(of: children, classes: classOf, school: school, on: day, in: tx)
     }
 
-    init(of children: [ChildRecord], school: UUID, on day: Day, in transaction: borrowing Transaction) throws {
+    /// - Parameter classes: each child's class on that day; today's counts for whoever is missing there.
+    init(of children: [ChildRecord], classes: [UUID: ClassRecord] = [:], school: UUID, on day: Day, in tx: borrowing Transaction) throws {
         try self.init(
-            of: children, school: school, on: day, served: MenuOfDay.served(school: school, day: day, in: transaction),
-            eaters: Eater.of(children, on: day, in: transaction), in: transaction)
+            of: children, classes: classes, school: school, on: day, served: MenuOfDay.served(school: school, day: day, in: tx),
+            eaters: Eater.of(children, classes: classes, on: day, in: tx), calendar: MealCalendar.of(school, on: day, in: tx),
+            records: MealRecords(of: children.map(\.id), at: [school], on: day, in: tx))
     }
 
-    /// The same for whoever has read the day's menu and how these children eat.
+    /// The same from what has been read.
     init(
         of children: [ChildRecord], classes: [UUID: ClassRecord] = [:], school: UUID, on day: Day, served: [MenuOfDay.Served],
-        eaters: [UUID: Eater], in transaction: borrowing Transaction
-    ) throws {
+        eaters: [UUID: Eater], calendar: MealCalendar, records: MealRecords
+    ) {
         self.day = day
         pupils = children
         func classID(_ child: ChildRecord) -> UUID? { classes[child.id]?.id ?? child.classID }
-        let calendar = try MealCalendar.of(school, on: day, in: transaction)
         let classesOff = Set(children.map(classID)).filter { calendar.isDayOff(day, for: $0) }
         self.calendar = calendar
         isDayOff = calendar.isDayOff(day) || !children.isEmpty && children.allSatisfy { classesOff.contains(classID($0)) }
-        let ids = children.map(\.id)
-        let orders = try MealOrders(of: ids, school: school, on: day, in: transaction)
-        let absences = try Absence.of(ids, on: day, in: transaction)
-        let diets = try Diet.of(ids, on: day, in: transaction)
-        let bills = try transaction.records(
-            """
-            select s.person_id, s.meal, s.id, s.class_id, s.state, s.reason, s.amount_kopecks,
-                s.undone_because is not null as is_taken_back, \(Serving.isRefunded) as is_refunded, paid.charged_on
-            from sale s left join attempt paid on paid.sale_id = s.id and paid.state = 'accepted'
-            where s.school_id = \(school) and s.day = \(day) and s.class_id is not null and s.person_id = any(\(ids))
-            order by s.state <> 'undone', s.received_at
-            """
-        ) { row in
-            let bill = try Place.Bill(
-                sale: row["id"], classID: row["class_id"], state: Sale.State(rawValue: row["state"]) ?? .pending,
-                reason: row["reason", as: String?.self].flatMap(DeclineReason.init), amount: row["amount_kopecks"],
-                isTakenBack: row["is_taken_back"], isRefunded: row["is_refunded"], chargedOn: row["charged_on"])
-            return try (child: row["person_id", as: UUID.self], meal: row["meal", as: String?.self], bill: bill)
-        }
-        let money = try transaction.rows(
-            "select person_id, balance_kopecks - held_kopecks, is_open from account_hint where person_id = any(\(ids))", as: UUID.self,
-            Money.self, Bool.self)
-        let servings = try Serving.of(ids, on: day, in: transaction)
-        let billOf = Dictionary(grouping: bills, by: \.child)
-        let free = Dictionary(money.map { child, free, isOpen in (child, isOpen ? free : .zero) }, uniquingKeysWith: { $1 })
         // A school has many children and few ways to eat.
         var mealsOf: [Eater: [MenuOfDay.Served]] = [:]
         for eater in Set(eaters.values) { mealsOf[eater] = eater.meals(of: served) }
@@ -140,10 +112,10 @@ struct Places: Sendable {
             all += own.map { one in
                 let kind = one.meal.kind
                 return Place(
-                    child: child, schoolClass: classes[child.id], served: one, order: orders[child.id, kind], absence: absences[child.id],
-                    diets: diets[child.id] ?? [], bills: billOf[child.id]?.filter { $0.meal == kind.rawValue }.map(\.bill) ?? [],
-                    atTill: servings[child.id]?.first { $0.meal == kind && $0.till != nil },
-                    canPay: free[child.id].map { $0 >= one.meal.price })
+                    child: child, schoolClass: classes[child.id], served: one, order: records.orders[child.id, kind, at: school],
+                    absence: records.absences[child.id], diets: records.diets[child.id] ?? [],
+                    bills: records.bills(of: child.id, for: kind, at: school),
+                    atTill: records.servings[child.id]?.first { $0.meal == kind && $0.till != nil })
             }
         }
         self.all = all.filter { $0.bill != nil || !classesOff.contains(classID($0.child)) }
