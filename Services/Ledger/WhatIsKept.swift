@@ -7,11 +7,23 @@ import Postgres
 enum WhatIsKept {
     private static let books = "The school's books stay by law; they name nobody."
 
-    private static let ofAccount: @Sendable (UUID) -> SQL = { "t.account_id in (select id from account where person_id = \($0))" }
+    private static let ofAccount: @Sendable (UUID) -> SQL = { "t.account_id = any(array(select id from account where person_id = \($0)))" }
+
+    /// Charges have no index by person, which every sale would pay for: each kind is found by its account. One that was asked for
+    /// before the account was opened has none.
+    private static let charged: @Sendable (UUID) -> SQL = { child in
+        let account: SQL = "(select id from meals_account where person_id = \(child))"
+        return """
+            t.id = any(array(
+                select id from charge where payee_id is not null and account_id = \(account)
+                union all select id from charge where payee_id is null and account_id = \(account)
+                union all select id from charge where payee_id is null and account_id is null and person_id = \(child)))
+            """
+    }
 
     static let book = KeptBook([
         KeptTable("meals_account", about: ["person_id"], .kept(books)),
-        KeptTable("charge", about: ["person_id"], .kept(books)),
+        KeptTable("charge", about: ["person_id"], where: charged, .kept(books)),
         KeptTable("transfer", about: [], where: ofAccount, .kept(books)),
         KeptTable("limit_change", about: [], where: ofAccount, .kept(books)),
         KeptTable("refund_request", about: [], where: ofAccount, .kept(books)),

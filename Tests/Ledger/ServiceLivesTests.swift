@@ -66,7 +66,7 @@ import Testing
                 }
                 try await other
             case 3, 4:
-                let running = try await database.read { try $0.subscriptions(.account(Account.id(of: child))).first { $0.endsOn == nil } }
+                let running = try await database.read { try $0.subscriptions(.accounts([Account.id(of: child)])).first { $0.endsOn == nil } }
                 guard let running else { return }
                 let end = EndSubscription(id: running.id, child: child, by: mother)
                 _ = try await database.transaction { try end.run(in: $0, outbox, at: now) }

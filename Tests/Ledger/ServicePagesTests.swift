@@ -106,6 +106,40 @@ import Web
         }
     }
 
+    @Test("A family's pages of money take at most 15 statements, and each child has his own subscriptions") func statements() async throws {
+        try await story { [deputy] cabinet in
+            let school = cabinet.school
+            let (_, id) = try await Self.enter(try await cabinet.reader(deputy), school.school, [:])
+            let (mother, child) = (try await cabinet.mother(), "/ledger/children/\(school.masha.text)")
+            try await school.topUp(school.masha, 2_000)
+            try await school.decide([school.charge(school.masha, 128, .collective)])
+            try await school.move(school.masha, school.egor, 100)
+            #expect(try await mother.post("\(child)/services/\(id)/subscription", ["agreed": "1100"]).status == .seeOther)
+            for path in ["/ledger/money", "/ledger/services", "\(child)/statement", "\(child)/services", "\(child)/kept"] {
+                let log = StatementLog()
+                #expect(try await log.noting { try await mother.get(path) }.status == .ok)
+                #expect((2...15).contains(log.statements.count), "\(path): \(log.statements.count)")
+            }
+            let readings = try await school.database.read { try $0.servicesReadings(of: [school.egor, .v7(), school.masha], at: school.now) }
+            #expect(readings.map(\.account.personID) == [school.egor, school.masha])
+            #expect(readings.map(\.subscriptions.count) == [0, 1] && readings.map(\.dues.count) == [0, 1])
+            #expect(readings.map(\.offered.count) == [1, 1])
+        }
+    }
+
+    @Test("A child's file has his paid and refused charges, also one from before he had an account") func keptCharges() async throws {
+        let early = school.charge(school.masha, 5)
+        try await school.decide([early])
+        try await school.open()
+        try await school.topUp(school.masha, 100)
+        let own = [early, school.charge(school.masha, 10), school.charge(school.masha, 1_000)]
+        try await school.decide(own.dropFirst() + [school.charge(school.egor, 10)])
+        let reading = KeptReading(
+            of: school.masha, by: Viewer(personID: school.mother, sessionID: .v7(), rightsNumber: 1, name: ""), on: school.today)
+        let file = try await school.database.read { try WhatIsKept.book.file(reading, service: "ledger", in: $0) }
+        #expect(file.parts.first { $0.table == "charge" }?.rows.compactMap { $0["id"] }.sorted() == own.map(\.chargeID.text).sorted())
+    }
+
     @Test("ID-35: a guardian reads what is charged before subscribing, subscribes, sees it in the statement, and reads what is owed before leaving")
     func family() async throws {
         try await story { [deputy] cabinet in

@@ -47,6 +47,43 @@ import Testing
         #expect(before.opening == .zero && before.came == .roubles(200) && before.dueToSupplier == .roubles(50) && before.closing == .roubles(150))
     }
 
+    @Test("What is owed at each end of a period is the sum of the lines before it, also for pupils who changed the school")
+    func owedAcrossSchools() async throws {
+        try await school.open()
+        let (other, october, december) = (UUID.v7(), school.now - 30 * 86_400, school.now + 30 * 86_400)
+        for child in school.children { try await school.topUp(child, 300, at: october) }
+        try await school.decide([school.charge(school.masha, 11), school.charge(school.egor, 13)], at: october)
+        try await school.move(school.masha, school.timur, 17)
+        let moved = PupilChanged(personID: school.egor, version: 2, schoolID: other, accountNumber: "0270000002", pupilCode: "I44F2EUE2")
+        let grant = GrantSubsidy(
+            id: .v7(), child: school.masha, title: "Питание", certificate: "1", issuer: "УСЗН", validFrom: school.today,
+            validUntil: school.today + 60, purpose: .collective, amount: .roubles(70), rhythm: .once, by: school.accountant)
+        try await school.database.transaction { [school] tx in
+            try WhenPupilAppears(pupil: moved, version: 2).react(in: tx, school.outbox, at: school.now)
+            try grant.run(in: tx, at: school.now)
+        }
+        try await school.move(school.masha, school.egor, 19)
+        let shared = school.charge(school.masha, 128, .collective)
+        try await school.decide([shared, school.charge(school.egor, 23)])
+        try await school.withdraw([shared], at: december)
+        try await school.decide([school.charge(school.timur, 29)], at: december)
+        for (id, iso) in [school.school, other].flatMap({ id in ["2026-10", "2026-11", "2026-12"].map { (id, $0) } }) {
+            let month = try #require(Month(iso))
+            let (from, until) = (SchoolZone.moscow.start(of: month.first), SchoolZone.moscow.start(of: month.next.first))
+            let settlement = try await school.database.read { try $0.settlement(of: id, from: from, until: until) }
+            let plain = try await school.database.rows(
+                """
+                select coalesce(sum(moved) filter (where made_at < \(from)), 0)::bigint, coalesce(sum(moved), 0)::bigint
+                from account_line l join account a on a.id = l.line_of join meals_account m on m.person_id = a.person_id
+                where m.school_id = \(id) and made_at < \(until)
+                """, as: Money.self, Money.self)
+            #expect(settlement.opening == plain.first?.0 && settlement.closing == plain.first?.1, "\(iso)")
+            #expect(settlement.closing > .zero)
+        }
+        // What the pupil ate before he moved stays with the supplier who served it.
+        #expect(try await month("2026-10").dueToSupplier == .roubles(24))
+    }
+
     @Test("What was booked for meals on a day is told when it has changed, and once more when the day is over")
     func bookedDays() async throws {
         try await school.open()

@@ -79,19 +79,17 @@ extension Transaction {
             case .children(let children): "m.person_id = any(\(children))"
             case .code(let code): "m.number = \(code) or m.pupil_code = \(code)"
             case .typed(let text): "m.number = \(text.groupedDigits ?? text) or m.pupil_code = any(\(RussianTyping.latinSpellings(of: text)))"
-            case .page(let after, _): "\(after)::uuid is null or m.id > \(after)"
+            case .page(let after, let limit): "\(after)::uuid is null or m.id > \(after) order by m.id limit \(limit)"
             }
-        let most = if case .page(_, let limit) = key { limit } else { 10_000 }
+        // Found first and sorted then: to save the sorting, the planner would walk through all accounts in the order of their ids.
         return try records(
             """
             select m.id, m.person_id, m.school_id, m.number, m.pupil_code, m.version, m.balance, m.held, m.daily_limit,
                 case when m.spent_on = today.day then m.spent else 0 end as spent_today, today.day, m.time_zone, m.is_open,
                 \(Holds.cashOutsOfAccount) as cash_outs, \(Holds.cardReturnsOfAccount) as card_returns
-            from meals_account m
+            from (select * from meals_account m where \(condition) offset 0) m
             cross join lateral (select (\(now) at time zone m.time_zone)::date as day) today
-            where \(condition)
             order by m.id
-            limit \(most)
             """, as: Account.self)
     }
 

@@ -76,8 +76,9 @@ extension Transaction {
             where m.school_id = any(\(schools)) and \(condition)
             order by p.made_at desc, p.id limit 100
             """, as: FoundPayment.self)
-        return try found.compactMap { row in
-            try cardPayment(.id(row.id)).map {
+        let payments = try cardPayments(found.map(\.id))
+        return found.compactMap { row in
+            payments[row.id].map {
                 CardPaymentAtDesk(
                     payment: $0, schoolID: row.schoolID, accountNumber: row.accountNumber, pupilCode: row.pupilCode, reason: row.reason,
                     isReturning: row.isReturning, returned: row.returned)

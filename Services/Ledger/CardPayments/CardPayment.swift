@@ -106,11 +106,19 @@ extension Transaction {
             case .acquirer(let id): "acquirer_id = \(id)"
             }
         let lock: SQL = isLocked ? "for update" : ""
-        return try record(
-            """
-            select id, account_id, person_id, school_id, by_id, amount, fee, receipt, state, acquirer_id, pay_at, card,
-                asks, asked_at, made_at, refund_id
-            from card_payment where \(condition) \(lock)
-            """, as: CardPayment.self)
+        return try record("\(Self.cardPaymentRows) where \(condition) \(lock)", as: CardPayment.self)
     }
+
+    /// These payments by their ids; unknown ones are left out.
+    func cardPayments(_ ids: [UUID]) throws -> [UUID: CardPayment] {
+        guard !ids.isEmpty else { return [:] }
+        let payments = try records("\(Self.cardPaymentRows) where id = any(\(ids))", as: CardPayment.self)
+        return Dictionary(payments.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+    }
+
+    private static let cardPaymentRows: SQL = """
+        select id, account_id, person_id, school_id, by_id, amount, fee, receipt, state, acquirer_id, pay_at, card,
+            asks, asked_at, made_at, refund_id
+        from card_payment
+        """
 }

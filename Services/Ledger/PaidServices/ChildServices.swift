@@ -39,19 +39,32 @@ struct ServicesReading: Sendable {
 extension Transaction {
     /// What a page of a child's services reads; nil when he has no account.
     func servicesReading(of child: UUID, at now: Date) throws -> ServicesReading? {
-        guard let account = try account(of: child, at: now) else { return nil }
-        var services = try paidServices(.schools([account.schoolID]), on: account.today)
-        let subscriptions = try subscriptions(.account(account.id))
-        for id in Set(subscriptions.map(\.serviceID)).subtracting(services.map(\.id)) {
-            if let elsewhere = try paidService(id, on: account.today) { services.append(elsewhere) }
+        try servicesReadings(of: [child], at: now).first
+    }
+
+    /// The same for several children, in their order and in as many statements; without those who have no account.
+    func servicesReadings(of children: [UUID], at now: Date) throws -> [ServicesReading] {
+        let found = try accounts(.children(children), at: now)
+        let accounts = children.compactMap { child in found.first { $0.personID == child } }
+        guard !accounts.isEmpty else { return [] }
+        let subscriptions = try subscriptions(.accounts(accounts.map(\.id)))
+        let dues = try serviceDues(.accounts(accounts.map(\.id)))
+        let pupils = try Directory.children(children, in: self)
+        // Two days only where the children's schools stand on both sides of midnight.
+        var services: [Day: [PaidService]] = [:]
+        for day in Set(accounts.map(\.today)) {
+            services[day] = try paidServices(.family(schools: accounts.map(\.schoolID), and: subscriptions.map(\.serviceID)), on: day)
         }
-        let pupil = try Directory.child(child, in: self)
-        let offered = services.filter {
-            $0.schoolID == account.schoolID && $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID)
+        return accounts.map { account in
+            let (all, own) = (services[account.today] ?? [], subscriptions.filter { $0.accountID == account.id })
+            let ofSchool = all.filter { $0.schoolID == account.schoolID }
+            let elsewhere = all.filter { service in service.schoolID != account.schoolID && own.contains { $0.serviceID == service.id } }
+            let pupil = pupils.first { $0.id == account.personID }
+            let offered = ofSchool.filter { $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID) }
+            return ServicesReading(
+                account: account, services: ofSchool + elsewhere, subscriptions: own, dues: dues.filter { $0.accountID == account.id },
+                offered: Set(offered.map(\.id)))
         }
-        return ServicesReading(
-            account: account, services: services, subscriptions: subscriptions, dues: try serviceDues(.account(account.id)),
-            offered: Set(offered.map(\.id)))
     }
 }
 

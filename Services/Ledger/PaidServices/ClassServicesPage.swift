@@ -31,9 +31,9 @@ extension ClassServicesPage {
             let own = Set(places.compactMap(\.classID))
             let offered = try tx.paidServices(.schools(Array(Set(places.map(\.schoolID)))), on: visit.today)
                 .filter { $0.rhythm == .visit && !$0.isClosed }
-            return try offered.compactMap { service in
-                let classes = try tx.classesOfSubscribers(service.id, on: visit.today)
-                    .filter { whole.contains(service.schoolID) || own.contains($0.id) }
+            let subscribed = try tx.classesOfSubscribers(offered.map(\.id), on: visit.today)
+            return offered.compactMap { service in
+                let classes = subscribed[service.id, default: []].filter { whole.contains(service.schoolID) || own.contains($0.id) }
                 guard whole.contains(service.schoolID) || !classes.isEmpty else { return nil }
                 return Service(
                     id: service.id, title: service.title, priceText: visit.words(service.price(on: visit.today) ?? .zero, service.rhythm),
@@ -48,18 +48,32 @@ extension ClassServicesPage {
     }
 }
 
+/// A class in which children are subscribed to a service, and how many.
+private struct SubscribedClass {
+    let service: UUID
+    let id: UUID
+    let name: ClassName
+    let count: Int
+}
+
 extension Transaction {
-    /// In which classes children are subscribed to a service, and how many.
-    fileprivate func classesOfSubscribers(_ service: UUID, on day: Day) throws -> [(id: UUID, name: ClassName, count: Int)] {
-        try rows(
+    /// By service, each in the order of the classes' names.
+    fileprivate func classesOfSubscribers(_ services: [UUID], on day: Day) throws -> [UUID: [SubscribedClass]] {
+        guard !services.isEmpty else { return [:] }
+        let classes = try records(
             """
-            select p.class_id, p.grade, p.letter, count(*)
+            select b.service_id, p.class_id, p.grade, p.letter, count(*) as count
             from subscription b join meals_account m on m.id = b.account_id
             join \(Directory.pupilsInClasses) p on p.person_id = m.person_id
-            where b.service_id = \(service) and (b.ends_on is null or b.ends_on >= \(day))
-            group by p.class_id, p.grade, p.letter
-            """, as: UUID.self, Int.self, String.self, Int.self
-        ).map { id, grade, letter, count in (id: id, name: ClassName(grade: grade, letter: letter), count: count) }.sorted { $0.name < $1.name }
+            where b.service_id = any(\(services)) and (b.ends_on is null or b.ends_on >= \(day))
+            group by b.service_id, p.class_id, p.grade, p.letter
+            """
+        ) { row in
+            try SubscribedClass(
+                service: row["service_id"], id: row["class_id"], name: ClassName(grade: row["grade"], letter: row["letter"]),
+                count: row["count"])
+        }
+        return Dictionary(grouping: classes.sorted { $0.name < $1.name }, by: \.service)
     }
 }
 

@@ -148,11 +148,13 @@ extension ServiceDue: Record {
 enum ServiceKey {
     case schools([UUID])
     case one(UUID)
+    /// All of these schools, and these of others.
+    case family(schools: [UUID], and: [UUID])
 }
 
 /// Which subscriptions to read.
 enum SubscriptionKey {
-    case account(UUID)
+    case accounts([UUID])
     case service(UUID)
     case one(UUID)
     /// Those of a service in a class or of some children.
@@ -162,7 +164,8 @@ enum SubscriptionKey {
 
 /// Which dues to read.
 enum DueKey {
-    case account(UUID)
+    /// The latest of each account.
+    case accounts([UUID])
     /// Those of a service whose first day is this one.
     case visits(of: UUID, on: Day)
     /// Those of a service for which the money is missing.
@@ -178,6 +181,7 @@ extension Transaction {
             switch key {
             case .schools(let schools): "s.school_id = any(\(schools))"
             case .one(let id): "s.id = \(id)"
+            case .family(let schools, let others): "s.school_id = any(\(schools)) or s.id = any(\(others))"
             }
         return try records(
             """
@@ -204,7 +208,7 @@ extension Transaction {
     func subscriptions(_ key: SubscriptionKey) throws -> [Subscription] {
         let condition: SQL =
             switch key {
-            case .account(let id): "b.account_id = \(id) order by b.ends_on is not null, b.subscribed_at desc, b.id"
+            case .accounts(let ids): "b.account_id = any(\(ids)) order by b.ends_on is not null, b.subscribed_at desc, b.id"
             case .service(let id): "b.service_id = \(id) order by b.ends_on is not null, m.number, b.subscribed_at desc"
             case .one(let id): "b.id = \(id)"
             case .children(let children, let service):
@@ -221,21 +225,29 @@ extension Transaction {
             """, as: Subscription.self)
     }
 
+    private static let mostDues = 2_000
+
     /// What is and was owed, the newest first.
     func serviceDues(_ key: DueKey) throws -> [ServiceDue] {
         let condition: SQL =
             switch key {
-            case .account(let id): "d.account_id = \(id)"
+            case .accounts(let ids):
+                """
+                d.id = any(array(
+                    select latest.id from unnest(\(ids)) as asked (id) cross join lateral (
+                        select id from service_due where account_id = asked.id order by made_at desc, id limit \(Self.mostDues)) latest))
+                """
             case .visits(let service, let day): "d.service_id = \(service) and d.first_on = \(day)"
             case .unpaid(let id): "d.service_id = \(id) and d.state = 'due'"
             }
+        let most = if case .accounts(let ids) = key { ids.count * Self.mostDues } else { Self.mostDues }
         return try records(
             """
             select d.id, d.subscription_id, d.service_id, d.account_id, d.period, d.first_on, d.last_on, d.amount, d.what, d.state,
                 d.attempts, d.charge_id, d.made_at, d.ended_at, coalesce(c.refunded, 0) as refunded
             from service_due d left join charge c on c.id = d.charge_id
             where \(condition)
-            order by d.made_at desc, d.id limit 2000
+            order by d.made_at desc, d.id limit \(most)
             """, as: ServiceDue.self)
     }
 

@@ -16,13 +16,11 @@ struct ServicesPage: Page {
 
 extension ServicesPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let readings = try await database.read { tx in
+        let readings = try await database.read(keepingPlans: true) { tx in
             let children = Set(try Directory.children(of: visit.viewer, .seeServices, at: visit.now, in: tx).map(\.id))
             // In the order of the family's other pages: that of the token.
             let order = visit.viewer.children.map(\.id).filter(children.contains)
-            return try (order + children.subtracting(order).sorted { $0.text < $1.text }).compactMap {
-                try tx.servicesReading(of: $0, at: visit.now)
-            }
+            return try tx.servicesReadings(of: order + children.subtracting(order).sorted { $0.text < $1.text }, at: visit.now)
         }
         self.init(title: visit.tr("Services"), children: readings.map { ChildServices($0, for: visit) }, isEmpty: readings.isEmpty)
     }
@@ -73,7 +71,7 @@ struct ChildServicesPage: Page {
 extension ChildServicesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
-        let (reading, mayAskRefund) = try await database.read { tx in
+        let (reading, mayAskRefund) = try await database.read(keepingPlans: true) { tx in
             (try tx.servicesReading(of: child, at: visit.now), try visit.may(.askRefund, child, in: tx))
         }
         guard let reading else { throw Problem.notFound }

@@ -23,7 +23,7 @@ struct BalancePage: Page {
 
 extension PursePage {
     init(for visit: Visit, _ database: Database) async throws {
-        let purses = try await database.read { tx in
+        let purses = try await database.read(keepingPlans: true) { tx in
             let allowed = try Directory.children(of: visit.viewer, [.seeMoney, .setLimit], at: visit.now, in: tx)
             let (children, limited) = (allowed[0], Set(allowed[1].map(\.id)))
             let accounts = Dictionary(
@@ -47,7 +47,7 @@ extension PursePage {
 extension BalancePage {
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
-        let purse = try await database.read { tx -> Purse? in
+        let purse = try await database.read(keepingPlans: true) { tx -> Purse? in
             try tx.account(of: child, at: visit.now).map {
                 Purse($0, lunch: try tx.usualLunch(of: $0.id), for: visit)
             }

@@ -75,9 +75,10 @@ extension RefundsPage {
             func covers(_ places: [Place], _ request: RefundRequest) -> Bool {
                 places.contains { $0.school == request.schoolID && ($0.schoolClass == nil || $0.schoolClass == classes[request.child]) }
             }
+            let held = try Directory.roles(of: Set(requests.map(\.askedBy)), in: tx)
             var roles: [UUID: Role] = [:]
             for request in requests {
-                roles[request.askedBy] = try Directory.roles(of: request.askedBy, in: tx).first { $0.schoolID == request.schoolID }?.role
+                roles[request.askedBy] = held[request.askedBy]?.first { $0.schoolID == request.schoolID }?.role
             }
             return Reading(
                 requests: requests.filter { covers(seen, $0) },

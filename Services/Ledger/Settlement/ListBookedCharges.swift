@@ -118,7 +118,8 @@ private struct DayToList {
             """
             with line as materialized (
                 select l.id, l.made_at, \(day)::date as day, sum(l.moved)::bigint as moved
-                from \(lines) and (\(lastAt)::timestamptz is null or (l.made_at, l.id) > (\(lastAt)::timestamptz, \(lastID)::uuid))
+                from \(lines) and l.made_at >= \(lastAt ?? from)
+                    and (\(lastAt)::timestamptz is null or (l.made_at, l.id) > (\(lastAt)::timestamptz, \(lastID)::uuid))
                 group by l.id, l.made_at order by l.made_at, l.id limit \(limit)
             )
             select \(ListBookedCharges.columns) from line \(ListBookedCharges.charge) order by line.made_at, line.id

@@ -55,10 +55,13 @@ extension Transaction {
         let lines = try records(
             """
             select a.kind as side, p.name, t.kind, t.purchase, count(*) as count, -sum(t.moved)::bigint as amount
-            from organisation_line t
-            join account a on a.id = t.line_of
+            from account a
+            cross join lateral (
+                select kind, purchase, moved from organisation_line
+                where line_of = a.id and made_at >= \(from) and made_at < \(until) offset 0
+            ) t
             left join provider p on p.account_id = a.id
-            where t.made_at >= \(from) and t.made_at < \(until) and a.school_id = \(school)
+            where a.school_id = \(school) and a.person_id is null
             group by a.kind, p.name, t.kind, t.purchase
             order by a.kind, p.name, t.kind, t.purchase
             """
@@ -67,23 +70,35 @@ extension Transaction {
                 side: row["side"], provider: row["name"], kind: row["kind"], purchase: row["purchase"], count: row["count"],
                 amount: row["amount"])
         }
-        let owed = try first(
+        // What is on the accounts now, less what has moved since. A transfer names an account of every child whose money it moves.
+        let (opening, closing) = try first(
             """
-            select (select coalesce(sum(m.balance), 0) from meals_account m where m.school_id = \(school))::bigint
-                + (select coalesce(sum(s.balance), 0) from subsidy s join meals_account m on m.id = s.meals_id
-                    where m.school_id = \(school))::bigint
-            """, as: Money.self) ?? .zero
-        func movedSince(_ moment: Date, _ transaction: borrowing Transaction) throws -> Money {
-            try transaction.first(
-                """
-                select coalesce(sum(t.moved), 0)::bigint
-                from account_line t
-                join account a on a.id = t.line_of
-                join meals_account m on m.person_id = a.person_id
-                where t.made_at >= \(moment) and m.school_id = \(school)
-                """, as: Money.self) ?? .zero
-        }
-        return Settlement(
-            lines: lines, opening: owed - (try movedSince(from, self)), closing: owed - (try movedSince(until, self)))
+            with own as (select id, person_id, balance from meals_account where school_id = \(school)),
+            held as (select id from account where person_id = any(array(select person_id from own))),
+            line as (
+                select k.decided_at as made_at, -k.amount as moved from own cross join lateral (
+                    select decided_at, amount from charge
+                    where account_id = own.id and payee_id is not null and decided_at >= \(from) offset 0
+                ) k
+                union all
+                select t.made_at, e.amount from (
+                    select t.id, t.made_at, t.other_id from held cross join lateral (
+                        select id, made_at, other_id from transfer where account_id = held.id and made_at >= \(from)
+                        union all
+                        select id, made_at, other_id from transfer where other_id = held.id and made_at >= \(from)
+                    ) t group by t.id, t.made_at, t.other_id
+                ) t
+                cross join lateral (select account_id, amount from entry where transfer_id = t.id and position is not null offset 0) e
+                where t.other_id is null or e.account_id in (select id from held)
+            )
+            select (owed.sum - since.beginning)::bigint, (owed.sum - since.ending)::bigint
+            from (
+                select coalesce((select sum(balance) from own), 0)
+                    + coalesce((select sum(balance) from subsidy where meals_id = any(array(select id from own))), 0) as sum
+            ) owed, (
+                select coalesce(sum(moved), 0) as beginning, coalesce(sum(moved) filter (where made_at >= \(until)), 0) as ending from line
+            ) since
+            """, as: Money.self, Money.self) ?? (.zero, .zero)
+        return Settlement(lines: lines, opening: opening, closing: closing)
     }
 }
