@@ -227,7 +227,9 @@ import Web
             for (number, login) in [("G1", "olga"), ("G2", "misha"), ("P1", "anna"), ("S3", "cashier")] { try await school.give(number, login: login) }
             let anna = try await school.id("P1")
             _ = try await signIn(browser, "olga")
-            let page = try await browser.get("/identity/profile/export")
+            let log = StatementLog()
+            let page = try await log.noting { try await browser.get("/identity/profile/export") }
+            #expect((2...15).contains(log.statements.count))
             for text in ["Ветрова", "olga", "Firefox Linux", "Сеансы", "Что хранят другие разделы"] { #expect(page.body.contains(text), "\(text)") }
             #expect(!page.body.contains("[["))
             let json = try await browser.get("/identity/profile/export.json")

@@ -68,9 +68,9 @@ enum ConsentsOf {
             select c.id, c.grade, c.letter, c.school_id, s.name as school_name,
                 array(select u.person_id from pupil u where u.class_id = c.id and not u.ended) as pupils
             from class c join school s on s.id = c.school_id
-            where not c.ended and (c.school_id = any(\(schools)) or c.id in (
+            where not c.ended and (c.school_id = any(\(schools)) or c.id = any(array(
                 select r.class_id from role_held r
-                where r.person_id = \(viewer) and r.role = any(\(reach.keys.map(\.rawValue))) and not r.ended))
+                where r.person_id = \(viewer) and r.role = any(\(reach.keys.map(\.rawValue))) and not r.ended)))
             order by s.name, s.id
             """
         ) { row in
@@ -111,6 +111,7 @@ enum ConsentsOf {
             """
             select distinct on (t.purpose, t.school_id) t.id, t.purpose, t.school_id, s.name as school_name, t.version, t.title
             from consent_text t left join school s on s.id = t.school_id
+            where t.school_id is null or t.school_id = any(\(Array(Set(people.flatMap(\.schools)))))
             order by t.purpose, t.school_id, t.version desc
             """
         ) { row -> Text? in

@@ -22,29 +22,24 @@ struct PersonalExport: Sendable, Equatable, Encodable {
 
     /// - Parameter isOwn: he asks himself, and not a parent.
     static func read(_ personID: UUID, isOwn: Bool = true, in transaction: borrowing Transaction) throws -> PersonalExport {
-        var parts: [Part] = []
-        for record in PersonalRecord.all where !record.about.isEmpty && (isOwn || !PersonalRecord.ownTables.contains(record.table)) {
-            parts.append(
-                Part(
-                    table: record.table, title: record.title, labels: record.columns.map(\.label),
-                    rows: try rows(of: record, about: personID, in: transaction)))
+        let records = PersonalRecord.all.filter { !$0.about.isEmpty && (isOwn || !PersonalRecord.ownTables.contains($0.table)) }
+        let tables = records.reduce("'{}'::jsonb[]" as SQL) { "\($0) || \(rows(of: $1, about: personID))" }
+        let found = try transaction.first("select \(tables)", as: [JSON<[[Value]]>].self) ?? []
+        let parts = zip(records, found).map { record, rows in
+            Part(table: record.table, title: record.title, labels: record.columns.map(\.label), rows: rows.value.map { $0.map(\.text) })
         }
         return PersonalExport(service: "identity", personID: personID, parts: parts.filter { !$0.rows.isEmpty })
     }
 
-    /// Every value as text, moments by ISO 8601. The names of tables and columns are this program's own.
-    private static func rows(
-        of record: PersonalRecord, about personID: UUID, in transaction: borrowing Transaction
-    ) throws -> [[String?]] {
+    /// A table's rows as one value of JSON, moments by ISO 8601. The names of tables and columns are this program's own.
+    private static func rows(of record: PersonalRecord, about personID: UUID) -> SQL {
         let values = record.columns.map { "to_jsonb(\($0.expression))" }.joined(separator: ", ")
         let condition = "in (" + record.about.map { "t.\($0)" }.joined(separator: ", ") + ")"
-        return try transaction.rows(
+        return """
+            to_jsonb(array(
+                select jsonb_build_array(\(unescaped: values)) from \(unescaped: record.table) t \(unescaped: record.joined)
+                where \(personID) \(unescaped: condition) order by \(unescaped: record.order)))
             """
-            select jsonb_build_array(\(unescaped: values)) from \(unescaped: record.table) t \(unescaped: record.joined)
-            where \(personID) \(unescaped: condition) order by \(unescaped: record.order)
-            """,
-            as: JSON<[Value]>.self
-        ).map { $0.value.map(\.text) }
     }
 
     /// A value of any type, as a text.

@@ -108,19 +108,16 @@ struct FamilyAccess: Sendable {
     private static func openInvitations(
         of giver: UUID, now: Date, in transaction: borrowing Transaction
     ) throws -> [Open] {
-        var open: [Open] = []
-        for (id, label, expiresAt) in try transaction.rows(
+        let invitations = try transaction.rows(
             """
             select id, label, expires_at from invitation
             where issued_by = \(giver) and kind = 'family' and used_at is null and revoked_at is null and expires_at > \(now)
             order by issued_at desc, id
             """, as: UUID.self, String?.self, Date.self)
-        {
-            let offers = try OfferedGrant.standing(of: id, now: now, in: transaction)
-            guard let first = offers.first else { continue }
-            open.append(
-                Open(id: id, label: label, children: offers.map(\.childName), terms: first.terms, expiresAt: expiresAt))
+        let standing = try OfferedGrant.standing(of: invitations.map(\.0), now: now, in: transaction)
+        return invitations.compactMap { id, label, expiresAt in
+            guard let offers = standing[id], let first = offers.first else { return nil }
+            return Open(id: id, label: label, children: offers.map(\.childName), terms: first.terms, expiresAt: expiresAt)
         }
-        return open
     }
 }

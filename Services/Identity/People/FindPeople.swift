@@ -27,7 +27,9 @@ struct FindPeople: Sendable {
     func run(in transaction: borrowing Transaction) throws -> [Found] {
         let key = LoginName.key(text)
         let words = key.split(whereSeparator: \.isWhitespace).map(String.init)
+        guard !words.isEmpty else { return [] }
         let className = ClassName(text.trimmed)
+        let patterns = words.map { "%\(Self.literal($0))%" }
         return try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, k.grade, k.letter,
@@ -38,22 +40,20 @@ struct FindPeople: Sendable {
                           from guardianship g join person c on c.id = g.child_id
                               left join pupil cu on cu.person_id = c.id left join class ck on ck.id = cu.class_id
                           where g.guardian_id = p.id and not g.ended and cu.school_id = any(\(schools))), '{}') as children,
-                l.name as login
-            from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
-                left join login l on l.person_id = p.id
-            where not p.ended
-              and ((\(className?.grade ?? 0) = k.grade and \(className?.letter ?? "") in (k.letter, ''))
-                or (\(!words.isEmpty) and (select bool_and(p.search_name like '%' || word || '%')
-                                           from unnest(\(words.map(Self.literal))::text[]) as word))
-                or l.name_key = \(key) or lower(p.roster_number collate "und-x-icu") = \(key))
-              and exists (
-                select from pupil x where x.person_id = p.id and x.school_id = any(\(schools)) and not x.ended
-                union all
-                select from role_held x where x.person_id = p.id and x.school_id = any(\(schools)) and not x.ended
-                union all
-                select from guardianship x join pupil y on y.person_id = x.child_id
-                where x.guardian_id = p.id and y.school_id = any(\(schools)) and not x.ended)
-            order by p.search_name, p.id limit \(limit)
+                (select name from login where person_id = p.id) as login
+            from (
+                select * from person p
+                where p.id = any(\(SchoolsOf.people(at: schools))) and not p.ended
+                  and ((\(className != nil) and exists (
+                            select from pupil u join class k on k.id = u.class_id
+                            where u.person_id = p.id and k.grade = \(className?.grade ?? 0) and \(className?.letter ?? "") in (k.letter, '')
+                            offset 0))
+                    or p.search_name like all (\(patterns)::text[])
+                    or p.id = (select person_id from login where name_key = \(key)) or lower(p.roster_number collate "und-x-icu") = \(key))
+                order by p.search_name, p.id limit \(limit)) p
+            left join lateral (
+                select k.grade, k.letter from pupil u join class k on k.id = u.class_id where u.person_id = p.id offset 0) k on true
+            order by p.search_name, p.id
             """
         ) { row in
             try Found(
@@ -144,6 +144,19 @@ struct PersonCard: Sendable, Equatable {
 
 /// Which schools people belong to, and which somebody looks after.
 enum SchoolsOf {
+    /// An array in SQL of the ids of everybody who learns or works at these schools, or has a child there; some stand in it twice.
+    static func people(at schools: [UUID]) -> SQL {
+        """
+        array(
+            select person_id from pupil where school_id = any(\(schools)) and not ended
+            union all
+            select person_id from role_held where school_id = any(\(schools)) and not ended
+            union all
+            select guardian_id from guardianship
+            where child_id = any(array(select person_id from pupil where school_id = any(\(schools)))) and not ended)
+        """
+    }
+
     /// The schools at which a person holds one of the roles.
     static func keeper(_ id: UUID, _ roles: [Role], in transaction: borrowing Transaction) throws -> [UUID] {
         try transaction.rows(

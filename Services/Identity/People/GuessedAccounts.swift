@@ -26,14 +26,7 @@ struct GuessedAccount: Sendable, Equatable {
                     and a.subject = sha256(convert_to(l.name_key, 'UTF8'))
                 left join guess f on f.scope = 'factor' and f.window_ends_at > \(now)
                     and f.subject = sha256(convert_to(p.id::text, 'UTF8'))
-            where (a.attempts > 0 or f.attempts > 0) and not p.ended
-              and exists (
-                select from pupil x where x.person_id = p.id and x.school_id = any(\(schools)) and not x.ended
-                union all
-                select from role_held x where x.person_id = p.id and x.school_id = any(\(schools)) and not x.ended
-                union all
-                select from guardianship x join pupil y on y.person_id = x.child_id
-                where x.guardian_id = p.id and y.school_id = any(\(schools)) and not x.ended)
+            where l.person_id = any(\(SchoolsOf.people(at: schools))) and (a.attempts > 0 or f.attempts > 0) and not p.ended
             order by greatest(coalesce(a.attempts, 0), coalesce(f.attempts, 0)) desc, p.search_name, p.id limit 200
             """
         ) { row in

@@ -31,7 +31,7 @@ struct AskForRecovery: Sendable {
                 """
                 select l.person_id, c.email from contact c join login l using (person_id) join person p on p.id = c.person_id
                 where c.email_confirmed and c.email is not null and not p.ended
-                  and (lower(c.email) = \(text.trimmed.lowercased()) or l.name_key = \(key))
+                  and (lower(c.email) = \(text.trimmed.lowercased()) or c.person_id = (select person_id from login where name_key = \(key)))
                 order by l.person_id limit 5
                 """,
                 as: UUID.self, String.self)

@@ -142,7 +142,7 @@ enum EndSessions {
     /// Forgets sessions that are over for longer than anybody asks about them.
     static func sweep(now: Date, in transaction: borrowing Transaction) throws {
         let old = now.addingTimeInterval(-35 * 86_400)
-        try transaction.execute("delete from session where ended_at < \(old) or expires_at < \(old)")
+        try transaction.execute("delete from session where least(ended_at, expires_at) < \(old)")
         // Of a living session only tokens young enough to come back matter; a day's worth is kept.
         try transaction.execute(
             "delete from renewal where used_at < \(now.addingTimeInterval(-SessionLife.family))")

@@ -40,7 +40,9 @@ struct Namesake: Sendable, Equatable {
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
             where p.kind = \(kind) and p.merged_into is null
               and (p.search_name = \(whole) or p.search_name like \(beginning))
-              and (u.school_id = \(school) or exists (select from role_held r where r.person_id = p.id and r.school_id = \(school)))
+              and p.id = any(array(
+                  select person_id from pupil where school_id = \(school)
+                  union all select person_id from role_held where school_id = \(school)))
             order by gone, p.search_name, p.id limit 12
             """
         ) { row in
