@@ -28,7 +28,7 @@ struct ChildToday: Encodable, Sendable, Equatable {
 extension ChildToday {
     init(of child: UUID, for visit: Visit, _ database: Database) async throws {
         let today = visit.today
-        let (record, passages) = try await database.read { tx in
+        let (record, passages) = try await database.read(keepingPlans: true) { tx in
             (try Directory.child(child, in: tx), try Passage.of([child], from: today, to: today, in: tx))
         }
         guard let record else { throw Problem.notFound }
@@ -99,7 +99,7 @@ extension AttendancePage {
     init(for visit: Visit, children: [UUID]?, _ database: Database) async throws {
         let today = visit.today
         let monday = (visit.day("week") ?? today).monday
-        let (records, passages) = try await database.read { tx -> ([ChildRecord], [Passage]) in
+        let (records, passages) = try await database.read(keepingPlans: true) { tx -> ([ChildRecord], [Passage]) in
             var records: [ChildRecord]
             if let children {
                 records = try Directory.children(children, in: tx)

@@ -85,7 +85,7 @@ struct Book: Sendable, Equatable {
             select b.id, b.school_id, b.kind, b.title, b.author, b.year, b.isbn, b.subject, b.from_grade, b.to_grade,
                 (select count(*) from library_copy c where c.book_id = b.id and c.ended_on is null) as copies,
                 (select count(*) from library_copy c where c.book_id = b.id and c.ended_on is null
-                    and not exists (select from library_loan l where l.copy_id = c.id and l.returned_on is null)) as free
+                    and c.id <> all(array(select l.copy_id from library_loan l where l.book_id = b.id and l.returned_on is null))) as free
             from library_book b \(condition)
             """
         ) { row in
