@@ -59,24 +59,16 @@ struct Achievement: Sendable, Equatable, Identifiable {
 
 extension Achievement {
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Achievement] {
-        var all = try transaction.records(
+        try transaction.records(
             """
             select id, person_id, school_id, section_id, title, subject, form, day, prepared_by, added_by_name, added_at, confirmed_by_name,
-                confirmed_at, returned_because, version from achievement
+                confirmed_at, returned_because, version, rounds, results, are_confirmed
+            from achievement cross join lateral (
+                select coalesce(array_agg(number), '{}') as rounds, coalesce(array_agg(value), '{}') as results,
+                    coalesce(array_agg(is_confirmed), '{}') as are_confirmed
+                from achievement_result where achievement_id = achievement.id) reached
             where \(condition)
             """, as: Achievement.self)
-        guard !all.isEmpty else { return [] }
-        let results = Dictionary(
-            grouping: try transaction.records(
-                "select achievement_id, number, value, is_confirmed from achievement_result where achievement_id = any(\(all.map(\.id)))"
-            ) { row -> (achievementID: UUID, round: Int, result: Result?) in
-                let value = try AchievementResult(rawValue: row["value"])
-                return try (row["achievement_id"], row["number"], value.map { try Result(value: $0, isConfirmed: row["is_confirmed"]) })
-            }, by: \.achievementID)
-        for index in all.indices {
-            for (_, round, result) in results[all[index].id] ?? [] { all[index].results[round] = result }
-        }
-        return all
     }
 
     /// Of some pupils, the newest first.
@@ -97,9 +89,9 @@ extension Achievement {
 
     /// The same, locked until the transaction ends.
     static func locked(_ id: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> Achievement {
-        guard let achievement = try found("id = \(id) and person_id = \(child) for update", in: transaction).first else {
-            throw Problem.notFound
-        }
+        // By itself: the rounds must be read after the wait for the lock.
+        try transaction.execute("select id from achievement where id = \(id) and person_id = \(child) for update")
+        guard let achievement = try one(id, of: child, in: transaction) else { throw Problem.notFound }
         return achievement
     }
 }
@@ -111,5 +103,9 @@ extension Achievement: Record {
             subject: row["subject"], form: row["form"], day: row["day"], preparedBy: row["prepared_by"], addedBy: row["added_by_name"],
             addedAt: row["added_at"], confirmedBy: row["confirmed_by_name"], confirmedAt: row["confirmed_at"],
             returned: row["returned_because"], version: row["version"])
+        let reached = try zip(row["results", as: [String].self], row["are_confirmed", as: [Bool].self])
+        for (round, (value, isConfirmed)) in zip(try row["rounds", as: [Int].self], reached) {
+            results[round] = AchievementResult(rawValue: value).map { Result(value: $0, isConfirmed: isConfirmed) }
+        }
     }
 }

@@ -94,7 +94,7 @@ struct AssignedQuiz: Sendable, Equatable {
         return try found(
             """
             opens_at <= \(now) and (is_for_all and group_id = any(\(groups))
-                or exists (select from assigned_quiz_pupil chosen where chosen.assigned_id = assigned_quiz.id and chosen.person_id = \(pupil)))
+                or id = any(array(select assigned_id from assigned_quiz_pupil where person_id = \(pupil))))
             """, in: transaction)
     }
 
@@ -112,13 +112,17 @@ struct AssignedQuiz: Sendable, Equatable {
         return (members + others).sorted { ($0.listedName, $0.id.text) < ($1.listedName, $1.id.text) }
     }
 
-    /// `7Б, Биология`.
-    func title(in transaction: borrowing Transaction) throws -> String {
-        let group = try Directory.group(groupID, in: transaction)
-        let home = try group?.classIDs.first.flatMap { try Directory.schoolClass($0, in: transaction) }
-        let isOfClass = group?.kind == .wholeClass || group?.kind == .subgroup
-        return [Learners.title(isOfClass ? home?.name : nil, part: group?.kind == .wholeClass ? nil : group?.title), subject]
-            .filter { !$0.isEmpty }.joined(separator: ", ")
+    /// `7Б, Биология` for each of them, in their order.
+    static func titles(_ all: [AssignedQuiz], in transaction: borrowing Transaction) throws -> [String] {
+        let groups = try Directory.groups(all.map(\.groupID), in: transaction)
+        let homes = try Directory.classes(groups.values.compactMap(\.classIDs.first), in: transaction)
+        let names = Dictionary(homes.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
+        return all.map { assigned in
+            let group = groups[assigned.groupID]
+            let name = group?.kind == .wholeClass || group?.kind == .subgroup ? group?.classIDs.first.flatMap { names[$0] } : nil
+            return [Learners.title(name, part: group?.kind == .wholeClass ? nil : group?.title), assigned.subject]
+                .filter { !$0.isEmpty }.joined(separator: ", ")
+        }
     }
 
     /// The teacher who assigned the test may read its results while he teaches the group.

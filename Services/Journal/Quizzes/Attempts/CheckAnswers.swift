@@ -38,14 +38,14 @@ struct CheckAnswers {
                 }
             }
             try errors.throwIfAny()
-            for one in given {
-                try tx.execute(
-                    """
-                    insert into quiz_answer (attempt_id, question_id, person_id, saved_at, points, checked_by)
-                    values (\(one.score.attempt), \(one.question), \(one.pupil), \(visit.now), \(one.points), \(visit.viewer.personID))
-                    on conflict (attempt_id, question_id) do update set points = excluded.points, checked_by = excluded.checked_by
-                    """)
-            }
+            try tx.execute(
+                """
+                insert into quiz_answer (attempt_id, question_id, person_id, saved_at, points, checked_by)
+                select attempt, question, pupil, \(visit.now), points, \(visit.viewer.personID)
+                from unnest(\(given.map(\.score.attempt)), \(given.map(\.question)), \(given.map(\.pupil)), \(given.map(\.points)))
+                    as given (attempt, question, pupil, points)
+                on conflict (attempt_id, question_id) do update set points = excluded.points, checked_by = excluded.checked_by
+                """)
             return results.assigned.id
         }
         return .seeOther(Routes.address("/journal/quiz-results/{assigned}", assignedID, query: ["saved": 1]))

@@ -100,7 +100,7 @@ struct GiveMarks {
         _ reader: FormReader, _ assigned: AssignedQuiz, _ pupils: [ChildRecord], _ visit: Visit, in transaction: borrowing Transaction
     ) throws {
         var errors = FieldErrors()
-        var marks: [(UUID, String)] = []
+        var marks: [(pupil: UUID, mark: String)] = []
         let rules = try AssessmentRules.of(school: assigned.schoolID, in: transaction)
         let known = try QuizMark.all(assigned.id, in: transaction)
         for pupil in pupils {
@@ -119,16 +119,16 @@ struct GiveMarks {
             }
         }
         try errors.throwIfAny()
-        for (pupil, mark) in marks {
-            try transaction.execute(
-                """
-                insert into quiz_mark as known (assigned_id, person_id, value, given_by, given_at)
-                select \(assigned.id), \(pupil), \(mark), \(visit.viewer.personID), \(visit.now)
-                where \(mark) <> '' or exists (select from quiz_mark where assigned_id = \(assigned.id) and person_id = \(pupil))
-                on conflict (assigned_id, person_id) do update
-                    set value = excluded.value, given_by = excluded.given_by, given_at = excluded.given_at where known.value <> excluded.value
-                """)
-        }
+        // An empty field takes a mark away, and makes no row for whoever had none.
+        let kept = marks.filter { pupil, mark in !mark.isEmpty || known[pupil] != nil }
+        try transaction.execute(
+            """
+            insert into quiz_mark as known (assigned_id, person_id, value, given_by, given_at)
+            select \(assigned.id), person, value, \(visit.viewer.personID), \(visit.now)
+            from unnest(\(kept.map(\.pupil)), \(kept.map(\.mark))) as typed (person, value)
+            on conflict (assigned_id, person_id) do update
+                set value = excluded.value, given_by = excluded.given_by, given_at = excluded.given_at where known.value <> excluded.value
+            """)
     }
 
     /// Where the marks stand already, or the lesson that was chosen.

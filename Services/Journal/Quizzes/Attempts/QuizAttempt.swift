@@ -46,11 +46,13 @@ struct QuizAttempt: Sendable, Equatable {
         try found("assigned_id = \(assigned)", in: transaction)
     }
 
-    /// How many attempts a pupil has: as many as everybody, and those that the teacher gave him besides.
-    static func allowed(_ assigned: AssignedQuiz, _ pupil: UUID, in transaction: borrowing Transaction) throws -> Int {
-        let extra = try transaction.first(
-            "select count(*) from quiz_extra_attempt where assigned_id = \(assigned.id) and person_id = \(pupil)", as: Int.self)
-        return assigned.quiz.attempts + (extra ?? 0)
+    /// How many attempts a pupil has at each test: as many as everybody, and those that the teacher gave him besides.
+    static func allowed(_ tests: [AssignedQuiz], _ pupil: UUID, in transaction: borrowing Transaction) throws -> [UUID: Int] {
+        guard !tests.isEmpty else { return [:] }
+        let rows = try transaction.rows(
+            "select assigned_id, count(*) from quiz_extra_attempt where person_id = \(pupil) group by assigned_id", as: UUID.self, Int.self)
+        let extra = Dictionary(rows, uniquingKeysWith: { $1 })
+        return Dictionary(tests.map { ($0.id, $0.quiz.attempts + (extra[$0.id] ?? 0)) }, uniquingKeysWith: { $1 })
     }
 
     /// Gives the open attempts at a test the end that its minutes and its closing hour now allow.

@@ -78,7 +78,7 @@ extension QuizResultsPage {
         let (results, group, places, lesson) = try await database.read { tx in
             let assigned = try AssignedQuiz.named(visit, in: tx)
             return (
-                try QuizResults(assigned, on: visit.today, at: visit.now, in: tx), try assigned.title(in: tx),
+                try QuizResults(assigned, on: visit.today, at: visit.now, in: tx), try AssignedQuiz.titles([assigned], in: tx)[0],
                 try LessonForMarks(assigned, visit, in: tx), try assigned.lessonID.flatMap { try WrittenLesson.find($0, in: tx) }
             )
         }

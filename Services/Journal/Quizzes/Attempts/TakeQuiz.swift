@@ -43,7 +43,7 @@ struct TakeQuiz {
             if let open = attempts.first(where: { !$0.isOver(at: visit.now) }) { return open.id }
             if let known = attempts.first(where: { $0.number == asked }) { return known.id }
             guard assigned.isOpen(at: visit.now) else { throw Self.ended }
-            let allowed = try QuizAttempt.allowed(assigned, pupil, in: tx)
+            let allowed = try QuizAttempt.allowed([assigned], pupil, in: tx)[id] ?? 0
             guard attempts.count < allowed else { throw Self.noAttempts }
             let number = (attempts.last?.number ?? 0) + 1
             let attempt = QuizAttempt.id(id, pupil, number)

@@ -38,11 +38,12 @@ extension TestsPage {
 
     private struct Reading {
         let given: [AssignedQuiz]
-        /// By assigned test, as are the dictionaries below.
+        /// By assigned test, as are the next two.
         let attempts: [UUID: [QuizAttempt]]
-        let questionCounts: [UUID: Int]
         let allowedAttempts: [UUID: Int]
         let marks: [UUID: String]
+        /// By test.
+        let questionCounts: [UUID: Int]
     }
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -51,14 +52,10 @@ extension TestsPage {
             let given = try AssignedQuiz.of(pupil, on: visit.today, at: visit.now, in: tx).filter {
                 $0.closes > visit.now - Self.remembered
             }
-            var (counts, allowed): ([UUID: Int], [UUID: Int]) = ([:], [:])
-            for assigned in given where assigned.isOpen(at: visit.now) {
-                counts[assigned.id] = try QuizQuestion.of(assigned.quiz.id, in: tx).count
-                allowed[assigned.id] = try QuizAttempt.allowed(assigned, pupil, in: tx)
-            }
+            let open = given.filter { $0.isOpen(at: visit.now) }
             return Reading(
-                given: given, attempts: try QuizAttempt.of(pupil, in: tx), questionCounts: counts, allowedAttempts: allowed,
-                marks: try QuizMark.of(pupil, in: tx))
+                given: given, attempts: try QuizAttempt.of(pupil, in: tx), allowedAttempts: try QuizAttempt.allowed(open, pupil, in: tx),
+                marks: try QuizMark.of(pupil, in: tx), questionCounts: try QuizQuestion.counts(of: open.map(\.quiz.id), in: tx))
         }
         let (given, attempts, marks) = (read.given, read.attempts, read.marks)
         title = visit.tr("Tests")
@@ -69,7 +66,7 @@ extension TestsPage {
             let mayBegin = isWriting || left > 0
             return Row(
                 title: assigned.quiz.title, detail: "\(assigned.subject) · \(assigned.until(visit))",
-                rules: assigned.quiz.rules(questions: read.questionCounts[assigned.id] ?? 0, visit),
+                rules: assigned.quiz.rules(questions: read.questionCounts[assigned.quiz.id] ?? 0, visit),
                 button: !mayBegin
                     ? nil
                     : isWriting ? visit.tr("Continue the test") : own.isEmpty ? visit.tr("Begin the test") : visit.tr("Try once more"),

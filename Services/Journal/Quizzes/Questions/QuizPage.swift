@@ -35,7 +35,7 @@ extension QuizPage {
         let (quiz, questions, given, groups) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let given = try AssignedQuiz.found("quiz_id = \(quiz.id)", in: tx)
-            return (quiz, try QuizQuestion.of(quiz.id, in: tx), given, try given.map { try $0.title(in: tx) })
+            return (quiz, try QuizQuestion.of(quiz.id, in: tx), given, try AssignedQuiz.titles(given, in: tx))
         }
         title = quiz.title
         address = quiz.address

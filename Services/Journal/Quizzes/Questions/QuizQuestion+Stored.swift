@@ -18,6 +18,15 @@ extension QuizQuestion {
     }
 
     /// Writes it down, a new one after the others; saved once more it is the same.
+    /// How many questions tests have, by test.
+    static func counts(of quizzes: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Int] {
+        guard !quizzes.isEmpty else { return [:] }
+        let counts = try transaction.rows(
+            "select quiz_id, count(*) from quiz_question where quiz_id = any(\(quizzes)) and not ended group by quiz_id",
+            as: UUID.self, Int.self)
+        return Dictionary(counts, uniquingKeysWith: { $1 })
+    }
+
     func save(in quiz: UUID, _ transaction: borrowing Transaction) throws {
         try transaction.execute(
             """

@@ -47,17 +47,15 @@ extension QuizzesPage {
             let workplaces = Array(try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx))
             let here = try AssignedQuiz.found("assigned_by = \(person) and school_id = any(\(workplaces))", in: tx)
             let given = Array(here.reversed().prefix(Self.maximumListed))
-            let counts = try tx.rows(
-                "select quiz_id, count(*) from quiz_question where quiz_id = any(\(quizzes.map(\.id))) and not ended group by quiz_id",
-                as: UUID.self, Int.self)
+            let counts = try QuizQuestion.counts(of: quizzes.map(\.id), in: tx)
             let done = try tx.rows(
                 """
                 select assigned_id, count(distinct person_id) from quiz_attempt
                 where assigned_id = any(\(given.map(\.id))) and (handed_in_at is not null or ends_at <= \(visit.now)) group by assigned_id
                 """, as: UUID.self, Int.self)
             return Reading(
-                quizzes: quizzes, given: given, questionCounts: Dictionary(counts, uniquingKeysWith: { $1 }),
-                groupTitles: try given.map { try $0.title(in: tx) },
+                quizzes: quizzes, given: given, questionCounts: counts,
+                groupTitles: try AssignedQuiz.titles(given, in: tx),
                 handedIn: Dictionary(done, uniquingKeysWith: { $1 }))
         }
         let (quizzes, given) = (read.quizzes, read.given)
