@@ -10,12 +10,14 @@ enum WhatIsKept {
 
     private static let ofTests = "A test belongs to the lessons, without a name."
 
+    private static let copiedFromLesson = ["lesson_day", "lesson_subject"]
+
     static let book = KeptBook(tables, traces: ForgetTeacher.run)
 
     private static let tables: [KeptTable] = [
         // What was written about a mark may name somebody.
-        KeptTable("mark", about: ["person_id"], signed: ["given_by"], .blanked("comment = null")),
-        KeptTable("owed_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
+        KeptTable("mark", about: ["person_id"], signed: ["given_by"], hides: copiedFromLesson, .blanked("comment = null")),
+        KeptTable("owed_mark", about: ["person_id"], signed: ["noted_by"], hides: copiedFromLesson + ["lesson_school_id"], .kept(classJournal)),
         KeptTable("earlier_mark", about: ["person_id"], signed: ["noted_by"], .kept(classJournal)),
         KeptTable("homework_task", about: [], signed: ["set_by"], .kept(classJournal)),
         KeptTable(
@@ -42,7 +44,7 @@ enum WhatIsKept {
         KeptTable(
             "achievement_result", about: [], where: { "t.achievement_id in (select id from achievement where person_id = \($0))" },
             .deleted),
-        KeptTable("term_standing", about: ["person_id"], .deleted),
+        KeptTable("term_standing", about: ["person_id"], hides: ["has_other_schools"], .deleted),
         KeptTable("homework_done", about: ["person_id"], .deleted),
         KeptTable("gate_passage", about: ["person_id"], .deleted),
         KeptTable("discrepancy", about: ["person_id"], .deleted),

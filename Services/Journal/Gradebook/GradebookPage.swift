@@ -134,7 +134,7 @@ extension GradebookPage {
         let day = given?.day ?? visit.query(Self.query.day) ?? visit.today
         let asked = given?.number ?? visit.query(Self.query.number)
         let wanted = visit.queryReader.soughtName(Self.query.subject) ?? reader?[inputs.subject]
-        let read = try await database.read { tx -> Reading in
+        let read = try await database.read(keepingPlans: true) { tx -> Reading in
             var learners = try Learners(visit, in: tx)
             let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: tx)
             guard
@@ -151,7 +151,7 @@ extension GradebookPage {
             return Reading(
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
                 learners: learners, slot: slot, key: key, term: term,
-                open: try WrittenLesson.find(key.lessonID, in: tx), notes: try NotesOfLesson(key, learners.pupils, in: tx),
+                open: try term.open ?? WrittenLesson.find(key.lessonID, in: tx), notes: try NotesOfLesson(key, learners.pupils, in: tx),
                 cells: try LessonCells.of(term.all.map(\.id) + [key.lessonID], in: tx),
                 isRollDue: try RollCall.isDue(key, timetable, visit, in: tx),
                 writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
@@ -183,9 +183,11 @@ extension GradebookPage {
             return value == was ? (now, now) : (value, undecided.contains(field) ? now : was)
         }
         let places = OpenWorks.places(of: read.open, reader)
+        let openCells = read.cells[read.key.lessonID] ?? [:]
+        let lessonKey = "\(read.key.day)/\(read.key.number)"
         rows = read.learners.pupils.enumerated().map { index, pupil in
             let field = inputs.cells.cell(pupil.id).name
-            var (value, was) = shown(field, read.cells[read.key.lessonID]?[pupil.id]?.entry.text ?? "")
+            var (value, was) = shown(field, openCells[pupil.id]?.entry.text ?? "")
             let note = read.notes.byPupil[pupil.id]
             let release = read.release(of: pupil.id, on: read.key.day)
             // AB-2: of a lesson that nobody has written down the parents' reason stands there to be saved, as if it had been typed.
@@ -193,7 +195,7 @@ extension GradebookPage {
             let name = pupil.name?.listed ?? pupil.pupilCode
             let further = places.dropFirst().map { place in
                 let field = inputs.cells.cell(pupil.id, place: place).name
-                let text = shown(field, read.cells[read.key.lessonID]?[pupil.id]?.entry(of: place).text ?? "")
+                let text = shown(field, openCells[pupil.id]?.entry(of: place).text ?? "")
                 return OpenWorks.Cell(
                     field: field, wasField: inputs.cells.was(field).name, was: text.was, value: text.value,
                     label: "\(name), \(read.open?.works[place]?.title ?? "\(place)")", isLong: text.value.count > 3,
@@ -205,8 +207,7 @@ extension GradebookPage {
                 cells: read.shown(of: pupil.id, in: read.term.before), laterCells: read.shown(of: pupil.id, in: read.term.after),
                 was: was, wasField: inputs.cells.was(field).name, value: value,
                 error: wrong.contains { $0 != nil } ? wrong.compactMap(\.self).joined(separator: " ") : nil, isWrong: errors[field] != nil,
-                remarks: Routes.address(
-                    "/journal/children/{child}/remarks", pupil.id, query: ["lesson": "\(read.key.day)/\(read.key.number)"]),
+                remarks: Routes.address("/journal/children/{child}/remarks", pupil.id, query: ["lesson": lessonKey]),
                 history: Routes.address("/journal/children/{child}/written-marks", pupil.id, query: ["subject": read.slot.subject]),
                 average: read.standing.average(of: pupil.id, visit), explained: read.standing.explanation(of: pupil.id, visit),
                 isLong: value.count > 3,
@@ -279,8 +280,17 @@ extension GradebookPage {
         String(visit.format.date(day).split(separator: "\u{A0}").last?.prefix(3) ?? "")
     }
 
+    private static let failsByDigit = Dictionary(uniqueKeysWithValues: (1...5).map { ("\($0)", MarkValue.hasFailing("\($0)")) })
+
     /// Whether he was there stands with the lesson's first work, beside a mark that he has all the same (MK-3).
     static func cell(_ cells: LessonCells?, place: Int = LessonWork.first, isReleased: Bool = false) -> Cell {
+        // Most cells are empty, and most of the others hold one digit.
+        if cells == nil, !isReleased { return Cell(text: "", shown: "", isBad: false, isAbsence: false, note: nil) }
+        if cells?.attendance == nil, let given = cells?.marks[place]?.given, given.count == 1, given[0].part == 1,
+            let isBad = failsByDigit[given[0].value]
+        {
+            return Cell(text: given[0].value, shown: given[0].value, isBad: isBad, isAbsence: false, note: given[0].comment)
+        }
         let (mark, owed) = (cells?.marks[place], cells?.owed[place])
         let attendance = place == LessonWork.first ? cells?.attendance : nil
         let given = mark?.value ?? owed?.sign
@@ -315,10 +325,14 @@ extension GradebookPage {
 
         /// What a pupil has in lessons that are not open.
         func shown(of pupil: UUID, in lessons: [TermLessons.Lesson]) -> [Cell] {
-            lessons.flatMap { lesson -> [Cell] in
-                let isReleased = release(of: pupil, on: lesson.day) != nil
-                return lesson.places.map { GradebookPage.cell(cells[lesson.id]?[pupil], place: $0, isReleased: isReleased) }
+            let hasReleases = releases.all.contains { $0.personID == pupil }
+            var shown: [Cell] = []
+            shown.reserveCapacity(lessons.count)
+            for lesson in lessons {
+                let (own, isReleased) = (cells[lesson.id]?[pupil], hasReleases && release(of: pupil, on: lesson.day) != nil)
+                for place in lesson.places { shown.append(GradebookPage.cell(own, place: place, isReleased: isReleased)) }
             }
+            return shown
         }
     }
 }

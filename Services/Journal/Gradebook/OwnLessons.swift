@@ -67,7 +67,14 @@ extension OwnLessons {
         for school in powers.schools(for: .enterLessons).union(roles.map(\.schoolID)).sorted() {
             let timetable = try SchoolTimetable.of(school: school, in: tx)
             var known: Set<UUID> = []
-            for schoolClass in try Directory.classes(ofSchool: school, in: tx) {
+            let classes = try Directory.classes(ofSchool: school, in: tx)
+            let periods = Dictionary(
+                uniqueKeysWithValues: Set(classes.map(\.name.grade)).map { ($0, StudyPeriods(timetable.calendar, grade: $0, today: today)) }
+            )
+            let years = Set(periods.values.flatMap { own in (from...to).map { own.period(on: $0).year } })
+            let locks = try SchoolLocks(of: school, years: years.sorted(), today: today, in: tx)
+            let rules = try AssessmentRules.of(school: school, in: tx)
+            for schoolClass in classes {
                 let name = { (part: SchoolTimetable.Part?) in
                     Learners.title(part?.classIDs.count ?? 1 == 1 ? schoolClass.name : nil, part: part?.title)
                 }
@@ -83,8 +90,8 @@ extension OwnLessons {
                 }
                 for day in from...to {
                     let slots = timetable.slots(of: schoolClass.id, on: day).filter { $0.teachers.contains(viewer.personID) }
-                    guard !slots.isEmpty else { continue }
-                    let mayWrite = try LessonLock(visit, schoolClass, timetable.calendar, day, in: tx).mayWrite
+                    guard !slots.isEmpty, let period = periods[schoolClass.name.grade]?.period(on: day) else { continue }
+                    let lock = LessonLock(visit, schoolClass, day, in: period, locks, rules) { powers.may(.closePeriods, schoolClass.id) }
                     for slot in slots {
                         let key = slot.key(in: schoolClass.id, on: day)
                         guard !lessons.contains(where: { $0.key == key }) else { continue }
@@ -92,7 +99,7 @@ extension OwnLessons {
                             Lesson(
                                 slot: slot, name: name(slot.part), grade: schoolClass.name.grade, key: key,
                                 bell: timetable.bell(slot.number, of: schoolClass.id, on: day),
-                                isOwn: MayWrite(powers, slot.part?.id ?? schoolClass.id).allows(slot), mayWrite: mayWrite))
+                                isOwn: MayWrite(powers, slot.part?.id ?? schoolClass.id).allows(slot), mayWrite: lock.mayWrite))
                     }
                 }
             }
@@ -112,10 +119,10 @@ extension OwnLessons {
             try tx.records(
                 """
                 select wanted.id, lesson.topic is not null as has_topic,
-                    lesson.homework is not null or exists (select from homework_task where lesson_id = wanted.id) as has_homework,
-                    lesson.called_at is not null or exists (select from attendance where lesson_id = wanted.id)
-                        or exists (select from mark where lesson_id = wanted.id and not ended) as is_called
-                from unnest(\(lessons)) as wanted (id) left join lesson on lesson.id = wanted.id
+                    lesson.homework is not null or exists (select from homework_task where lesson_id = wanted.id offset 0) as has_homework,
+                    lesson.called_at is not null or exists (select from attendance where lesson_id = wanted.id offset 0)
+                        or exists (select from mark where lesson_id = wanted.id and not ended offset 0) as is_called
+                from unnest(\(lessons)) as wanted (id) left join lateral (select * from lesson where id = wanted.id offset 0) lesson on true
                 """
             ) { row in
                 try (

@@ -61,7 +61,7 @@ extension RegisterPage {
     static let query = Query()
 
     init(for visit: Visit, _ database: Database) async throws {
-        let read = try await database.read { try Reading(visit, in: $0) }
+        let read = try await database.read(keepingPlans: true) { try Reading(visit, in: $0) }
         let (learners, period) = (read.learners, read.period)
         func address(_ lesson: WrittenLesson) -> String {
             TeacherAddress.gradebook(learners.classID, read.subject, lesson.day, lesson.number, group: learners.part)
@@ -152,7 +152,7 @@ extension RegisterPage {
             let marks = try learners.marks(in: subject, of: period, today: visit.today, in: tx)
             let rules = try AssessmentRules.of(school: learners.school, in: tx)
             averages = marks.mapValues { Average($0, by: rules) }
-            let part: ResultPart = period.isYear ? .year : .period(period.number)
+            let part = period.part
             results = Dictionary(
                 try SubjectResult.of(people, years: [period.year], subject: subject, in: tx).filter { $0.part == part }
                     // Whoever left before the end got his result elsewhere, unless it was set while he was here.

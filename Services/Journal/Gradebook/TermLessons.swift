@@ -12,17 +12,23 @@ struct TermLessons: Sendable {
         let number: Int
         /// Nil while nobody has written anything about it.
         let written: WrittenLesson?
-
         /// Of its works; a lesson that is not written down has room for the first.
-        var places: [Int] { written.map { $0.works.keys.sorted() } ?? [LessonWork.first] }
+        let places: [Int]
+
+        init(id: UUID, day: Day, number: Int, written: WrittenLesson?) {
+            (self.id, self.day, self.number, self.written) = (id, day, number, written)
+            places = written.map { $0.works.keys.sorted() } ?? [LessonWork.first]
+        }
     }
 
+    /// The open lesson, where it is written down among those of the term.
+    let open: WrittenLesson?
     let before: [Lesson]
     let after: [Lesson]
 
     var all: [Lesson] { before + after }
 
-    static let none = TermLessons(before: [], after: [])
+    static let none = TermLessons(open: nil, before: [], after: [])
 }
 
 extension TermLessons {
@@ -43,7 +49,9 @@ extension TermLessons {
                 if !known.contains(id) { lessons.append(Lesson(id: id, day: day, number: slot.number, written: nil)) }
             }
         }
-        lessons.removeAll { $0.id == open.lessonID }
+        let openID = open.lessonID
+        self.open = written.first { $0.id == openID }
+        lessons.removeAll { $0.id == openID }
         lessons.sort { ($0.day, $0.number) < ($1.day, $1.number) }
         before = lessons.filter { ($0.day, $0.number) < (open.day, open.number) }
         after = lessons.filter { ($0.day, $0.number) >= (open.day, open.number) }

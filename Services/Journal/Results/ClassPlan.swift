@@ -24,9 +24,11 @@ struct ClassPlan: Sendable {
     var periods: StudyPeriods { StudyPeriods(timetable.calendar, grade: record.name.grade, today: today) }
 
     /// What the class learns as a whole or in its groups, in the alphabet.
-    var subjects: [String] {
-        let parts = timetable.parts(of: record.id, inYearWith: today).map { Optional($0.id) } + [nil]
-        return Set(parts.flatMap { timetable.subjects(of: record.id, part: $0, inYearWith: today) }).sorted()
+    var subjects: [String] { Self.subjects(of: record.id, timetable, today: today) }
+
+    static func subjects(of schoolClass: UUID, _ timetable: SchoolTimetable, today: Day) -> [String] {
+        let parts = timetable.parts(of: schoolClass, inYearWith: today).map { Optional($0.id) } + [nil]
+        return Set(parts.flatMap { timetable.subjects(of: schoolClass, part: $0, inYearWith: today) }).sorted()
     }
 
     /// What a part of it learns by itself.
@@ -41,6 +43,17 @@ struct ClassPlan: Sendable {
     func lessons(of subject: String, to group: UUID? = nil, on day: Day) -> [LessonKey] {
         let slots = timetable.slots(of: record.id, on: day).filter { $0.subject == subject && (group == nil || $0.part?.id == group) }
         return Set(slots.map(\.number)).sorted().map { LessonKey(classID: record.id, day: day, number: $0, groupID: group) }
+    }
+
+    /// By subject, how many hours it has on some days, whichever groups learn there.
+    func lessonCounts(on days: [Day]) -> [String: Int] {
+        var counts: [String: Int] = [:]
+        for day in days {
+            for (subject, slots) in Dictionary(grouping: timetable.slots(of: record.id, on: day), by: \.subject) {
+                counts[subject, default: 0] += Set(slots.map(\.number)).count
+            }
+        }
+        return counts
     }
 
     /// How many lessons of a subject a whole week has; holidays and single days off do not make it less.

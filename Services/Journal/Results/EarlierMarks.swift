@@ -21,17 +21,17 @@ struct EarlierMarks: Sendable, Equatable {
     ) throws -> [EarlierMarks] {
         try transaction.records(
             """
-            select person_id, subject, day, school, marks, shown, noted_by_name, noted_at from earlier_mark
-            where person_id = any(\(people)) and day between \(from) and \(to) and (\(subject)::text is null or subject = \(subject))
-            order by subject, day
-            """
-        ) { row in
-            let (marks, shown) = try (row["marks", as: [String].self], row["shown", as: [String]?.self] ?? [])
-            // An older version changes `marks` alone.
-            return try EarlierMarks(
-                personID: row["person_id"], subject: row["subject"], day: row["day"], school: row["school"],
-                marks: shown.map(MarkValue.plain) == marks ? shown : marks, by: row["noted_by_name"], at: row["noted_at"])
-        }
+            select person_id, subject, day, school, marks, shown as signed_marks, noted_by_name, noted_at
+            from \(rows(of: people, subject: subject, from: from, to: to)) order by subject, day
+            """, as: EarlierMarks.self)
+    }
+
+    /// What follows `from` in a statement that reads them.
+    static func rows(of people: [UUID], subject: String?, from: Day, to: Day) -> SQL {
+        """
+        earlier_mark
+        where person_id = any(\(people)) and day between \(from) and \(to) and (\(subject)::text is null or subject = \(subject))
+        """
     }
 
     /// As they are typed: `5 4 4 3`.
@@ -54,5 +54,15 @@ struct EarlierMarks: Sendable, Equatable {
                 personID: personID, lessonID: id, day: day, number: 0, subject: subject, value: value, tenths: 10, work: school,
                 comment: nil, previous: nil, reason: nil, by: by, at: at, part: index + 1, isFromElsewhere: true)
         }
+    }
+}
+
+extension EarlierMarks: Record {
+    init(row: DatabaseRow) throws {
+        let (marks, signed) = try (row["marks", as: [String].self], row["signed_marks", as: [String]?.self] ?? [])
+        // An older version changes `marks` alone.
+        try self.init(
+            personID: row["person_id"], subject: row["subject"], day: row["day"], school: row["school"],
+            marks: signed.map(MarkValue.plain) == marks ? signed : marks, by: row["noted_by_name"], at: row["noted_at"])
     }
 }

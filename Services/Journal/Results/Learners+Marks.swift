@@ -6,7 +6,7 @@ import Postgres
 extension Learners {
     /// The marks of the listed pupils in a subject and period, by pupil. Those that somebody got elsewhere after he had left are left out.
     func marks(in subject: String, of period: StudyPeriods.Period, today: Day, in tx: borrowing Transaction) throws -> [UUID: [WorkMark]] {
-        let all = try WorkMark.of(pupils.map(\.id), subject: subject, from: period.starts, to: period.ends, today: today, in: tx)
+        let all = try WorkMark.of(pupils, subject: subject, from: period.starts, to: period.ends, today: today, in: tx)
         let later = all.filter { roll.hasGone($0.personID, by: $0.day) }.map(\.lessonID)
         guard !later.isEmpty else { return Dictionary(grouping: all, by: \.personID) }
         let own = try tx.rows(

@@ -27,7 +27,9 @@ struct PupilYears: Sendable {
             (periods, classes) = (now, [:])
             return
         }
-        let names = Dictionary(try Directory.classes(stays.map(\.classID), in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
+        let former = try Directory.classes(stays.map(\.classID).filter { $0 != child.classID }, in: tx)
+        var names = Dictionary(former.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
+        if let home = child.classID { names[home] = child.className }
         let graded = Dictionary(
             try tx.rows(
                 "select year, max(grade) from result where person_id = \(child.id) and not ended group by year", as: Int.self, Int.self),

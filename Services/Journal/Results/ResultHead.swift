@@ -21,11 +21,12 @@ struct ResultHead: Sendable {
     /// Reads the head for the child that the request's path names.
     init(_ tab: ResultTab, for visit: Visit, in tx: borrowing Transaction) throws {
         let (child, viewer) = (try visit.uuid("child"), visit.viewer)
+        // First: it brings the child and his siblings along.
+        let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
         // The page of all years has no period of its own; its tabs lead to the present one.
         let hasPeriod = tab != .allYears
         let shown = try ChildPeriod(of: child, key: hasPeriod ? visit.query(PeriodSwitch.input) : nil, today: visit.today, in: tx)
         let children = viewer.isPupil ? [] : try Directory.children(of: viewer, tab.permission, at: visit.now, in: tx)
-        let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
         let key = shown.period.key
         self.shown = shown
         self.powers = powers

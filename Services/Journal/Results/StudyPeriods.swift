@@ -19,6 +19,8 @@ struct StudyPeriods: Sendable, Equatable {
 
         var isYear: Bool { number == 0 }
 
+        var part: ResultPart { isYear ? .year : .period(number) }
+
         /// `2026-2`, and `2026` for a whole year.
         var key: String { isYear ? "\(year)" : "\(year)-\(number)" }
 

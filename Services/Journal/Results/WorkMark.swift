@@ -43,7 +43,10 @@ struct WorkMark: Sendable, Equatable {
     /// What an average counts of it; nil for what is no mark of five.
     var countedNumber: Int? {
         if owed != nil { return missing }
-        guard !isReplaced, let value = MarkValue(value), value.scale == .five else { return nil }
+        guard !isReplaced else { return nil }
+        // Nearly every mark is one digit.
+        if value.utf8.count == 1, let number = Int(value), (1...5).contains(number) { return number }
+        guard let value = MarkValue(value), value.scale == .five else { return nil }
         return value.number
     }
 
@@ -56,20 +59,24 @@ struct WorkMark: Sendable, Equatable {
     ///   - subject: one of them; nil for all.
     ///   - today: where marks that must still come belong to them.
     static func of(
+        _ pupils: [ChildRecord], subject: String? = nil, from: Day, to: Day, today: Day? = nil, in transaction: borrowing Transaction
+    ) throws -> [WorkMark] {
+        try read(pupils.map(\.id), pupils, subject, days: (from, to), today: today, in: transaction)
+    }
+
+    /// The same for a caller who has not read the pupils.
+    static func of(
         _ people: [UUID], subject: String? = nil, from: Day, to: Day, today: Day? = nil, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
-        let given = try given(people, subject, from: from, to: to, in: transaction)
-        let earlier = try EarlierMarks.of(people, subject: subject, from: from, to: to, in: transaction).flatMap(\.works)
-        let owed = try today.map { try Self.owed(people, subject, from: from, to: to, today: $0, in: transaction) } ?? []
-        guard !owed.isEmpty || !earlier.isEmpty else { return given }
-        return (earlier + given + owed).sorted {
-            ($0.day, $0.number, $0.place, $0.part, $0.attempt) < ($1.day, $1.number, $1.place, $1.part, $1.attempt)
-        }
+        try read(people, Directory.children(people, in: transaction), subject, days: (from, to), today: today, in: transaction)
     }
 
     /// Whether another attempt counts in place of a mark: to be asked where `mark` and `assessment_rule` are joined.
     static let isReplaced: SQL = """
-        exists (
+        case when exists (
+            select from mark as other
+            where (other.lesson_id, other.person_id) = (mark.lesson_id, mark.person_id) and other.attempt > 1 and not other.ended offset 0)
+        then exists (
             select from mark as other
             where (other.lesson_id, other.person_id, other.place, other.part) = (mark.lesson_id, mark.person_id, mark.place, mark.part)
                 and not other.ended and case coalesce(assessment_rule.retakes, 'newer')
@@ -77,6 +84,7 @@ struct WorkMark: Sendable, Equatable {
                     when 'better' then (other.value = 'зач', other.value <> 'незач', other.value, other.attempt)
                         > (mark.value = 'зач', mark.value <> 'незач', mark.value, mark.attempt)
                     else false end)
+        else false end
         """
 
     /// The marks of the scale of five.
@@ -91,60 +99,80 @@ struct WorkMark: Sendable, Equatable {
         else 1 end
         """
 
-    private static func given(
-        _ people: [UUID], _ subject: String?, from: Day, to: Day, in transaction: borrowing Transaction
+    /// Given marks, those that must still come and those brought from another school, in one statement.
+    ///
+    /// After its day a mark that must come counts as the lowest one where the school says so (MK-4).
+    private static func read(
+        _ people: [UUID], _ pupils: [ChildRecord], _ subject: String?, days: (from: Day, to: Day), today: Day?,
+        in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
-        let schools = Dictionary(
-            try Directory.children(people, in: transaction).map { ($0.id, $0.schoolID) }, uniquingKeysWith: { first, _ in first })
-        return try transaction.records(
+        let (from, to) = days
+        let schools = Dictionary(pupils.map { ($0.id, $0.schoolID) }, uniquingKeysWith: { first, _ in first })
+        let givenMarks = PupilEntries.marks(in: "mark", where: "not ended", of: people, subject: subject, from: from, to: to)
+        let owedMarks = PupilEntries.marks(
+            in: "owed_mark", where: "\(today)::date is not null", of: people, subject: subject, from: from, to: to)
+        var (marks, isInOrder) = ([WorkMark](), true)
+        _ = try transaction.records(
             """
-            select mark.person_id, mark.lesson_id, day, number, subject, mark.value, \(LessonWork.joinedTenths) as tenths,
-                \(LessonWork.joinedTitle) as work, comment, mark.previous, change.reason, given_by_name, given_at, mark.place, mark.part,
-                mark.attempt, mark.shown, mark.previous_shown, \(isReplaced) as is_replaced, lesson.school_id, \(sharers) as sharers
-            from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
-            left join assessment_rule on assessment_rule.school_id = lesson.school_id
-            left join mark_change change on change.mark_id = mark.id and changed_at = given_at
-            where mark.person_id = any(\(people)) and not mark.ended and number <> \(ClubLessons.number) and day between \(from) and \(to)
-                and (\(subject)::text is null or subject = \(subject))
-            order by day, number, mark.place, mark.part, mark.attempt, mark.id
+            select 'given' as kind, mark.person_id, day, subject, given_by_name as noted_by_name, given_at as noted_at,
+                mark.lesson_id, number, mark.place, \(LessonWork.joinedTenths) as tenths, \(LessonWork.joinedTitle) as work,
+                mark.id, mark.part, mark.attempt, mark.value, mark.shown, mark.previous, mark.previous_shown, comment, lesson.school_id,
+                (select reason from mark_change where mark_id = mark.id and changed_at = mark.given_at) as reason,
+                \(isReplaced) as is_replaced, \(sharers) as sharers,
+                null::date as due_on, null as homework, null::integer as missing,
+                null as school, null::text[] as marks, null::text[] as signed_marks
+            from \(givenMarks) left join assessment_rule on assessment_rule.school_id = lesson.school_id
+            union all
+            select 'owed', mark.person_id, day, subject, noted_by_name, noted_at,
+                mark.lesson_id, number, mark.place, \(LessonWork.joinedTenths), \(LessonWork.joinedTitle),
+                null, null, null, null, null, null, null, null, null, null, null, null,
+                mark.due_on, mark.homework,
+                case when counts_owed and mark.due_on < \(today) then case when gives_ones then 1 else 2 end end,
+                null, null, null
+            from \(owedMarks) left join assessment_rule on assessment_rule.school_id = lesson.school_id
+            union all
+            select 'earlier', person_id, day, subject, noted_by_name, noted_at,
+                null, null, null, null, null,
+                null, null, null, null, null, null, null, null, null, null, null, null,
+                null, null, null,
+                school, marks, shown
+            from \(EarlierMarks.rows(of: people, subject: subject, from: from, to: to))
+            order by kind, day, number, place, part, attempt, id, subject
             """
         ) { row in
-            let (person, school) = try (row["person_id", as: UUID.self], row["school_id", as: UUID.self])
-            return try WorkMark(
-                personID: person, lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
-                value: CellMarks.shown(row["value"], row["shown"]), tenths: row["tenths"], work: row["work"], comment: row["comment"],
-                previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]),
-                reason: row["reason"], by: row["given_by_name"], at: row["given_at"], place: row["place"], part: row["part"],
-                attempt: row["attempt"], isReplaced: row["is_replaced"], sharers: row["sharers"],
-                isFromElsewhere: (schools[person] ?? school) != school)
+            let kind: String = try row["kind"]
+            isInOrder = isInOrder && kind == "given"
+            switch kind {
+            case "given": marks.append(try WorkMark(given: row, presentSchools: schools))
+            case "owed": marks.append(try WorkMark(owed: row))
+            default: marks += try EarlierMarks(row: row).works
+            }
         }
-    }
-
-    /// What must still come. After its day it counts as the lowest mark where the school says so (MK-4).
-    private static func owed(
-        _ people: [UUID], _ subject: String?, from: Day, to: Day, today: Day, in transaction: borrowing Transaction
-    ) throws -> [WorkMark] {
-        try transaction.records(
-            """
-            select person_id, mark.lesson_id, day, number, subject, \(LessonWork.joinedTenths) as tenths,
-                \(LessonWork.joinedTitle) as work, noted_by_name, noted_at, mark.place, mark.due_on, mark.homework,
-                case when counts_owed and mark.due_on < \(today) then case when gives_ones then 1 else 2 end end as missing
-            from owed_mark as mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
-            left join assessment_rule on assessment_rule.school_id = lesson.school_id
-            where person_id = any(\(people)) and number <> \(ClubLessons.number) and day between \(from) and \(to)
-                and (\(subject)::text is null or subject = \(subject))
-            """
-        ) { row in
-            let owed = try OwedMark(row: row)
-            return try WorkMark(
-                personID: row["person_id"], lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
-                value: owed.sign, tenths: row["tenths"], work: row["work"], comment: nil, previous: nil, reason: nil,
-                by: row["noted_by_name"], at: row["noted_at"], place: row["place"], owed: owed, missing: row["missing"])
-        }
+        guard !isInOrder else { return marks }
+        return marks.sorted { ($0.day, $0.number, $0.place, $0.part, $0.attempt) < ($1.day, $1.number, $1.place, $1.part, $1.attempt) }
     }
 }
 
 extension WorkMark {
+    fileprivate init(given row: DatabaseRow, presentSchools: [UUID: UUID]) throws {
+        let (person, school) = try (row["person_id", as: UUID.self], row["school_id", as: UUID.self])
+        try self.init(
+            personID: person, lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
+            value: CellMarks.shown(row["value"], row["shown"]), tenths: row["tenths"], work: row["work"], comment: row["comment"],
+            previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]),
+            reason: row["reason"], by: row["noted_by_name"], at: row["noted_at"], place: row["place"], part: row["part"],
+            attempt: row["attempt"], isReplaced: row["is_replaced"], sharers: row["sharers"],
+            isFromElsewhere: (presentSchools[person] ?? school) != school)
+    }
+
+    fileprivate init(owed row: DatabaseRow) throws {
+        let owed = try OwedMark(row: row)
+        try self.init(
+            personID: row["person_id"], lessonID: row["lesson_id"], day: row["day"], number: row["number"], subject: row["subject"],
+            value: owed.sign, tenths: row["tenths"], work: row["work"], comment: nil, previous: nil, reason: nil,
+            by: row["noted_by_name"], at: row["noted_at"], place: row["place"], owed: owed, missing: row["missing"])
+    }
+
     /// Marks as a page shows them beside each other: of a part of a work all attempts in one, `2→4`.
     static func cells(_ marks: [WorkMark]) -> [MarkCell] {
         var groups: [[WorkMark]] = []

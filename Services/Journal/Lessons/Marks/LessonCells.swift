@@ -29,6 +29,7 @@ struct LessonCells: Sendable, Equatable {
         var previous: String? { given.contains { $0.previous != nil } ? text { $0.previous ?? $0.value } : nil }
 
         private func text(_ word: (Given) -> String) -> String {
+            if given.count == 1 { return word(given[0]) }
             let parts = Dictionary(grouping: given, by: \.part).sorted { $0.key < $1.key }
             return CellMarks(parts: parts.map { $0.value.map(word) }).text
         }
@@ -60,17 +61,6 @@ struct LessonCells: Sendable, Equatable {
             lateMinutes: attendance?.lateMinutes, reason: attendance?.reason, owed: owed[place])
     }
 
-    /// The lesson and the pupil that a row belongs to.
-    private struct Owner: Record {
-        let lesson: UUID
-        let person: UUID
-
-        init(row: DatabaseRow) throws {
-            lesson = try row["lesson_id"]
-            person = try row["person_id"]
-        }
-    }
-
     /// The written cells of one lesson by pupil.
     static func of(_ lesson: UUID, in transaction: borrowing Transaction) throws -> [UUID: LessonCells] {
         try of([lesson], in: transaction)[lesson] ?? [:]
@@ -78,37 +68,42 @@ struct LessonCells: Sendable, Equatable {
 
     /// The written cells of several lessons.
     static func of(_ lessons: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [UUID: LessonCells]] {
+        guard !lessons.isEmpty else { return [:] }
         var cells: [UUID: [UUID: LessonCells]] = [:]
-        let marks = try transaction.records(
+        _ = try transaction.records(
             """
-            select lesson_id, person_id, place, part, attempt, value, shown, comment, previous, previous_shown from mark
-            where lesson_id = any(\(lessons)) and not ended order by part, attempt
+            select lesson_id, person_id, place, part, attempt, value, shown, comment, previous, previous_shown,
+                null::date as due_on, null as homework, null as state, null::integer as late_minutes, null as reason
+            from mark where lesson_id = any(\(lessons)) and not ended
+            union all
+            select lesson_id, person_id, place, null, null, null, null, null, null, null, due_on, homework, null, null, null
+            from owed_mark where lesson_id = any(\(lessons))
+            union all
+            select lesson_id, person_id, null, null, null, null, null, null, null, null, null, null, state, late_minutes, reason
+            from attendance where lesson_id = any(\(lessons))
+            order by part, attempt
             """
         ) { row in
-            let given = try Given(
-                part: row["part"], attempt: row["attempt"], value: CellMarks.shown(row["value"], row["shown"]), comment: row["comment"],
-                previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]))
-            return try (owner: Owner(row: row), place: row["place", as: Int.self], given: given)
-        }
-        for (owner, place, given) in marks {
-            cells[owner.lesson, default: [:]][owner.person, default: LessonCells()].marks[place, default: Mark(given: [])].given.append(
-                given)
-        }
-        let owed = try transaction.records(
-            "select lesson_id, person_id, place, due_on, homework from owed_mark where lesson_id = any(\(lessons))"
-        ) { try (owner: Owner(row: $0), place: $0["place", as: Int.self], mark: OwedMark(row: $0)) }
-        for (owner, place, mark) in owed { cells[owner.lesson, default: [:]][owner.person, default: LessonCells()].owed[place] = mark }
-        let attendances = try transaction.records(
-            "select lesson_id, person_id, state, late_minutes, reason from attendance where lesson_id = any(\(lessons))"
-        ) { row in
-            let state = AttendanceState(rawValue: try row["state"]) ?? .present
-            let reason = RegisterSign.reason(try row["reason", as: String?.self].flatMap(AbsenceReason.init), of: state)
-            return try (owner: Owner(row: row), attendance: Attendance(state: state, lateMinutes: row["late_minutes"], reason: reason))
-        }
-        for (owner, attendance) in attendances {
-            cells[owner.lesson, default: [:]][owner.person, default: LessonCells()].attendance = attendance
+            let (lesson, person) = try (row["lesson_id", as: UUID.self], row["person_id", as: UUID.self])
+            try cells[lesson, default: [:]][person, default: LessonCells()].add(row)
         }
         return cells
+    }
+
+    /// Adds a mark, an attendance or an owed mark: whichever the row has.
+    private mutating func add(_ row: DatabaseRow) throws {
+        if let value = try row["value", as: String?.self] {
+            let given = try Given(
+                part: row["part"], attempt: row["attempt"], value: CellMarks.shown(value, row["shown"]), comment: row["comment"],
+                previous: CellMarks.shown(previous: row["previous"], row["previous_shown"]))
+            marks[try row["place"], default: Mark(given: [])].given.append(given)
+        } else if let stored = try row["state", as: String?.self] {
+            let state = AttendanceState(rawValue: stored) ?? .present
+            let reason = RegisterSign.reason(try row["reason", as: String?.self].flatMap(AbsenceReason.init), of: state)
+            attendance = try Attendance(state: state, lateMinutes: row["late_minutes"], reason: reason)
+        } else {
+            owed[try row["place"]] = try OwedMark(row: row)
+        }
     }
 }
 

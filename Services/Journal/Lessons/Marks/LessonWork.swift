@@ -40,7 +40,11 @@ struct LessonWork: Sendable, Equatable {
 
 extension LessonWork {
     /// Finds the work of a mark: to be joined to `mark` and `lesson`.
-    static let joined: SQL = "left join further_work on further_work.lesson_id = mark.lesson_id and further_work.place = mark.place"
+    static let joined: SQL = """
+        left join lateral (
+            select title, tenths from further_work where mark.place > 1 and lesson_id = mark.lesson_id and place = mark.place offset 0
+        ) further_work on true
+        """
     static let joinedTitle: SQL = "case when mark.place = 1 then lesson.work else further_work.title end"
     static let joinedTenths: SQL = "coalesce(further_work.tenths, lesson.tenths, lesson.weight * 10)"
 

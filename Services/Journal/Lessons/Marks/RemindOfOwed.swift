@@ -19,8 +19,8 @@ struct RemindOfOwed {
         let reminders = try transaction.records(
             """
             select mark.lesson_id, person_id, mark.place, mark.due_on, subject, \(LessonWork.joinedTitle) as work, noted_by, noted_by_name
-            from owed_mark as mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
-            where school_id = \(school) and mark.due_on between \(today) and \(today + Self.ahead) and noted_by is not null
+            from owed_mark as mark cross join lateral (select * from lesson where id = mark.lesson_id offset 0) lesson \(LessonWork.joined)
+            where lesson_school_id = \(school) and mark.due_on between \(today) and \(today + Self.ahead) and noted_by is not null
             order by mark.lesson_id, person_id
             """
         ) { row in
@@ -31,13 +31,11 @@ struct RemindOfOwed {
                 day: today, subject: row["subject", as: String.self], text: "До \(due.short) нужно сдать: \(work ?? "работу на оценку").",
                 isForParentsOnly: false, by: row["noted_by"], byName: row["noted_by_name"])
         }
-        var count = 0
-        for reminder in reminders {
-            // Taken back by the teacher, it does not come again.
-            guard try transaction.first("select id from comment where id = \(reminder.id)", as: UUID.self) == nil else { continue }
-            try reminder.run(at: now, in: transaction, outbox: outbox)
-            count += 1
-        }
-        return count
+        guard !reminders.isEmpty else { return 0 }
+        // Taken back by the teacher, it does not come again.
+        let sent: [UUID] = try transaction.rows("select id from comment where id = any(\(reminders.map(\.id)))", as: UUID.self)
+        let new = reminders.filter { !sent.contains($0.id) }
+        for reminder in new { try reminder.run(at: now, in: transaction, outbox: outbox) }
+        return new.count
     }
 }

@@ -64,6 +64,7 @@ extension AchievementPage {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("achievement"))
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
+            let powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx), let achievement = try Achievement.one(id, of: child, in: tx) else {
                 throw Problem.notFound
             }
@@ -73,7 +74,7 @@ extension AchievementPage {
             return Reading(
                 child: record, achievement: achievement, section: section, files: try AttachedFile.on([id], in: tx)[id] ?? [],
                 teachers: teachers + (preparer.map { one in teachers.contains { $0.id == one.id } ? [] : [one] } ?? []), preparer: preparer,
-                powers: try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: visit.today, in: tx))
+                powers: powers)
         }
         let (achievement, section) = (read.achievement, read.section)
         let address = Routes.address("/journal/children/{child}/achievements/{achievement}", child, id)

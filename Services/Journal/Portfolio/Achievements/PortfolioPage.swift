@@ -61,9 +61,9 @@ extension PortfolioPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let (child, viewer) = (try visit.uuid("child"), visit.viewer)
-        let read = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
+        let read = try await database.read(keepingPlans: true) { tx in
             let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
+            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let pupils = try record.hasLeft ? [] : record.classID.map { try Directory.pupils(of: $0, in: tx).map(\.id) } ?? []
             return Reading(
                 child: record, pupils: pupils,

@@ -19,17 +19,29 @@ struct LessonLock: Sendable {
     private let isHead: Bool
 
     init(_ visit: Visit, _ schoolClass: ClassRecord, _ calendar: SchoolCalendar, _ day: Day, in tx: borrowing Transaction) throws {
-        let period = try PeriodLock.of(schoolClass, day: day, calendar, today: visit.today, in: tx)
-        self.visit = visit
-        self.period = period
-        let days = try AssessmentRules.of(school: schoolClass.schoolID, in: tx).lessonDays
+        let period = StudyPeriods(calendar, grade: schoolClass.name.grade, today: visit.today).period(on: day)
+        let locks = try SchoolLocks(of: schoolClass.schoolID, years: [period.year], today: visit.today, in: tx)
+        let rules = try AssessmentRules.of(school: schoolClass.schoolID, in: tx)
+        try self.init(visit, schoolClass, day, in: period, locks, rules) {
+            try Directory.decide(visit.viewer, .closePeriods, about: .schoolClass(schoolClass.id), on: visit.today, in: tx) == .allowed
+        }
+    }
+
+    /// From what was read once for many lessons.
+    ///
+    /// - Parameter isHead: whether the reader closes periods there; asked only where something is closed.
+    init(
+        _ visit: Visit, _ schoolClass: ClassRecord, _ day: Day, in period: StudyPeriods.Period, _ locks: SchoolLocks,
+        _ rules: AssessmentRules, isHead: () throws -> Bool
+    ) rethrows {
+        let lock = locks.lock(schoolClass, year: period.year, period.part)
         let isOld =
-            try days.map { Self.hasAged(day, after: $0, today: visit.today) } == true
-            && !PeriodLock.isOpened(schoolClass, day: day, calendar, today: visit.today, in: tx)
-        closedAfter = isOld ? days : nil
-        isHead =
-            try (period.isCorrected || isOld)
-            && Directory.decide(visit.viewer, .closePeriods, about: .schoolClass(schoolClass.id), on: visit.today, in: tx) == .allowed
+            rules.lessonDays.map { Self.hasAged(day, after: $0, today: visit.today) } == true
+            && !locks.isOpened(schoolClass, year: period.year, period.part)
+        self.visit = visit
+        self.period = lock
+        closedAfter = isOld ? rules.lessonDays : nil
+        self.isHead = try (lock.isCorrected || isOld) && isHead()
     }
 
     /// Counted from the lesson: of seven days the eighth is too late.

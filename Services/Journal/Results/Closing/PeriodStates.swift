@@ -69,7 +69,7 @@ struct PeriodStates: Sendable {
         let chosenYear = year.flatMap { years.contains($0) ? $0 : nil } ?? now.year
         let parts = ResultParts(periods, year: chosenYear, grade: 0)
         self.parts = parts
-        let part = askedPart.flatMap { parts.all.contains($0) ? $0 : nil } ?? (now.isYear ? .year : .period(now.number))
+        let part = askedPart.flatMap { parts.all.contains($0) ? $0 : nil } ?? now.part
         self.part = part
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: 0).all.map { (year: year, part: $0) } }
         rules = try AssessmentRules.of(school: school.id, in: tx)
@@ -97,19 +97,28 @@ struct PeriodStates: Sendable {
         ) { try (key: Key(row: $0), takenBack: TakenBack(by: $0["opened_by_name"], at: $0["opened_at"], reason: $0["reason"])) }
         let end = parts.days(of: part).ends
         let byGrade = Dictionary(grouping: try Directory.classes(ofSchool: school.id, in: tx), by: \.name.grade).sorted { $0.key < $1.key }
-        var parallels: [Parallel] = []
-        for (grade, classes) in byGrade {
+        let stays = Dictionary(grouping: try Directory.stays(inClasses: byGrade.flatMap { $0.value.map(\.id) }, in: tx), by: \.classID)
+        let grades = byGrade.compactMap { grade, classes -> (grade: Int, classes: [ClassRecord], parts: ResultParts, own: ResultPart)? in
             let parts = ResultParts(StudyPeriods(calendar, grade: grade, today: visit.today), year: chosenYear, grade: grade)
             let same = parts.periods.first { $0.ends == end }.map { ResultPart.period($0.number) }
-            guard let own = part == .year ? .year : same else { continue }
+            return (part == .year ? .year : same).map { (grade, classes, parts, $0) }
+        }
+        let questions = grades.flatMap { _, classes, parts, own in
+            let days = parts.days(of: own)
+            let day = days.countingDay(today: visit.today)
+            return classes.map { record in
+                MissingResults.Question(
+                    plan: ClassPlan(record, timetable, today: visit.today),
+                    pupils: (stays[record.id] ?? []).filter { $0.includes(day) }.map(\.personID), part: own, days: days)
+            }
+        }
+        let unset = try MissingResults.of(questions, today: visit.today, in: tx)
+        var parallels: [Parallel] = []
+        for (grade, classes, parts, own) in grades {
             let key = Key(grade: grade, part: own.key)
-            let day = parts.days(of: own).countingDay(today: visit.today)
-            let stays = try Directory.stays(inClasses: classes.map(\.id), in: tx).filter { $0.includes(day) }
-            let pupils = Dictionary(grouping: stays, by: \.classID).mapValues { $0.map(\.personID) }
             var missing: [Missing] = []
             for record in classes {
-                let plan = ClassPlan(record, timetable, today: visit.today)
-                let counts = try MissingResults(plan, pupils[record.id] ?? [], own, parts.days(of: own), today: visit.today, in: tx).counts
+                let counts = unset[record.id]?.counts ?? [:]
                 missing += counts.sorted { $0.key < $1.key }.map {
                     Missing(classID: record.id, className: record.name, subject: $0.key, count: $0.value)
                 }

@@ -9,10 +9,7 @@ extension ControlWork {
     /// Those of a class within days, in their order: the planned, and those that were written without a plan. Its groups have their own
     /// beside those of all.
     static func of(_ schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [ControlWork] {
-        let own: SQL = """
-            (class_id = \(schoolClass)
-                or group_id in (select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))
-            """
+        let own = WrittenLesson.isOf(schoolClass)
         var works = try transaction.records(
             """
             select class_id, group_id, day, number, subject, title, reason, planned_by_name from control_work
@@ -21,10 +18,10 @@ extension ControlWork {
         ) { try ControlWork(row: $0, reason: $0["reason"], by: $0["planned_by_name"]) }
         let held = try transaction.records(
             """
-            select distinct on (class_id, group_id, day, number) class_id, group_id, day, number, subject, title from (
-                select id, work as title, coalesce(tenths, weight * 10) as tenths from lesson
-                union all select lesson_id, title, tenths from further_work) marked
-            join lesson on lesson.id = marked.id
+            select distinct on (class_id, group_id, day, number) class_id, group_id, day, number, subject, title
+            from lesson cross join lateral (
+                select work as title, coalesce(lesson.tenths, weight * 10) as tenths
+                union all select title, tenths from further_work where lesson_id = lesson.id offset 0) marked
             where \(own) and title is not null and marked.tenths >= \(Self.weight * 10) and day between \(from) and \(to)
             order by class_id, group_id, day, number, marked.tenths desc
             """

@@ -42,7 +42,7 @@ struct ControlWorksPage: Page {
 extension ControlWorksPage {
     init(for visit: Visit, _ database: Database) async throws {
         let today = visit.today
-        let (head, works, marksByLesson) = try await database.read { tx in
+        let (head, works, marksByLesson) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.controlWorks, for: visit, in: tx)
             let (record, child, period) = (head.shown.child, head.shown.child.id, head.shown.period)
             var works: [ControlWork] = []
@@ -58,7 +58,7 @@ extension ControlWorksPage {
                     }
                 }
             }
-            let marks = try WorkMark.of([child], from: period.starts, to: period.ends, in: tx)
+            let marks = try WorkMark.of([record], from: period.starts, to: period.ends, in: tx)
             return (head, works, Dictionary(grouping: marks, by: \.lessonID))
         }
         title = visit.tr("Control works")

@@ -28,10 +28,10 @@ struct HomeworkPage: Page {
 
 extension HomeworkPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (head, marks) = try await database.read { tx in
+        let (head, marks) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.homework, for: visit, in: tx)
             let (child, period) = (head.shown.child, head.shown.period)
-            return (head, try WorkMark.of([child.id], from: period.starts, to: period.ends, today: visit.today, in: tx))
+            return (head, try WorkMark.of([child], from: period.starts, to: period.ends, today: visit.today, in: tx))
         }
         title = visit.tr("Homework")
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)

@@ -53,7 +53,7 @@ extension MarkHistoryPage {
     /// - Parameter isTeacher: whether it is read from the gradebook: then it tells of what the reader may write there.
     init(for visit: Visit, _ database: Database, isTeacher: Bool = false) async throws {
         let child = try visit.uuid("child")
-        let read = try await database.read { try Reading(child, visit, isTeacher: isTeacher, in: $0) }
+        let read = try await database.read(keepingPlans: true) { try Reading(child, visit, isTeacher: isTeacher, in: $0) }
         title = visit.tr("History of marks")
         section = isTeacher ? "gradebook" : "results"
         name = isTeacher ? read.child.listedName : ChildHeading(read.child).name

@@ -43,20 +43,19 @@ struct MarkStory: Sendable, Equatable {
     static func of(
         _ person: UUID, subject: String? = nil, from: Day, to: Day, onlyGone: Bool = false, in transaction: borrowing Transaction
     ) throws -> [MarkStory] {
+        let marks = PupilEntries.marks(in: "mark", where: "(ended or not \(onlyGone))", of: [person], subject: subject, from: from, to: to)
         let rows = try transaction.records(
             """
             select mark.id, mark.lesson_id, class_id, group_id, day, subject, \(LessonWork.joinedTitle) as work, mark.attempt,
                 step.value, step.shown, step.previous, step.previous_shown, step.ended, step.reason, step.by_name, step.noted_at
-            from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
+            from \(marks)
             cross join lateral (
                 select value, shown, previous, previous_shown, ended, reason, changed_by_name, changed_at
                 from mark_change where mark_id = mark.id
                 union all
                 select mark.value, mark.shown, mark.previous, mark.previous_shown, mark.ended, null, mark.given_by_name, mark.given_at
-                where not exists (select from mark_change where mark_id = mark.id and changed_at = mark.given_at)
+                where not exists (select from mark_change where mark_id = mark.id and changed_at = mark.given_at offset 0)
             ) as step (value, shown, previous, previous_shown, ended, reason, by_name, noted_at)
-            where mark.person_id = \(person) and number <> \(ClubLessons.number) and day between \(from) and \(to)
-                and (\(subject)::text is null or subject = \(subject)) and (mark.ended or not \(onlyGone))
             order by day desc, number desc, mark.place, mark.part, mark.attempt, mark.id, step.noted_at
             """
         ) { row in

@@ -28,23 +28,30 @@ struct MissedTopics: Sendable {
         wholeDays = Set(days.filter { AbsenceCount($0.value, held: held).days == 1 }.keys)
     }
 
-    static func of(_ child: ChildRecord, from: Day, to: Day, in tx: borrowing Transaction) throws -> MissedTopics {
-        let lessons = try tx.records(
+    /// The lessons that a pupil missed or was late for, in no order.
+    static func lessons(of child: UUID, from: Day, to: Day, in tx: borrowing Transaction) throws -> [Lesson] {
+        try tx.records(
             """
             select class_id, day, number, state, reason, subject, topic, homework, late_minutes
-            from attendance join lesson on lesson.id = lesson_id
-            where person_id = \(child.id) and state <> 'present' and number <> \(ClubLessons.number) and day between \(from) and \(to)
+            from \(PupilEntries.absences(of: [child], from: from, to: to))
             """
         ) { row in
             try Lesson(
                 entry: AbsenceCount.Entry(row: row), subject: row["subject"], topic: row["topic"], homework: row["homework"],
                 lateMinutes: row["late_minutes"])
         }
+    }
+
+    static func of(_ child: ChildRecord, from: Day, to: Day, in tx: borrowing Transaction) throws -> MissedTopics {
+        let lessons = try lessons(of: child.id, from: from, to: to, in: tx)
+        guard !lessons.isEmpty else { return MissedTopics([]) { _, _ in [] } }
         let groups = try OwnGroups.of([child.id], in: tx)
         var held: [UUID: [Day: Set<Int>]] = [:]
+        // More than one class only for a pupil who moved within these days.
         for (classID, lessons) in Dictionary(grouping: lessons, by: \.entry.classID) {
-            guard let home = try Directory.schoolClass(classID, in: tx) else { continue }
-            let timetable = try SchoolTimetable.of(school: home.schoolID, only: classID, in: tx)
+            let school = try classID == child.classID ? child.schoolID : Directory.schoolClass(classID, in: tx)?.schoolID
+            guard let school else { continue }
+            let timetable = try SchoolTimetable.of(school: school, only: classID, in: tx)
             let days = Set(lessons.map(\.entry.day))
             let known = try HeldLessons(timetable, days.map { (classID: classID, day: $0) }, in: tx)
             for day in days {

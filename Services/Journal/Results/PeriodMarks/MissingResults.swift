@@ -17,50 +17,96 @@ struct MissingResults: Sendable {
         count == 0 ? nil : visit.trn(count, "%d mark is missing", "%d marks are missing")
     }
 
-    /// - Parameters:
-    ///   - pupils: those who count in the class for this part.
-    ///   - days: the days of the part.
-    init(_ plan: ClassPlan, _ pupils: [UUID], _ part: ResultPart, _ days: StudyPeriods.Period, today: Day, in tx: borrowing Transaction)
-        throws
-    {
+    /// A class and the part of the year about which it is asked.
+    struct Question: Sendable {
+        let plan: ClassPlan
+        /// Those who count in the class for this part.
+        let pupils: [UUID]
+        let part: ResultPart
+        /// The days of the part.
+        let days: StudyPeriods.Period
+
+        var classID: UUID { plan.record.id }
+    }
+
+    /// By class, in the same few statements however many there are.
+    static func of(_ all: [Question], today: Day, in tx: borrowing Transaction) throws -> [UUID: MissingResults] {
         // The first grade has no marks, and not every subject has an examination.
-        guard plan.record.name.grade != 1, part != .exam else { return }
-        // By subject, the groups that learn it; nil is the whole class.
-        var groups: [String: Set<UUID?>] = [:]
-        for day in days.firstDay...max(days.firstDay, days.lastDay) {
-            for slot in plan.timetable.slots(of: plan.record.id, on: day) {
-                groups[slot.subject, default: []].insert(slot.part.flatMap { $0.isWhole ? nil : $0.id })
-            }
-        }
-        let marked = try tx.rows(
-            """
-            select distinct subject, group_id from lesson
-            where class_id = \(plan.record.id) and day between \(days.starts) and \(days.ends)
-                and exists (select from mark where lesson_id = lesson.id and not ended)
-            """, as: String.self, UUID?.self)
-        for (subject, group) in marked { groups[subject, default: []].insert(group) }
-        let results = try tx.rows(
-            """
-            select subject, array_agg(person_id) from result
-            where person_id = any(\(pupils)) and year = \(days.year) and part = \(part.key) and not ended group by subject
-            """, as: String.self, [UUID].self)
-        let done = Dictionary(results, uniquingKeysWith: +)
-        let assessed = Set(marked.map { subject, _ in subject }).union(done.keys)
-        for (subject, own) in groups.sorted(by: { $0.key < $1.key }) {
-            guard assessed.contains(subject) else {
-                unmarked.append(subject)
-                continue
-            }
-            var learners = Set(pupils)
-            if !own.contains(nil) {
-                var members: [UUID] = []
-                for group in own.compactMap(\.self) {
-                    members += try Directory.members(of: group, on: days.countingDay(today: today), in: tx).map(\.id)
+        let asked = all.filter { $0.plan.record.name.grade != 1 && $0.part != .exam }
+        guard !asked.isEmpty else { return [:] }
+        let (marked, done) = try (marked(asked, in: tx), results(all, in: tx))
+        var taught: [UUID: Groups] = [:]
+        for one in asked {
+            var groups = marked[one.classID] ?? [:]
+            for day in one.days.firstDay...max(one.days.firstDay, one.days.lastDay) {
+                for slot in one.plan.timetable.slots(of: one.classID, on: day) {
+                    groups[slot.subject, default: []].insert(slot.part.flatMap { $0.isWhole ? nil : $0.id })
                 }
-                learners.formIntersection(members)
             }
-            let count = learners.subtracting(done[subject] ?? []).count
-            if count > 0 { counts[subject] = count }
+            taught[one.classID] = groups
         }
+        var found: [UUID: MissingResults] = [:]
+        // Parts that are asked about together end on one day; only before they begin do their counting days differ.
+        var byDay: [Day: [UUID: [ChildRecord]]] = [:]
+        for (day, some) in Dictionary(grouping: asked, by: { $0.days.countingDay(today: today) }) {
+            let divided = some.flatMap { (taught[$0.classID] ?? [:]).values }.filter { !$0.contains(nil) }
+            byDay[day] = try Directory.members(ofGroups: Set(divided.joined().compactMap(\.self)).sorted(), on: day, in: tx)
+        }
+        for one in asked {
+            let members = byDay[one.days.countingDay(today: today)] ?? [:]
+            var missing = MissingResults()
+            for (subject, groups) in (taught[one.classID] ?? [:]).sorted(by: { $0.key < $1.key }) {
+                let done = done[one.classID]?[subject]?.pupils
+                guard done != nil || marked[one.classID]?[subject] != nil else {
+                    missing.unmarked.append(subject)
+                    continue
+                }
+                var learners = Set(one.pupils)
+                if !groups.contains(nil) { learners.formIntersection(groups.compactMap(\.self).flatMap { members[$0] ?? [] }.map(\.id)) }
+                let count = learners.subtracting(done ?? []).count
+                if count > 0 { missing.counts[subject] = count }
+            }
+            found[one.classID] = missing
+        }
+        return found
+    }
+
+    /// By subject, the groups that learn it; nil is all of the class.
+    private typealias Groups = [String: Set<UUID?>]
+
+    /// By class, the subjects and groups that have marks. The search of a group's lessons ends at the first one with a mark.
+    private static func marked(_ asked: [Question], in tx: borrowing Transaction) throws -> [UUID: Groups] {
+        let rows = try tx.rows(
+            """
+            select asked.id, subject, group_id
+            from unnest(\(asked.map(\.classID)), \(asked.map(\.days.starts)), \(asked.map(\.days.ends))) as asked (id, starts, ends)
+            cross join lateral (
+                select subject, group_id, array_agg(id) as lessons from lesson
+                where class_id = asked.id and day between asked.starts and asked.ends group by subject, group_id) taught
+            where exists (
+                select from unnest(taught.lessons) as held (id)
+                where exists (select from mark where lesson_id = held.id and not ended offset 0) offset 0)
+            """, as: UUID.self, String.self, UUID?.self)
+        var found: [UUID: Groups] = [:]
+        for (schoolClass, subject, group) in rows { found[schoolClass, default: [:]][subject, default: []].insert(group) }
+        return found
+    }
+
+    /// By class and subject, the results that are set: whose they are, and their values.
+    static func results(_ asked: [Question], in tx: borrowing Transaction) throws -> [UUID: [String: (pupils: [UUID], values: [String])]] {
+        let pupils = asked.flatMap { one in one.pupils.map { (id: $0, classID: one.classID, year: one.days.year, part: one.part.key) } }
+        let rows = try tx.rows(
+            """
+            select asked.class_id, subject, array_agg(asked.id), array_agg(value)
+            from unnest(\(pupils.map(\.id)), \(pupils.map(\.classID)), \(pupils.map(\.year)), \(pupils.map(\.part)))
+                as asked (id, class_id, year, part)
+            cross join lateral (
+                select subject, value from result
+                where person_id = asked.id and year = asked.year and part = asked.part and not ended offset 0) own
+            group by asked.class_id, subject
+            """, as: UUID.self, String.self, [UUID].self, [String].self)
+        var found: [UUID: [String: (pupils: [UUID], values: [String])]] = [:]
+        for (schoolClass, subject, people, values) in rows { found[schoolClass, default: [:]][subject] = (people, values) }
+        return found
     }
 }

@@ -81,7 +81,7 @@ struct SubjectResults: Sendable {
         let chosenYear = year.flatMap { years.contains($0) ? $0 : nil } ?? now.year
         let parts = ResultParts(periods, year: chosenYear, grade: grade)
         self.parts = parts
-        let present: ResultPart = now.isYear ? .year : .period(now.number)
+        let present = now.part
         let chosenPart = part.flatMap { parts.all.contains($0) ? $0 : nil } ?? (chosenYear == now.year ? present : .year)
         self.part = chosenPart
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: grade).all.map { (year: year, part: $0) } }
@@ -165,9 +165,8 @@ struct SubjectResults: Sendable {
             """, as: Int.self)
         let missed = try tx.rows(
             """
-            select person_id, count(*) from attendance join lesson on lesson.id = lesson_id
-            where person_id = any(\(learners.pupils.map(\.id))) and state in ('absent', 'excused') and subject = \(subject)
-                and number <> \(ClubLessons.number) and day between \(days.starts) and \(days.ends)
+            select person_id, count(*) from \(PupilEntries.absences(of: learners.pupils.map(\.id), from: days.starts, to: days.ends))
+            where state in ('absent', 'excused') and subject = \(subject)
             group by person_id
             """, as: UUID.self, Int.self)
         return (held ?? 0, Dictionary(missed, uniquingKeysWith: { first, _ in first }))

@@ -62,7 +62,7 @@ extension SubjectResultsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = SubjectResultForm.inputs
-        let read = try await database.read { try inputs.choice.results(form.reader ?? visit.queryReader, in: $0) }
+        let read = try await database.read(keepingPlans: true) { try inputs.choice.results(form.reader ?? visit.queryReader, in: $0) }
         title = visit.tr("Results")
         className = read.title
         subject = read.subject

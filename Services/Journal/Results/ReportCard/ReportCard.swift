@@ -37,9 +37,9 @@ struct ReportCard: Sendable {
         period = shown.period
         className = shown.className
         let marks = Dictionary(
-            grouping: try WorkMark.of([child], from: period.starts, to: period.ends, today: today, in: tx).filter { !$0.isHomework },
+            grouping: try WorkMark.of([record], from: period.starts, to: period.ends, today: today, in: tx).filter { !$0.isHomework },
             by: \.subject)
-        let part: ResultPart = period.isYear ? .year : .period(period.number)
+        let part = period.part
         let results = Dictionary(
             try SubjectResult.of([child], years: [period.year], in: tx).filter { $0.part == part }.map { ($0.subject, $0) },
             uniquingKeysWith: { first, _ in first })
@@ -47,8 +47,9 @@ struct ReportCard: Sendable {
             grouping: try MarkStory.of(child, from: period.starts, to: period.ends, onlyGone: true, in: tx), by: \.subject)
         var names = Set(marks.keys).union(results.keys).union(gone.keys)
         // What he learns now says nothing of earlier years.
-        if period.ends >= today, let home = try record.classID.flatMap({ try Directory.schoolClass($0, in: tx) }) {
-            names.formUnion(try ClassPlan(home, today: today, in: tx).subjects)
+        if period.ends >= today, let home = record.classID, record.className != nil {
+            let timetable = try SchoolTimetable.of(school: record.schoolID, only: home, in: tx)
+            names.formUnion(ClassPlan.subjects(of: home, timetable, today: today))
         }
         subjects = names.sorted().map {
             Subject(

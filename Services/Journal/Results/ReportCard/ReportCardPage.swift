@@ -59,7 +59,7 @@ struct ReportCardPage: Page {
 
 extension ReportCardPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (head, card) = try await database.read { tx in
+        let (head, card) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.card, for: visit, in: tx)
             return (head, try ReportCard(head.shown, today: visit.today, in: tx))
         }

@@ -10,7 +10,7 @@ import Web
 enum ReportCardSheet {
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let child = try visit.uuid("child")
-        let card = try await database.read {
+        let card = try await database.read(keepingPlans: true) {
             try ReportCard(of: child, period: visit.query(PeriodSwitch.input), today: visit.today, in: $0)
         }
         return .bytes(try Spreadsheet.xlsx([subjects(card, visit), marks(card, visit)]), type: Spreadsheet.type)

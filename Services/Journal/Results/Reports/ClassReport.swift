@@ -44,7 +44,7 @@ struct ClassReport: Sendable {
         let years = Set(periods.all.map(\.year)).sorted()
         let chosenYear = year.flatMap { years.contains($0) ? $0 : nil } ?? now.year
         let parts = ResultParts(periods, year: chosenYear, grade: grade)
-        let part = askedPart.flatMap { parts.all.contains($0) ? $0 : nil } ?? (now.isYear ? .year : .period(now.number))
+        let part = askedPart.flatMap { parts.all.contains($0) ? $0 : nil } ?? now.part
         self.parts = parts
         self.part = part
         sequence = years.flatMap { year in ResultParts(periods, year: year, grade: grade).all.map { (year: year, part: $0) } }
@@ -62,9 +62,8 @@ struct ClassReport: Sendable {
         let absences = try tx.rows(
             """
             select person_id, count(*), count(*) filter (where state = 'excused')
-            from attendance join lesson on lesson.id = lesson_id
-            where person_id = any(\(pupils.map(\.id))) and state in ('absent', 'excused') and number <> \(ClubLessons.number)
-                and day between \(days.starts) and \(days.ends)
+            from \(PupilEntries.absences(of: pupils.map(\.id), from: days.starts, to: days.ends))
+            where state in ('absent', 'excused')
             group by person_id
             """, as: UUID.self, Int.self, Int.self)
         let missed = Dictionary(
@@ -76,7 +75,8 @@ struct ClassReport: Sendable {
                 standing: PupilStanding(own.map(\.value)), missed: missed[pupil.id]?.all ?? 0, excused: missed[pupil.id]?.excused ?? 0)
         }
         self.rows = rows
-        missing = try MissingResults(plan, pupils.map(\.id), part, days, today: today, in: tx)
+        let asked = MissingResults.Question(plan: plan, pupils: pupils.map(\.id), part: part, days: days)
+        missing = try MissingResults.of([asked], today: today, in: tx)[schoolClass] ?? MissingResults()
         let rules = try AssessmentRules.of(school: record.schoolID, in: tx)
         hasOnes = rules.givesOnes || rows.contains { $0.values.values.contains("1") }
     }

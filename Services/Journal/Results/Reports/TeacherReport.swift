@@ -39,19 +39,15 @@ struct TeacherReport: Sendable {
             shown = shown ?? (periods, period)
             if try AssessmentRules.of(school: school, in: tx).givesOnes { givesOnes = true }
             let isHead = try Directory.decide(visit.viewer, .closePeriods, about: .school(school), on: visit.today, in: tx) == .allowed
-            for schoolClass in try Directory.classes(ofSchool: school, in: tx) {
-                let may = MayWrite(powers, schoolClass.id)
-                let plan = ClassPlan(schoolClass, timetable, today: visit.today)
-                var subjects = plan.subjects.filter(may.allows(subject:))
-                if !isHead, !subjects.isEmpty {
-                    // A class teacher may write in all her class's subjects, but does not report on a colleague's.
-                    let teachers = try Directory.teachers(ofPlace: schoolClass.id, on: visit.today, in: tx)
-                    let own = teachers.filter { $0.personID == visit.viewer.personID }.map(\.subject)
-                    subjects.removeAll(where: Set(teachers.map(\.subject)).subtracting(own).contains)
-                }
-                guard !subjects.isEmpty else { continue }
-                rows += try Self.rows(plan, subjects, period, visit, in: tx)
+            let classes = try Directory.classes(ofSchool: school, in: tx)
+            // A class teacher may write in all her class's subjects, but does not report on a colleague's.
+            let others = try isHead ? [:] : Self.subjectsOfOthers(in: classes.map(\.id), visit, in: tx)
+            let taught = classes.map { schoolClass in
+                let (may, plan) = (MayWrite(powers, schoolClass.id), ClassPlan(schoolClass, timetable, today: visit.today))
+                let subjects = plan.subjects.filter { may.allows(subject: $0) && others[schoolClass.id]?.contains($0) != true }
+                return (plan: plan, subjects: subjects)
             }
+            rows += try Self.rows(taught.filter { !$0.subjects.isEmpty }, period, visit, in: tx)
         }
         guard let shown else { throw Problem.notFound }
         (periods, period) = shown
@@ -59,34 +55,52 @@ struct TeacherReport: Sendable {
         hasOnes = givesOnes || rows.contains { $0.figures["1"] > 0 }
     }
 
-    private static func rows(
-        _ plan: ClassPlan, _ subjects: [String], _ period: StudyPeriods.Period, _ visit: Visit, in tx: borrowing Transaction
-    ) throws -> [Row] {
-        let (schoolClass, own) = (plan.record, plan.periods)
-        // The oldest have the half-year that ends with the period.
-        let part: ResultPart? = period.isYear ? .year : own.all.first { !$0.isYear && $0.ends == period.ends }.map { .period($0.number) }
-        let until = min(period.ends, visit.today)
-        let pupils = try Directory.members(of: schoolClass.id, on: period.countingDay(today: visit.today), in: tx).map(\.id)
-        let results = Dictionary(
-            grouping: try SubjectResult.of(pupils, years: [period.year], in: tx).filter { $0.part == part }, by: \.subject)
-        let held = Dictionary(
-            try tx.rows(
-                """
-                select subject, count(distinct (day, number)) from lesson where class_id = \(schoolClass.id) and day between \(period.starts) and \(until)
-                group by subject
-                """, as: String.self, Int.self
-            ), uniquingKeysWith: { first, _ in first })
-        let days = until < period.starts ? [] : Array(period.starts...until)
-        let missing = try part.map { part in
-            let days = ResultParts(own, year: period.year, grade: schoolClass.name.grade).days(of: part)
-            return try MissingResults(plan, pupils, part, days, today: visit.today, in: tx)
+    /// By class, the subjects that others teach there and the reader does not.
+    private static func subjectsOfOthers(in classes: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws -> [UUID: Set<String>] {
+        try Directory.teachers(ofPlaces: classes, on: visit.today, in: tx).mapValues { all in
+            Set(all.map(\.subject)).subtracting(all.filter { $0.personID == visit.viewer.personID }.map(\.subject))
         }
-        return subjects.map { subject in
-            Row(
-                className: schoolClass.name, classID: schoolClass.id, subject: subject,
-                figures: Figures((results[subject] ?? []).map(\.value)),
-                planned: days.reduce(0) { $0 + plan.lessons(of: subject, on: $1).count }, held: held[subject] ?? 0,
-                missing: missing?.counts[subject] ?? 0)
+    }
+
+    /// The rows of one school, in the same few statements however many classes he reports on.
+    private static func rows(
+        _ taught: [(plan: ClassPlan, subjects: [String])], _ period: StudyPeriods.Period, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> [Row] {
+        guard !taught.isEmpty else { return [] }
+        let (classes, until) = (taught.map(\.plan.record.id), min(period.ends, visit.today))
+        let day = period.countingDay(today: visit.today)
+        let stays = Dictionary(grouping: try Directory.stays(inClasses: classes, in: tx).filter { $0.includes(day) }, by: \.classID)
+        let questions = taught.compactMap { plan, _ -> MissingResults.Question? in
+            let own = plan.periods
+            // The oldest have the half-year that ends with the period.
+            guard let part = period.isYear ? .year : own.all.first(where: { !$0.isYear && $0.ends == period.ends })?.part else {
+                return nil
+            }
+            return MissingResults.Question(
+                plan: plan, pupils: Array(Set((stays[plan.record.id] ?? []).map(\.personID))), part: part,
+                days: ResultParts(own, year: period.year, grade: plan.record.name.grade).days(of: part))
+        }
+        let missing = try MissingResults.of(questions, today: visit.today, in: tx)
+        let results = try MissingResults.results(questions.filter { $0.days.year == period.year }, in: tx)
+        var held: [UUID: [String: Int]] = [:]
+        for (schoolClass, subject, count) in try tx.rows(
+            """
+            select asked.id, subject, lessons from unnest(\(classes)) as asked (id) cross join lateral (
+                select subject, count(distinct (day, number)) as lessons from lesson
+                where class_id = asked.id and day between \(period.starts) and \(until) group by subject) held
+            """, as: UUID.self, String.self, Int.self)
+        {
+            held[schoolClass, default: [:]][subject] = count
+        }
+        let days = until < period.starts ? [] : Array(period.starts...until)
+        return taught.flatMap { plan, subjects in
+            let (schoolClass, planned) = (plan.record, plan.lessonCounts(on: days))
+            return subjects.map { subject in
+                Row(
+                    className: schoolClass.name, classID: schoolClass.id, subject: subject,
+                    figures: Figures(results[schoolClass.id]?[subject]?.values ?? []), planned: planned[subject] ?? 0,
+                    held: held[schoolClass.id]?[subject] ?? 0, missing: missing[schoolClass.id]?.counts[subject] ?? 0)
+            }
         }
     }
 }

@@ -1,0 +1,64 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// The closings of a school's periods in some years, with the openings that hold today: read at once for all its classes.
+struct SchoolLocks: Sendable {
+    private struct Key: Hashable {
+        let year: Int
+        let part: String
+        let grade: Int
+    }
+
+    private struct Opening: Sendable {
+        /// Nil for the whole parallel.
+        let classID: UUID?
+        let until: Day
+        let at: Date
+        let takesBack: Bool
+    }
+
+    private let closings: [Key: (by: String, at: Date)]
+    private let openings: [Key: [Opening]]
+
+    init(of school: UUID, years: [Int], today: Day, in transaction: borrowing Transaction) throws {
+        var (closings, openings) = ([Key: (by: String, at: Date)](), [Key: [Opening]]())
+        _ = try transaction.records(
+            """
+            select year, part, grade, closed_by_name, closed_at as done_at, null::uuid as class_id, null::date as until_on,
+                false as takes_back
+            from closed_period where school_id = \(school) and year = any(\(years))
+            union all
+            select year, part, grade, null, opened_at, class_id, until_on, takes_back
+            from period_opening where school_id = \(school) and year = any(\(years)) and not ended and (until_on >= \(today) or takes_back)
+            """
+        ) { row in
+            let (key, at) = try (Key(year: row["year"], part: row["part"], grade: row["grade"]), row["done_at", as: Date.self])
+            if let name = try row["closed_by_name", as: String?.self] {
+                closings[key] = (name, at)
+            } else {
+                let opening = try Opening(classID: row["class_id"], until: row["until_on"], at: at, takesBack: row["takes_back"])
+                openings[key, default: []].append(opening)
+            }
+        }
+        self.closings = closings
+        self.openings = openings
+    }
+
+    func lock(_ schoolClass: ClassRecord, year: Int, _ part: ResultPart) -> PeriodLock {
+        let key = Key(year: year, part: part.key, grade: schoolClass.name.grade)
+        guard let closed = closings[key] else { return .never }
+        if let at = openings[key]?.filter(\.takesBack).map(\.at).max() { return PeriodLock(closed: nil, openUntil: nil, takenBackAt: at) }
+        return PeriodLock(closed: closed, openUntil: openUntil(key, for: schoolClass))
+    }
+
+    /// Whether the deputy head has opened a period for a class, be it closed or not: then its lessons are open, however old.
+    func isOpened(_ schoolClass: ClassRecord, year: Int, _ part: ResultPart) -> Bool {
+        openUntil(Key(year: year, part: part.key, grade: schoolClass.name.grade), for: schoolClass) != nil
+    }
+
+    private func openUntil(_ key: Key, for schoolClass: ClassRecord) -> Day? {
+        openings[key]?.filter { !$0.takesBack && ($0.classID == nil || $0.classID == schoolClass.id) }.map(\.until).max()
+    }
+}
