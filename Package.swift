@@ -162,7 +162,8 @@ let executables: [Target] = [
     .service("Canteen", ["Lists", "Spreadsheet", "Tables", .crypto], manuals: ["Sales"]),
     .service("Access", ["Curl", "Lists", "Tables", .crypto]),
     .service(
-        "Journal", ["CArgon2", "Files", "Lists", "Spreadsheet", "Tables"], functions: ["Timetable/stamp_timetable"],
+        "Journal", ["CArgon2", "Files", "Lists", "Spreadsheet", "Tables"],
+        functions: ["Family/Statistics/stamp_marks", "Timetable/stamp_timetable"],
         manuals: ["Lessons", "Results", "Supplementary"]),
     .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Mailing"]),
     .executableTarget(

@@ -95,8 +95,7 @@ extension AbsenceRulesTests {
             second: Standing(subjects: ["Алгебра": .init(marks: 9, weights: 2), "Труд": .init(marks: 19, weights: 4)]),
             third: Standing(subjects: ["Алгебра": .init(marks: 7, weights: 2), "Труд": .init(marks: 10, weights: 3)]), none: Standing(),
         ]
-        #expect([first, second, third].map { Standing.place(of: $0, in: standings)?.place } == [1, 1, 3])
-        #expect(Standing.place(of: third, in: standings)?.among == 3 && Standing.place(of: none, in: standings) == nil)
+        #expect(Standing.places(in: standings) == [first: 1, second: 1, third: 3])
         #expect(standings[third]?.quality == 50 && standings[second]?.quality == 100 && standings[none]?.quality == nil)
     }
 }

@@ -109,7 +109,7 @@ import Web
             #expect(page.status == .ok)
             for wrong in ["[[", "{{", " style="] { #expect(!page.body.contains(wrong)) }
 
-            // Small, for the home page: the same figures, of which the journal remembers the places for some minutes.
+            // Small, for the home page: the same figures.
             let short = try await mother.get(address + "/short")
             #expect(short.status == .ok && !short.body.contains("<html") && short.body.contains("href=\"\(address)\""))
             for figure in figures { #expect(short.body.contains("\(figure.title) <b>\(figure.value)</b>"), "\(figure.title)") }
@@ -117,23 +117,6 @@ import Web
             for wrong in ["[[", "{{", " style="] { #expect(!short.body.contains(wrong)) }
             let himself = try await school.reader(school.masha, client, isPupil: true)
             #expect(try await himself.get(address + "/short").body == short.body)
-        }
-    }
-
-    @Test("JR-19: what a year's marks come to is read once in some minutes, however many home pages ask") func remembered() async throws {
-        try await school.story { [self] _ in
-            let (recent, classes, database) = (RecentStandings(), [school.schoolClass], school.database)
-            let (from, to) = (try #require(Day("2026-11-02")), try #require(Day("2026-11-20")))
-            func marks(after seconds: TimeInterval) async throws -> Int? {
-                let weeks = try await database.read {
-                    try recent.weeks(of: classes, from: from, to: to, at: School.noon.addingTimeInterval(seconds), in: $0)
-                }
-                return weeks.now[school.masha]?.all.marks
-            }
-            #expect(try await marks(after: 0) == nil)
-            try await mark([school.masha: "5"], of: school.schoolClass, at: school.school)
-            #expect(try await marks(after: RecentStandings.seconds - 1) == nil)
-            #expect(try await marks(after: RecentStandings.seconds) != nil)
         }
     }
 }

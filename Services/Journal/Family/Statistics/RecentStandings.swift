@@ -5,36 +5,100 @@ import Synchronization
 
 /// How everybody in the classes of a year stands, and stood a week ago.
 struct StandingWeeks: Sendable, Equatable {
-    let now: [UUID: Standing]
-    let before: [UUID: Standing]
+    /// The figures of a pupil who has marks.
+    struct Pupil: Sendable, Equatable {
+        let place: Int
+        /// Nil if he had no marks a week ago.
+        let earlierPlace: Int?
+        let all: Standing.Sum
+        /// How many subjects he has marks in, and ``Standing/good`` and ``Standing/quality`` of them.
+        let subjects: Int
+        let good: Int
+        let quality: Int?
+    }
+
+    let pupils: [UUID: Pupil]
+    /// The last moment for which the same marks give the same figures: after it a mark begins to count, or becomes a week old.
+    let holdsUntil: Date
+
+    private static let week: TimeInterval = 7 * 86_400
 
     init(of classes: [UUID], from: Day, to: Day, at moment: Date, in transaction: borrowing Transaction) throws {
-        now = try Standing.of(classes, from: from, to: to, givenBefore: moment, in: transaction)
-        before = try Standing.of(classes, from: from, to: to, givenBefore: moment.addingTimeInterval(-7 * 86_400), in: transaction)
+        let weekAgo = moment.addingTimeInterval(-Self.week)
+        let sums = try transaction.records(
+            """
+            select person_id, subject,
+                coalesce(sum(number * tenths) filter (where given_at < \(moment)), 0)::bigint as marks,
+                coalesce(sum(tenths) filter (where given_at < \(moment)), 0)::bigint as weights,
+                coalesce(sum(number * tenths) filter (where given_at < \(weekAgo)), 0)::bigint as earlier_marks,
+                coalesce(sum(tenths) filter (where given_at < \(weekAgo)), 0)::bigint as earlier_weights,
+                least(
+                    min(given_at) filter (where given_at >= \(moment)),
+                    min(given_at) filter (where given_at >= \(weekAgo)) + \(Self.week) * interval '1 second') as holds_until
+            from \(Standing.counted(classes, from: from, to: to)) counted group by person_id, subject
+            """
+        ) { row in
+            try SubjectSums(
+                person: row["person_id"], subject: row["subject"], now: Standing.Sum(marks: row["marks"], weights: row["weights"]),
+                before: Standing.Sum(marks: row["earlier_marks"], weights: row["earlier_weights"]), holdsUntil: row["holds_until"])
+        }
+        var (now, before) = ([UUID: Standing](), [UUID: Standing]())
+        for one in sums {
+            if one.now.weights > 0 { now[one.person, default: Standing()].subjects[one.subject] = one.now }
+            if one.before.weights > 0 { before[one.person, default: Standing()].subjects[one.subject] = one.before }
+        }
+        let (places, earlier) = (Standing.places(in: now), Standing.places(in: before))
+        pupils = now.reduce(into: [:]) { pupils, entry in
+            let (person, own) = entry
+            pupils[person] = places[person].map {
+                Pupil(
+                    place: $0, earlierPlace: earlier[person], all: own.all, subjects: own.subjects.count, good: own.good,
+                    quality: own.quality)
+            }
+        }
+        holdsUntil = sums.compactMap(\.holdsUntil).min() ?? .distantFuture
+    }
+
+    private struct SubjectSums {
+        let person: UUID
+        let subject: String
+        let now: Standing.Sum
+        let before: Standing.Sum
+        let holdsUntil: Date?
     }
 }
 
-/// Remembers that for some minutes: the home pages of all families of a year ask for the same, each time something happens to their
-/// children, and all marks of a term are much to read.
+/// Keeps the standings of each year's classes until their marks change: the home pages of all its families ask for the same.
+///
+/// Every use checks the stamps that triggers replace (`stamp_marks.sql`), so nothing is stale and all copies of the service agree.
 final class RecentStandings: Sendable {
     private struct Kept: Sendable {
-        let weeks: StandingWeeks
+        let from: Day
+        let to: Day
+        let stamps: [UUID]
         let readAt: Date
+        let weeks: StandingWeeks
     }
-
-    static let seconds: TimeInterval = 300
 
     private let kept = Mutex<[[UUID]: Kept]>([:])
 
-    func weeks(of classes: [UUID], from: Day, to: Day, at moment: Date, in transaction: borrowing Transaction) throws -> StandingWeeks {
-        if let found = kept.withLock({ $0[classes] }), Self.isFresh(found, at: moment) { return found.weeks }
+    func weeks(
+        of classes: [UUID], school: UUID, from: Day, to: Day, at moment: Date, in transaction: borrowing Transaction
+    ) throws -> StandingWeeks {
+        // Before the marks: what commits in between then makes the next reader count again.
+        let stamps = try transaction.rows(
+            "select stamp from marks_stamp where place_id = any(\(classes + [school])) order by stamp", as: UUID.self)
+        if let found = kept.withLock({ $0[classes] }), (found.from, found.to, found.stamps) == (from, to, stamps),
+            found.readAt <= moment, moment <= found.weeks.holdsUntil
+        {
+            return found.weeks
+        }
         let weeks = try StandingWeeks(of: classes, from: from, to: to, at: moment, in: transaction)
         kept.withLock { kept in
-            kept = kept.filter { Self.isFresh($0.value, at: moment) }
-            kept[classes] = Kept(weeks: weeks, readAt: moment)
+            // Schools in other time zones may still have yesterday.
+            kept = kept.filter { $0.value.to >= to - 1 }
+            kept[classes] = Kept(from: from, to: to, stamps: stamps, readAt: moment, weeks: weeks)
         }
         return weeks
     }
-
-    private static func isFresh(_ kept: Kept, at moment: Date) -> Bool { abs(moment.timeIntervalSince(kept.readAt)) < seconds }
 }

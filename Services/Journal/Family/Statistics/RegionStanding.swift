@@ -17,21 +17,36 @@ struct RegionStanding: Sendable, Equatable {
     static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> RegionStanding? {
         let weeks = try transaction.records(
             """
-            select own.counted_at, count(*) filter (where other.marks * own.weights > own.marks * other.weights) as better,
-                count(*) as among, count(distinct other.school_id) as schools
-            from term_standing own join term_standing other on other.grade = own.grade and other.week = own.week
-            where own.person_id = \(child) group by own.week, own.counted_at order by own.week desc
+            select counted_at, better, among from term_standing where person_id = \(child) and has_other_schools order by week desc
             """
         ) { row in
-            try (
-                countedAt: row["counted_at", as: Date.self], better: row["better", as: Int.self], among: row["among", as: Int.self],
-                schools: row["schools", as: Int.self]
-            )
-        }.filter { $0.schools > 1 }
+            try (countedAt: row["counted_at", as: Date.self], better: row["better", as: Int.self], among: row["among", as: Int.self])
+        }
         guard let last = weeks.first else { return nil }
         return RegionStanding(
             place: last.better + 1, among: last.among, risen: weeks.count > 1 ? weeks[1].better - last.better : nil,
             countedAt: last.countedAt)
+    }
+
+    /// Stores the places of a grade's pupils by the sums that all schools have now.
+    static func rank(grade: Int, in transaction: borrowing Transaction) throws {
+        try lock(in: transaction)
+        // Division of doubles rounds correctly, so equal fractions share a place, and those of a term's size never collide.
+        try transaction.execute(
+            """
+            update term_standing own set better = ranked.better, among = ranked.among, has_other_schools = ranked.has_other_schools
+            from (
+                select person_id, week, rank() over (peers order by marks::float8 / weights desc) - 1 as better,
+                    count(*) over peers as among, min(school_id::text) over peers <> max(school_id::text) over peers as has_other_schools
+                from term_standing where grade = \(grade) window peers as (partition by week)) ranked
+            where own.grade = \(grade) and (own.person_id, own.week) = (ranked.person_id, ranked.week)
+                and (own.better, own.among, own.has_other_schools) is distinct from (ranked.better, ranked.among, ranked.has_other_schools)
+            """)
+    }
+
+    /// Two copies of the service write the table one after the other.
+    fileprivate static func lock(in transaction: borrowing Transaction) throws {
+        try transaction.execute("select pg_advisory_xact_lock(hashtextextended('term_standing', 0))")
     }
 }
 
@@ -49,8 +64,7 @@ struct CountStandings {
             let standings = try Standing.of(classes.map(\.id), from: from, to: today, givenBefore: now, in: transaction)
             for (person, standing) in standings where standing.all.weights > 0 { found.append((person, grade, standing.all)) }
         }
-        // In one order, so that two who count at once never wait for each other in a ring.
-        found.sort { $0.person.uuidString < $1.person.uuidString }
+        try RegionStanding.lock(in: transaction)
         try transaction.execute("delete from term_standing where school_id = \(school.id) and week < \(today.monday - 7)")
         try transaction.execute(
             """
@@ -80,6 +94,9 @@ struct StandingRound: RepeatedWork {
         var count = 0
         for school in try await database.read({ try Directory.schools(in: $0) }) {
             count += try await database.transaction { try CountStandings(school: school).run(at: now, in: $0) }
+        }
+        for grade in try await database.rows("select distinct grade from term_standing", as: Int.self) {
+            try await database.transaction { try RegionStanding.rank(grade: grade, in: $0) }
         }
         return count
     }

@@ -32,11 +32,28 @@ struct Standing: Sendable, Equatable {
     /// «Качество знаний»: how many per cent of his subjects that are; nil without marks.
     var quality: Int? { subjects.isEmpty ? nil : good * 100 / subjects.count }
 
-    /// His place among others, equal averages sharing one; nil without marks.
-    static func place(of child: UUID, in standings: [UUID: Standing]) -> (place: Int, among: Int)? {
-        guard let own = standings[child]?.all, own.weights > 0 else { return nil }
-        let others = standings.values.map(\.all).filter { $0.weights > 0 }
-        return (1 + others.count { $0 > own }, others.count)
+    /// The place of everybody who has marks; equal averages share one.
+    static func places(in standings: [UUID: Standing]) -> [UUID: Int] {
+        let sums = standings.mapValues(\.all).filter { $0.value.weights > 0 }
+        let all = Array(sums.values)
+        return sums.mapValues { own in 1 + all.count { $0 > own } }
+    }
+
+    /// `person_id, subject, given_at, number, tenths`: the marks that count, of the lessons that some classes had within days.
+    static func counted(_ classes: [UUID], from: Day, to: Day) -> SQL {
+        // `offset 0` fixes the order of the join: classes, their lessons, their marks.
+        """
+        (select * from (
+            select person_id, subject, given_at, value::bigint as number,
+                \(LessonWork.joinedTenths) * case when assessment_rule.retakes = 'mean' then 6 else 1 end / \(WorkMark.sharers) as tenths
+            from unnest(\(classes)) as asked (id)
+            cross join lateral (select * from lesson where class_id = asked.id and day between \(from) and \(to) offset 0) lesson
+            cross join lateral (
+                select * from mark where lesson_id = lesson.id and not ended and value in \(WorkMark.numbers) offset 0) mark
+            \(LessonWork.joined) left join assessment_rule on assessment_rule.school_id = lesson.school_id
+            where not \(WorkMark.isReplaced) offset 0) weighed
+        where tenths > 0)
+        """
     }
 
     /// Everybody's in some classes, by the marks of days that were given before a moment.
@@ -46,15 +63,8 @@ struct Standing: Sendable, Equatable {
         var standings: [UUID: Standing] = [:]
         for (person, subject, marks, weights) in try transaction.rows(
             """
-            select person_id, subject, sum(value::bigint * tenths)::bigint, sum(tenths)::bigint from (
-                select person_id, subject, value,
-                    \(LessonWork.joinedTenths) * case when assessment_rule.retakes = 'mean' then 6 else 1 end / \(WorkMark.sharers)
-                        as tenths
-                from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
-                left join assessment_rule on assessment_rule.school_id = lesson.school_id
-                where class_id = any(\(classes)) and day between \(from) and \(to) and given_at < \(moment) and not ended
-                    and value in \(WorkMark.numbers) and not \(WorkMark.isReplaced)) counted
-            where tenths > 0 group by person_id, subject
+            select person_id, subject, sum(number * tenths)::bigint, sum(tenths)::bigint
+            from \(counted(classes, from: from, to: to)) counted where given_at < \(moment) group by person_id, subject
             """, as: UUID.self, String.self, Int.self, Int.self)
         {
             standings[person, default: Standing()].subjects[subject] = Sum(marks: marks, weights: weights)

@@ -40,30 +40,24 @@ extension StatisticsPage {
         let updated: Date?
     }
 
-    /// - Parameter recent: where what the marks of the year come to may be some minutes old.
-    init(for visit: Visit, _ database: Database, _ recent: RecentStandings? = nil) async throws {
+    init(for visit: Visit, _ database: Database, _ recent: RecentStandings) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
-        let read = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx), let schoolClass = record.classID, let grade = record.className?.grade
-            else {
-                throw Problem.notFound
-            }
-            let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
-            let from = timetable.calendar.terms(of: grade).last { $0.starts <= today }?.starts ?? today.monday
+        let read = try await database.read(keepingPlans: true) { tx in
+            let powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: today, in: tx)
+            guard let record = try Directory.child(child, in: tx), let grade = record.className?.grade else { throw Problem.notFound }
+            let calendar = try SchoolCalendar.of(school: record.schoolID, in: tx)
+            let from = calendar.terms(of: grade).last { $0.starts <= today }?.starts ?? today.monday
             let parallel = try Directory.classes(ofSchool: record.schoolID, in: tx).filter { $0.name.grade == grade }.map(\.id)
-            let weeks: StandingWeeks =
-                if let recent {
-                    try recent.weeks(of: parallel, from: from, to: today, at: visit.now, in: tx)
-                } else {
-                    try StandingWeeks(of: parallel, from: from, to: today, at: visit.now, in: tx)
-                }
-            let year = timetable.calendar.firstDay(ofYearBegunBy: today)
+            let weeks = try recent.weeks(of: parallel, school: record.schoolID, from: from, to: today, at: visit.now, in: tx)
+            let year = calendar.firstDay(ofYearBegunBy: today)
+            let missed = try MissedTopics.lessons(of: child, from: from, to: today, in: tx)
             return Reading(
                 child: record, weeks: weeks, region: try RegionStanding.of(child, in: tx),
-                readiness: ExamReadiness(try WorkMark.of([child], from: year, to: today, in: tx)),
-                missed: try AbsenceCount.of([child], schoolClass, from: from, to: today, timetable, in: tx)[child] ?? AbsenceCount(),
-                seesLessons: try Directory.decide(visit.viewer, .seeAttendance, about: .child(child), on: today, in: tx) == .allowed,
+                readiness: ExamReadiness(try WorkMark.of([record], from: year, to: today, in: tx)),
+                // The page counts lessons and no whole days, so it needs no timetable.
+                missed: AbsenceCount(missed.map(\.entry)) { _, _ in [] },
+                seesLessons: powers.may(.seeAttendance, child),
                 updated: try tx.first("select max(given_at) from mark where person_id = \(child)", as: Date?.self) ?? nil)
         }
         title = visit.tr("How the term goes")
@@ -78,13 +72,11 @@ extension StatisticsPage {
     private static func marks(_ read: Reading, _ visit: Visit) -> [Figure] {
         let nothing = visit.tr("no data")
         func change(_ steps: Int) -> String? { steps == 0 ? nil : steps > 0 ? "▲ \(steps)" : "▼ \(-steps)" }
-        let (id, weeks) = (read.child.id, read.weeks)
-        let own = weeks.now[id]
-        let (place, earlier) = (Standing.place(of: id, in: weeks.now), Standing.place(of: id, in: weeks.before))
+        let (own, among) = (read.weeks.pupils[read.child.id], read.weeks.pupils.count)
         return [
             Figure(
-                title: visit.tr("Place in the school"), value: place.map { visit.tr("%@ of %@", $0.place, $0.among) } ?? nothing,
-                change: place.flatMap { place in earlier.flatMap { change($0.place - place.place) } },
+                title: visit.tr("Place in the school"), value: own.map { visit.tr("%@ of %@", $0.place, among) } ?? nothing,
+                change: own.flatMap { own in own.earlierPlace.flatMap { change($0 - own.place) } },
                 formula: visit.tr("By the average of all marks of this term with their weights, among the pupils of the same year."),
                 reckoning: own?.all.hundredths.map { visit.tr("The average now: %@.", Average.text(hundredths: $0, visit.language)) },
                 address: nil),
@@ -96,7 +88,7 @@ extension StatisticsPage {
             Figure(
                 title: visit.tr("Quality of knowledge"), value: own?.quality.map { "\($0)\u{a0}%" } ?? nothing, change: nil,
                 formula: visit.tr("Of how many subjects the average of this term makes a 4 or a 5."),
-                reckoning: own.flatMap { $0.quality == nil ? nil : visit.tr("Now: %@ of %@.", $0.good, $0.subjects.count) }, address: nil),
+                reckoning: own.map { visit.tr("Now: %@ of %@.", $0.good, $0.subjects) }, address: nil),
         ]
     }
 

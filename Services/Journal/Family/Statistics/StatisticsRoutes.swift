@@ -9,7 +9,7 @@ enum StatisticsRoutes {
     static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         let recent = RecentStandings()
         book.page("/journal/children/{child}/statistics", .seeMarks, about: .child(parameter: "child")) {
-            try await StatisticsPage(for: $0, database)
+            try await StatisticsPage(for: $0, database, recent)
         }
         book.get("/journal/children/{child}/statistics/short", .seeMarks, about: .child(parameter: "child")) {
             try await StatisticsInShort.answer($0, database, pages, recent)
