@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import HTTPTypes
+import Hummingbird
 import Kernel
 import Messaging
 import Postgres
@@ -68,6 +69,36 @@ import Web
             #expect(try await other.post("\(page)/\(link.text)/end").status == .notFound)
             #expect(try await mother.post("\(page)/\(link.text)/end").status == .seeOther)
             #expect(try await program.get(String(address)).status == .notFound)
+        }
+    }
+
+    @Test("BY-16: a cancelled lesson says so in its title and when it changed; HEAD finds the address; the page warns of Google")
+    func cancelled() async throws {
+        let school = School()
+        try await school.story { client in
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let made = try await mother.post("/journal/children/\(school.masha.text)/calendar").body
+            #expect(made.contains("раз или два в сутки"))
+            let address = String(try #require(made.firstMatch(of: /https:\/\/localhost(\/journal\/calendars\/\w+)/)?.output.1))
+            let lesson = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
+            func event() async throws -> [String] {
+                let events = try await Browser(client).get(address).body.components(separatedBy: "BEGIN:VEVENT")
+                let lines = try #require(events.first { $0.contains("UID:\(lesson.text)@") }).components(separatedBy: "\r\n")
+                return lines.filter { line in ["SUMMARY", "SEQUENCE", "LAST-MODIFIED"].contains(where: line.hasPrefix) }
+            }
+            #expect(try await event() == ["SUMMARY:Биология"])
+            let change = "/journal/schools/\(school.school.text)/substitutions/2026-11-25/\(lesson.text)"
+            #expect(try await school.reader(school.director, client).post(change + "/cancellation").status == .seeOther)
+            let moment = School.noon.iso8601.prefix(19).filter { $0 != "-" && $0 != ":" }
+            #expect(try await event() == ["SUMMARY:Отменён: Биология", "SEQUENCE:1", "LAST-MODIFIED:\(moment)Z"])
+            try await school.database.execute("update calendar_event set changed_at = '2026-11-19 10:00:07Z' where changes > 0")
+            #expect(try await event().last == "LAST-MODIFIED:20261119T100007Z", "reading it again changes nothing")
+
+            let (whole, head) = (
+                try await client.execute(uri: address, method: .get), try await client.execute(uri: address, method: .head)
+            )
+            #expect(head.status == .ok && head.headers == whole.headers && head.body.readableBytes == 0)
+            #expect(try await client.execute(uri: address + "x", method: .head).status == .notFound)
         }
     }
 

@@ -39,12 +39,13 @@ enum CalendarRoutes {
             }
             let zone = try Directory.zone(of: child.schoolID, in: tx)
             let today = zone.day(of: visit.now)
-            let school = try SchoolEvents.of(child, schoolClass, on: today, zone, holidays: visit.tr("Holidays"), in: tx)
+            let school = try SchoolEvents.of(
+                child, schoolClass, on: today, zone, holidays: visit.tr("Holidays"), cancelled: { visit.tr("Cancelled: %@", $0) }, in: tx)
             let meals = try MealCutOff.of(child.schoolID, from: today, through: today + SchoolEvents.ahead, in: tx)
             let events = school + meals.map { $0.event(visit, in: zone) }
             return ICalendar(
                 name: [child.name?.given, child.className?.text].compactMap(\.self).joined(separator: ", "),
-                events: try EventSequences.numbered(events, link: link, on: today, in: tx))
+                events: try EventSequences.numbered(events, link: link, on: today, at: visit.now, in: tx))
         }
         guard let calendar else { throw Problem.notFound }
         return .bytes(Data(calendar.text(at: visit.now).utf8), type: "text/calendar; charset=utf-8")

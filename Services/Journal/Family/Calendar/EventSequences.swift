@@ -12,9 +12,9 @@ enum EventSequences {
     /// How long an event that has left the calendar is remembered, in days. No lesson can come back later.
     private static let memory = SchoolEvents.back + SchoolEvents.ahead + 1
 
-    /// The events, each with how often it has changed for this address.
+    /// The events, each with how often it has changed for this address, and when that was last noticed.
     static func numbered(
-        _ events: [ICalendar.Event], link: UUID, on today: Day, in transaction: borrowing Transaction
+        _ events: [ICalendar.Event], link: UUID, on today: Day, at now: Date, in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event] {
         let ids = events.map(\.id)
         try transaction.execute(
@@ -25,15 +25,18 @@ enum EventSequences {
             select distinct on (e.uid) \(link)::uuid, e.uid, sha256(convert_to(e.content, 'UTF8')), \(today)::date
             from unnest(\(ids)::text[], \(events.map(\.content))::text[]) as e (uid, content) order by e.uid, e.content
             on conflict (link_id, uid) do update
-                set content_hash = excluded.content_hash, changes = known.changes + 1, changed_on = excluded.changed_on
+                set content_hash = excluded.content_hash, changes = known.changes + 1, changed_on = excluded.changed_on,
+                    changed_at = \(now)
             where known.content_hash <> excluded.content_hash
             """)
         let rows = try transaction.rows(
-            "select uid, changes from calendar_event where link_id = \(link) and changes > 0", as: String.self, Int.self)
-        let changes = Dictionary(rows) { $1 }
+            "select uid, changes, changed_at from calendar_event where link_id = \(link) and changes > 0",
+            as: String.self, Int.self, Date?.self)
+        let changes = Dictionary(rows.map { id, count, moment in (id, (count: count, at: moment)) }) { $1 }
         return events.map { event in
             var numbered = event
-            numbered.changes = changes[event.id] ?? 0
+            numbered.changes = changes[event.id]?.count ?? 0
+            numbered.changedAt = changes[event.id]?.at
             return numbered
         }
     }

@@ -10,10 +10,12 @@ enum SchoolEvents {
     /// How many days back and ahead.
     static let (back, ahead) = (7, 35)
 
-    /// - Parameter holidays: what the days between two terms are called.
+    /// - Parameters:
+    ///   - holidays: what the days between two terms are called.
+    ///   - cancelled: the title of a cancelled lesson from its usual one. Not every calendar program shows `STATUS`.
     static func of(
         _ child: ChildRecord, _ schoolClass: UUID, on today: Day, _ zone: SchoolZone, holidays: String,
-        in transaction: borrowing Transaction
+        cancelled: (String) -> String, in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event] {
         let timetable = try SchoolTimetable.of(school: child.schoolID, only: schoolClass, in: transaction)
         let names = try TeacherNames(of: timetable, in: transaction)
@@ -29,9 +31,10 @@ enum SchoolEvents {
                 var works = (written[lesson.lessonID]?.works ?? [:]).sorted { $0.key < $1.key }.compactMap(\.value.title)
                 if works.isEmpty { works = planned.filter { $0.isWritten(in: slot, on: day) }.map(\.title) }
                 let homework = due.tasks(for: slot, on: day).map(\.text).joined(separator: "\n")
+                let title = works.isEmpty ? lesson.subject : "\(lesson.subject): \(works.joined(separator: ", "))"
                 return ICalendar.Event(
                     id: lesson.lessonID.text, time: .from(zone.date(day, lesson.startsAt), to: zone.date(day, lesson.endsAt)),
-                    title: works.isEmpty ? lesson.subject : "\(lesson.subject): \(works.joined(separator: ", "))", place: lesson.room,
+                    title: lesson.isCancelled ? cancelled(title) : title, place: lesson.room,
                     words: [lesson.teacher, homework.isEmpty ? nil : homework].compactMap(\.self).joined(separator: "\n"),
                     isCancelled: lesson.isCancelled)
             }
