@@ -87,15 +87,24 @@ import Web
 
     /// The lessons of days as they were last told, `3 Английский язык −`.
     private func told(_ day: String) async throws -> [String] {
+        (try await published(day)?.lessons ?? []).map {
+            "\($0.number) \($0.subject) \($0.isCancelled ? "−" : $0.teacher ?? "")".replacing("\u{A0}", with: " ")
+        }
+    }
+
+    /// The moves of a day as they were last told, `Биология 2026-11-27 3 → 2026-11-26 4`.
+    private func moves(_ day: String) async throws -> [String] {
+        (try await published(day)?.moves ?? []).map { "\($0.subject) \($0.from.day) \($0.from.number) → \($0.to.day) \($0.to.number)" }
+            .sorted()
+    }
+
+    private func published(_ day: String) async throws -> ClassDayChanged? {
         let bodies = try await school.database.rows(
             """
             select (convert_from(body, 'UTF8')::jsonb -> 'data')::text from outbox
             where type = 'journal.class-day.changed.v1' and convert_from(body, 'UTF8')::jsonb -> 'data' ->> 'day' = \(day) order by seq
             """, as: String.self)
-        let last = try bodies.last.map { try EventCoding.decoder.decode(ClassDayChanged.self, from: Data($0.utf8)) }
-        return (last?.lessons ?? []).map {
-            "\($0.number) \($0.subject) \($0.isCancelled ? "−" : $0.teacher ?? "")".replacing("\u{A0}", with: " ")
-        }
+        return try bodies.last.map { try EventCoding.decoder.decode(ClassDayChanged.self, from: Data($0.utf8)) }
     }
 
     @Test("A teacher is ill: her lessons are listed with who could take them; one is joined, one replaced, one cancelled, and all see it")
@@ -211,6 +220,7 @@ import Web
             form["swap"] = "yes"
             #expect(try await deputy.post(change, form).status == .seeOther)
             #expect(try await told("2026-11-27") == ["3 История И. П. Громова", "4 Биология А. П. Ветрова"])
+            #expect(try await moves("2026-11-27") == ["Биология 2026-11-27 3 → 2026-11-27 4", "История 2026-11-27 4 → 2026-11-27 3"])
             #expect(try await school.database.rows("select topic || number from lesson", as: String.self) == ["Корень4"])
             #expect(try await teacher.get(school.gradebook + School.biology + "&day=2026-11-27").body.contains("Корень"))
 
@@ -226,6 +236,19 @@ import Web
             #expect(try await deputy.post("\(root)/substitutions/2026-11-27/\(lesson(history).text)/return").status == .seeOther)
             #expect(try await told("2026-11-27") == ["3 Биология А. П. Ветрова", "4 История И. П. Громова"])
             #expect(try await school.database.rows("select count(*) from lesson_change", as: Int.self) == [0])
+
+            #expect(try await moves("2026-11-27") == [])
+
+            // A move to another day is published with both days, and is no news in the next round.
+            (form["day"], form["swap"]) = ("2026-11-26", nil)
+            #expect(try await deputy.post(change, form).status == .seeOther)
+            for day in ["2026-11-26", "2026-11-27"] { #expect(try await moves(day) == ["Биология 2026-11-27 3 → 2026-11-26 4"]) }
+            let again = try await school.database.transaction { tx in
+                try AnnounceClassDays(school: school.school).run(at: School.noon, in: tx, outbox: Outbox(service: "journal"))
+            }
+            #expect(again == 0)
+            #expect(try await deputy.post(change + "/return").status == .seeOther)
+            for day in ["2026-11-26", "2026-11-27"] { #expect(try await moves(day) == []) }
 
             // An additional lesson, once however often the form is sent; taken back it has never been.
             let added = [

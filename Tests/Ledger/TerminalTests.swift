@@ -42,7 +42,8 @@ struct TerminalOfTests: Sendable {
     }
 
     func ask(
-        _ query: String, from address: String? = "10.7.0.9", password: String? = Self.password, asForm: Bool = false
+        _ query: String, from address: String? = "10.7.0.9", password: String? = Self.password, asForm: Bool = false,
+        method: HTTPRequest.Method = .get
     ) async throws -> Heard {
         var head: HTTPFields = [:]
         if let address { head[HTTPField.Name("X-Forwarded-For")!] = address }
@@ -50,7 +51,7 @@ struct TerminalOfTests: Sendable {
         if asForm { head[.contentType] = "application/x-www-form-urlencoded" }
         let path = "/ledger/partners/\(partner.name)"
         let response = try await client.execute(
-            uri: asForm ? path : "\(path)?\(query)", method: asForm ? .post : .get, headers: head,
+            uri: asForm ? path : "\(path)?\(query)", method: asForm ? .post : method, headers: head,
             body: asForm ? ByteBuffer(string: query) : nil)
         return Heard(status: response.status, text: String(buffer: response.body))
     }
@@ -95,6 +96,8 @@ extension Cabinet {
             let check = try await terminal.ask("command=check&txn_id=1234567&account=0270000001&sum=0.00")
             #expect(check.status == .ok)
             #expect(check.text == "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<response><osmp_txn_id>1234567</osmp_txn_id><result>0</result><comment>OK</comment></response>\n")
+            let probe = try await terminal.ask("command=pay&txn_id=7&txn_date=20261120124700&account=0270000001&sum=5.00", method: .head)
+            #expect(probe.status == .methodNotAllowed)
             #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == .zero)
             // A number that fits no 64 bits.
             let first = try await terminal.pay("98765432109876543210", "0270000001", "200.45")
