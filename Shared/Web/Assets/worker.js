@@ -15,14 +15,19 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
   const anyway = { ignoreVary: true };
   const [week, freshness, patience] = [7 * 86400000, 10 * 60000, 8000];
   const path = (address) => new URL(address, location).pathname;
+  // The store may be full or broken at any step. That costs the copy, and never what the network has answered.
+  const ignore = () => undefined;
 
   addEventListener("install", (event) => event.waitUntil((async () => {
-    const cache = await caches.open(shell);
-    await cache.addAll([...files, new Request(nowhere, { credentials: "omit", headers: { accept: "text/html" } })]);
+    const wanted = [...files, new Request(nowhere, { credentials: "omit", headers: { accept: "text/html" } })];
+    // A failure of the network is a TypeError, and the browser installs again later. A full telephone gets the worker without its files.
+    await caches.open(shell).then((cache) => cache.addAll(wanted)).catch((error) => { if (error instanceof TypeError) throw error; });
     await skipWaiting();
   })()));
   addEventListener("activate", (event) => event.waitUntil((async () => {
-    for (const name of await caches.keys()) if (name.startsWith("shell ") && name !== shell) await caches.delete(name);
+    for (const name of await caches.keys().catch(() => [])) {
+      if (name.startsWith("shell ") && name !== shell) await caches.delete(name).catch(ignore);
+    }
     await clients.claim();
   })()));
 
@@ -42,7 +47,7 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
 
   // All of it goes; that a note has not been sent is said at the sign-in, without a word of what stood in it.
   async function erase() {
-    const left = await waiting(await caches.open(pocket));
+    const left = await caches.open(pocket).then(waiting).catch(() => []);
     await caches.delete(pocket);
     if (left.length) await (await caches.open(shell)).put(unsent, new Response());
   }
@@ -53,7 +58,7 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     const own = await held();
     if (own && (person ? person !== own.person : isGate)) await erase();
     else if (own && person && (await own.cache.match(url, anyway))) {
-      if (answer.ok) event.waitUntil(keep(own.cache, url, answer.clone()));
+      if (answer.ok) event.waitUntil(keep(own.cache, url, answer.clone()).catch(ignore));
       else if (answer.status < 500) await own.cache.delete(url, anyway);
     }
     if (!isGate || !(await (await caches.open(shell)).delete(unsent))) return answer;
@@ -124,16 +129,16 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
 
   async function page(event) {
     const { request } = event;
-    const asked = fetch(request).then((answer) => recognise(event, answer));
+    const asked = fetch(request).then((answer) => recognise(event, answer).catch(() => answer));
     // A telephone that has one bar waits for ever: whoever has a copy sees it meanwhile.
     let timer;
     const late = new Promise((done) => {
-      timer = setTimeout(() => copy(request).then((found) => { if (found) done(found); }), patience);
+      timer = setTimeout(() => copy(request).then((found) => { if (found) done(found); }, ignore), patience);
     });
     try {
       return await Promise.race([asked, late]);
     } catch {
-      return (await copy(request)) || (request.mode === "navigate" && (await nothing())) || Response.error();
+      return (await copy(request).catch(ignore)) || (request.mode === "navigate" && (await nothing().catch(ignore))) || Response.error();
     } finally {
       clearTimeout(timer);
     }
@@ -141,10 +146,10 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
 
   // Every service has the same files under its own address, and their names say what is in them.
   async function file(request, name) {
-    const cache = await caches.open(shell), found = await cache.match(name, anyway);
+    const cache = await caches.open(shell).catch(ignore), found = await cache?.match(name, anyway).catch(ignore);
     if (found) return found;
     const answer = await fetch(request);
-    if (answer.ok) await cache.put(name, answer.clone());
+    if (answer.ok) await cache?.put(name, answer.clone()).catch(ignore);
     return answer;
   }
 
