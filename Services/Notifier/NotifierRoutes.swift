@@ -55,6 +55,9 @@ struct NotifierRoutes {
         book.post("/notifier/subscription", .readMessages, about: .oneself, inputs: ChooseAlerts.inputs) { try await choosing.choose($0) }
         CopiesOfMessages.add(to: &book, database, pages)
         book.post("/notifier/devices", .readMessages, about: .oneself, inputs: ChooseDevices.inputs) { try await devices.add($0) }
+        book.post("/notifier/devices/renewal", .readMessages, about: .oneself, inputs: ChooseDevices.renewalInputs) {
+            try await devices.renew($0)
+        }
         book.post("/notifier/devices/{device}/end", .readMessages, about: .oneself) { try await devices.end($0) }
         book.get("/notifier/unread", .readMessages, about: .oneself) { .json(try await UnreadCounts(for: $0, database)) }
         book.open(.get, "/notifier/unsubscribe/{token}") { .page(try await unsubscribing.ask($0)) }

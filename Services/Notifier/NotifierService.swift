@@ -45,10 +45,12 @@ import Web
         return work
     }
 
-    static func checks(_ parts: Parts) -> [ReadinessCheck] { [LetterHealth.check(parts, isVital: true), GatewayHealth.check(parts)] }
+    static func checks(_ parts: Parts) -> [ReadinessCheck] {
+        [LetterHealth.check(parts, isVital: true), GatewayHealth.check(parts), PushHealth.check(parts), PushHealth.contactCheck(parts)]
+    }
 
     static func concerns(_ parts: Parts) -> [ReadinessCheck] {
-        [LetterHealth.check(parts, isVital: false), GatewayHealth.check(parts)]
+        [LetterHealth.check(parts, isVital: false), GatewayHealth.check(parts), PushHealth.check(parts)]
     }
 
     static let commands: [any AsyncParsableCommand.Type] = [SendDigestsCommand.self]

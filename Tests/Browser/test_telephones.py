@@ -4,7 +4,7 @@ import json
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import DESK, PHONE
+from conftest import DESK, PASSWORD, PHONE, sign_in
 from playwright.sync_api import expect
 
 #: What a browser's push service would give. None is asked, and the school speaks to none of this name.
@@ -50,3 +50,50 @@ def test_a_browser_asks_and_shows(visitor, size):
     # The same twice is one; what cannot be read is shown all the same, or the browser ends it.
     page.wait_for_function(f"() => {SHOWN}.then((all) => all.length === 2)")
     assert sorted(page.evaluate(SHOWN)) == [["Звонок", ""], ["Маша", "Вошла, главный вход, 8:09"]]
+
+
+#: In the worker: the browser has replaced its subscription. Gives what the worker posted, and the statuses that it got.
+CHANGED = """async () => {
+  const [real, posted] = [fetch, []];
+  self.fetch = async (address, options) => {
+    const answer = await real(address, options);
+    posted.push([address, options.body?.get("previous") ?? null, answer.status]);
+    return answer;
+  };
+  let work;
+  dispatchEvent(Object.assign(new Event("pushsubscriptionchange"), {
+    oldSubscription: { endpoint: "https://push.invalid/1" },
+    newSubscription: { toJSON: () => ({ endpoint: "https://push.invalid/2", keys: { p256dh: "a", auth: "b" } }) },
+    waitUntil: (promise) => { work = promise; },
+  }));
+  await work;
+  self.fetch = real;
+  return posted;
+}"""
+#: In the worker: from now on this step of the store fails as on a full telephone.
+FULL = """(step) => {
+  (step === "open" ? CacheStorage : Cache).prototype[step] = () => Promise.reject(new DOMException("full", "QuotaExceededError"));
+}"""
+
+
+def test_the_worker_renews_a_subscription_and_outlives_a_full_store(visitor, guardian):
+    """BY-13, BY-17: a replaced subscription reaches Notifier signed in; no failure of the store costs a page or its files."""
+    phone = visitor(size=PHONE)
+    sign_in(phone.page, guardian().login, PASSWORD)
+    page = phone.go("/notifier/subscription")
+    with phone.context.expect_event("serviceworker") as started:
+        page.evaluate("navigator.serviceWorker.register('/notifier/assets/worker.js', { scope: '/' }).then(() => true)")
+    page.wait_for_function("() => navigator.serviceWorker.controller !== null")
+    worker = started.value
+    # 422 comes from behind the door: the school speaks to no push service of this name.
+    assert worker.evaluate(CHANGED) == [
+        ["/identity/session/renewal", None, 204],
+        ["/notifier/devices/renewal", "https://push.invalid/1", 422],
+    ]
+
+    for step in ("put", "match", "open"):
+        worker.evaluate("async () => { for (const name of await caches.keys()) await caches.delete(name); }")
+        worker.evaluate(FULL, step)
+        phone.go("/notifier/subscription")
+        # subscribe.js shows it.
+        expect(page.get_by_role("button", name="Включить на этом устройстве")).to_be_visible()

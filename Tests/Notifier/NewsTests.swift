@@ -115,11 +115,13 @@ import Web
             for _ in 1...2 { #expect(try await director.post("\(address)/change", moved).status == .seeOther) }
             let changed = try await mother.get("\(address)/calendar.ics").body
             #expect(changed.contains("LOCATION:Спортзал\r\n") && changed.contains("SEQUENCE:1\r\n"))
+            #expect(changed.contains("LAST-MODIFIED:") && !calendar.contains("LAST-MODIFIED:"))
             #expect(try await other.post("\(address)/end").status == .notFound)
             #expect(try await director.post("\(address)/end").status == .seeOther)
             #expect(try await mother.get("/notifier/events").body.contains("не состоится"))
             #expect(try await !mother.get(address).body.contains("calendar.ics"))
             #expect(try await mother.get("\(address)/calendar.ics").body.contains("STATUS:CANCELLED"))
+            #expect(try await mother.get("\(address)/calendar.ics").body.contains("SUMMARY:Отменено: "))
         }
     }
 }

@@ -15,7 +15,7 @@ import Testing
 
 extension PushServer {
     /// Somebody presses the button in one of the browsers.
-    fileprivate func switchOn(_ number: Int, by browser: Browser) async throws {
+    func switchOn(_ number: Int, by browser: Browser) async throws {
         let one = subscriptions[number]
         let done = try await browser.post("/notifier/devices", [("address", one.address), ("key", one.key), ("secret", one.secret)])
         #expect(done.status == .seeOther)
@@ -102,7 +102,7 @@ extension PushServer {
             let busy = try service.told.filter { $0.path == "/busy/3" }
             #expect(busy.count == 2)
             #expect(Set(busy.map(\.content.id)).count == 1)
-            #expect(Set(busy.map(\.topic)).count == 1)
+            #expect(busy.allSatisfy { $0.topic == nil })
             #expect(try service.told.allSatisfy { $0.path != "/taken/0" })
         }
     }

@@ -16,10 +16,11 @@ public final class PushServer: Sendable {
         }
 
         public struct Content: Decodable, Sendable {
-            public let id, title, text, path: String
+            public let id, title, text, path, badge: String
         }
 
-        public let path, urgency, topic: String
+        public let path, urgency, authorization: String
+        public let topic: String?
         public let at: Double
         public let isSigned: Bool
         public let claims: Claims
@@ -27,18 +28,24 @@ public final class PushServer: Sendable {
         public let content: Content
     }
 
+    private static let browsers = 8
+
     private let certificate: Certificate
     private let program: ServingProgram
     public let subscriptions: [Subscription]
 
-    public init() async throws {
-        let certificate = try await Certificate()
+    /// - Parameter other: a second service has the certificate of the first, because Notifier takes one authority.
+    public init(beside other: PushServer? = nil) async throws {
+        let certificate = if let other { other.certificate } else { try await Certificate() }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "push_service.py").path
         let program = try await ServingProgram(try TestServers.python, [script, certificate.file, certificate.key])
-        try await eventually("the browsers are there") { program.lines.count >= 5 }
-        subscriptions = try program.lines.prefix(5).map { try JSONDecoder().decode(Subscription.self, from: Data($0.utf8)) }
+        try await eventually("the browsers are there") { program.lines.count >= Self.browsers }
+        subscriptions = try program.lines.prefix(Self.browsers).map { try JSONDecoder().decode(Subscription.self, from: Data($0.utf8)) }
         (self.certificate, self.program) = (certificate, program)
     }
+
+    /// Ends the requests that it has left without an answer.
+    public func stop() { program.stop() }
 
     public var origin: String { "https://localhost:\(program.port)" }
     /// By which Notifier speaks to it and to no other.
@@ -46,6 +53,6 @@ public final class PushServer: Sendable {
 
     /// In the order in which it was told.
     public var told: [Told] {
-        get throws { try program.lines.dropFirst(5).map { try JSONDecoder().decode(Told.self, from: Data($0.utf8)) } }
+        get throws { try program.lines.dropFirst(Self.browsers).map { try JSONDecoder().decode(Told.self, from: Data($0.utf8)) } }
     }
 }

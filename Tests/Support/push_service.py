@@ -1,8 +1,8 @@
 """A push service with its browsers, for tests: says its port, then where each browser is told, then what it was told.
 
 Arguments: certificate and key for `localhost`. A browser's first path says how it is served: taken | gone (410) | busy (503 once, then
-taken) | moved (a redirect to one that takes). Messages are read by http_ece and their senders known by py_vapid, which know nothing of
-ours.
+taken) | moved (a redirect to one that takes) | throttled (406 once, then taken) | stalled (never answered) | refusing (403). Messages are
+read by http_ece and their senders known by py_vapid, which know nothing of ours.
 """
 
 import base64
@@ -19,8 +19,8 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from py_vapid import Vapid02
 
-WAYS = ["taken", "taken", "gone", "busy", "moved"]
-busy = threading.Lock()
+WAYS = ["taken", "taken", "gone", "busy", "moved", "throttled", "stalled", "refusing"]
+busy, throttled = threading.Lock(), threading.Lock()
 
 
 def say(what: dict[str, object]) -> None:
@@ -64,6 +64,7 @@ class Handler(BaseHTTPRequestHandler):
             "at": at,
             # It wants no blank between its parts; RFC 8292 and browsers have one.
             "isSigned": Vapid02.verify(sender.replace(", ", ",")),
+            "authorization": sender,
             "claims": claims(sender),
             "ttl": int(self.headers["ttl"]),
             "urgency": self.headers["urgency"],
@@ -81,6 +82,12 @@ class Handler(BaseHTTPRequestHandler):
                 self.answer(503, {"Retry-After": "1"})
             case "moved":
                 self.answer(307, {"Location": "/taken/0"})
+            case "throttled" if throttled.acquire(blocking=False):
+                self.answer(406, {"Retry-After": "120"})
+            case "stalled":
+                threading.Event().wait()
+            case "refusing":
+                self.answer(403)
             case _:
                 self.answer(201)
 
@@ -94,8 +101,12 @@ class Handler(BaseHTTPRequestHandler):
         pass
 
 
+class Server(ThreadingHTTPServer):
+    request_queue_size = 256
+
+
 def main() -> None:
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+    server = Server(("127.0.0.1", 0), Handler)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(sys.argv[1], sys.argv[2])
     server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)

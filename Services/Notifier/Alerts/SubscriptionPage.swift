@@ -35,11 +35,18 @@ struct SubscriptionPage: Page {
         let mark: String
     }
 
+    /// A browser whose push service has ended its subscription.
+    struct LostDevice: Encodable, Sendable, Equatable {
+        let id: String
+        let sentence: String
+    }
+
     struct Devices: Encodable, Sendable, Equatable {
         /// Under which a browser lets itself be told.
         let key: String
         let hasAny: Bool
         let all: [Device]
+        let lost: [LostDevice]
     }
 
     static let template = "subscription/edit"
@@ -87,7 +94,7 @@ extension SubscriptionPage {
         let (hasAddress, hasPhone, devices, key, stopped) = try await database.read { tx in
             (
                 try !AlertChannel.email.reached([reader], in: tx).isEmpty, try !AlertChannel.gateway.reached([reader], in: tx).isEmpty,
-                try PushDevice.of([reader], in: tx), try PushKey.known(in: tx)?.publicKey,
+                try PushDevice.all(of: reader, in: tx), try PushKey.known(in: tx)?.publicKey,
                 try ReturnedAddresses.stopped([reader], in: tx)[reader]
             )
         }
@@ -174,13 +181,19 @@ extension SubscriptionPage {
 
 extension SubscriptionPage.Devices {
     fileprivate init(_ key: String, _ devices: [PushDevice], _ visit: Visit) {
+        func name(_ device: PushDevice) -> String { device.name.isEmpty ? visit.tr("A browser") : device.name }
+        let working = devices.filter { !$0.isGone }
         self.init(
-            key: key, hasAny: !devices.isEmpty,
-            all: devices.map {
+            key: key, hasAny: !working.isEmpty,
+            all: working.map {
                 SubscriptionPage.Device(
-                    id: $0.id.text, name: $0.name.isEmpty ? visit.tr("A browser") : $0.name,
+                    id: $0.id.text, name: name($0),
                     since: visit.tr("since %@", visit.format.date(visit.zone.day(of: $0.addedAt), thisYear: visit.today.year)),
                     mark: $0.mark)
+            },
+            lost: devices.filter(\.isGone).map {
+                SubscriptionPage.LostDevice(
+                    id: $0.id.text, sentence: visit.tr("Notifications no longer reach one of your devices: %@.", name($0)))
             })
     }
 }

@@ -14,22 +14,22 @@ struct ChooseDevices: Sendable {
         let secret = Input.secret("secret", maximumLength: 200)
     }
 
+    struct RenewalFields: Inputs {
+        let address = ChooseDevices.inputs.address
+        let key = ChooseDevices.inputs.key
+        let secret = ChooseDevices.inputs.secret
+        /// The address that is replaced; not every browser says it.
+        let previous = Input.secret("previous", maximumLength: PushAddress.maximumLength).optional
+    }
+
     static let inputs = Fields()
+    static let renewalInputs = RenewalFields()
     let database: Database
     let push: PushService?
 
     /// `subscribe.js` fills in what the browser's push service has given it.
     func add(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
-        guard let push, let address = PushAddress(reader[inputs.address] ?? "", among: push.hosts) else {
-            throw Problem(.unprocessableContent, "The push service of this browser is not one of those that the school uses")
-        }
-        guard let publicKey = Data(base64URL: reader[inputs.key] ?? ""), let secret = Data(base64URL: reader[inputs.secret] ?? ""),
-            let keys = PushDevice.Keys(publicKey: publicKey, secret: secret)
-        else { throw Problem.badRequest }
-        let device = PushDevice(
-            id: .v7(at: visit.now), personID: visit.viewer.personID, address: address.text, keys: keys,
-            name: BrowserName(visit.head[.userAgent] ?? "").text, addedAt: visit.now)
+        let device = try await subscription(visit)
         try await database.transaction { tx in
             try device.add(session: visit.viewer.sessionID, in: tx)
             // Whoever has asked sees at once that it works, at any hour.
@@ -44,10 +44,36 @@ struct ChooseDevices: Sendable {
         return .seeOther("/notifier/subscription?saved=on")
     }
 
+    /// `push.js` sends the subscription with which a browser has replaced its last one.
+    func renew(_ visit: Visit) async throws -> Answer {
+        let device = try await subscription(visit)
+        let previous = try await visit.formReader().read(Self.renewalInputs.previous)
+        let isKnown = try await database.transaction { try device.renew(previous, session: visit.viewer.sessionID, in: $0) }
+        guard isKnown else { throw Problem(.conflict, "Notifications were not switched on in this browser") }
+        return .seeOther("/notifier/subscription")
+    }
+
+    private func subscription(_ visit: Visit) async throws -> PushDevice {
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        guard let push, let address = PushAddress(reader[inputs.address] ?? "", among: push.hosts) else {
+            throw Problem(.unprocessableContent, "The push service of this browser is not one of those that the school uses")
+        }
+        guard let publicKey = Data(base64URL: reader[inputs.key] ?? ""), let secret = Data(base64URL: reader[inputs.secret] ?? ""),
+            let keys = PushDevice.Keys(publicKey: publicKey, secret: secret)
+        else { throw Problem.badRequest }
+        return PushDevice(
+            id: .v7(at: visit.now), personID: visit.viewer.personID, address: address.text, keys: keys,
+            name: BrowserName(visit.head[.userAgent] ?? "").text, addedAt: visit.now)
+    }
+
     func end(_ visit: Visit) async throws -> Answer {
         let (device, person) = (try visit.uuid("device"), visit.viewer.personID)
-        let count = try await database.execute("delete from push_device where id = \(device) and person_id = \(person)")
-        guard count > 0 else { throw Problem.notFound }
+        try await database.transaction { tx in
+            let ended = try tx.rows(
+                "delete from push_device where id = \(device) and person_id = \(person) returning address", as: String.self)
+            guard !ended.isEmpty else { throw Problem.notFound }
+            try LostDevices.withdrawLetters(about: ended, of: person, in: tx)
+        }
         return .seeOther("/notifier/subscription?saved=off")
     }
 }

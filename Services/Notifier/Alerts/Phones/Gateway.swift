@@ -62,7 +62,7 @@ struct Gateway: Sendable {
                     .contentType: "application/json", .webhookID: ping.id.text, .webhookTime: time,
                     .webhookSignature: Self.signature(of: body, id: ping.id.text, time: time, key),
                 ], body: body)
-            return Self.outcome(answer)
+            return Self.outcome(answer, now)
         } catch {
             return .later("\(error)")
         }
@@ -75,12 +75,12 @@ struct Gateway: Sendable {
     }
 
     /// What may be the fault of a setting is tried again: the operator mends it, and nothing is lost.
-    private static func outcome(_ answer: HTTPClient.Answer) -> PingOutcome {
+    private static func outcome(_ answer: HTTPClient.Answer, _ now: Date) -> PingOutcome {
         let said = "answered \(answer.status.code) \(String(decoding: answer.body.prefix(200), as: UTF8.self))"
         switch answer.status.code {
         case 200...299: return .sent
         case 400, 410, 422: return .refused(said)
-        default: return .later(said, after: answer.fields[.retryAfter].flatMap(TimeInterval.init))
+        default: return .later(said, after: RetryAfter.seconds(answer.fields[.retryAfter], at: now))
         }
     }
 }

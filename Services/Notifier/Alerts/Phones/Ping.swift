@@ -24,6 +24,8 @@ struct Ping: Sendable, Equatable {
     var attempts = 0
     /// The school that it concerns. A number from an application gets only that school's pings.
     var schoolID: UUID?
+    /// Who takes it: `gateway`, or the domain of a push service. The queue fills it in.
+    var service = ""
 }
 
 /// How an attempt to hand over a ping ended.
@@ -44,33 +46,56 @@ enum PingOutcome: Sendable, Equatable {
 enum PingQueue {
     /// Longer than any attempt takes.
     static let term: TimeInterval = 60
+    /// So many requests one copy has open to one service. One that stalls holds these and no others.
+    static let perService = 50
 
     static func add(_ pings: [Ping], at now: Date, in tx: borrowing Transaction) throws {
         guard !pings.isEmpty else { return }
+        // A service is the last two labels of a host: Microsoft's has dozens of hosts, which may stall together.
         try tx.execute(
             """
-            insert into ping
-                (id, person_id, channel, device_id, kind, about, title, body, path, queued_at, try_after, expires_at, school_id)
-            select id, person, channel, device, kind, about, title, body, path, \(now), coalesce(not_before, \(now)), expires, school
+            insert into ping (id, person_id, channel, device_id, kind, about, title, body, path, queued_at, try_after, expires_at, school_id,
+                is_urgent, service)
+            select id, person, channel, device, kind, about, title, body, path, \(now), coalesce(not_before, \(now)), expires, school,
+                is_urgent, coalesce((
+                    select substring(split_part(d.address, '/', 3) from '(?:[^.]+[.])?[^.]+$') from push_device d where d.id = t.device), channel)
             from unnest(\(pings.map(\.id)), \(pings.map(\.personID)), \(pings.map(\.channel.rawValue)), \(pings.map(\.deviceID)),
                 \(pings.map(\.kind.rawValue)), \(pings.map(\.about)), \(pings.map(\.title)), \(pings.map(\.text)), \(pings.map(\.path)),
-                \(pings.map(\.notBefore)), \(pings.map(\.expiresAt)), \(pings.map(\.schoolID)))
-                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires, school)
+                \(pings.map(\.notBefore)), \(pings.map(\.expiresAt)), \(pings.map(\.schoolID)), \(pings.map(\.kind.isUrgent)))
+                as t (id, person, channel, device, kind, about, title, body, path, not_before, expires, school, is_urgent)
             on conflict (id) do nothing
             """)
         if pings.contains(where: { ($0.notBefore ?? now) <= now }) { tx.afterCommit(SendPings.asked) }
     }
 
-    /// Takes pings to send, those first that somebody waits for; other copies pass them by.
-    static func claim(at now: Date, limit: Int, in tx: borrowing Transaction) throws -> [Ping] {
-        try tx.records(
+    /// Takes as many pings of each service as it has room for, the urgent ones first; other copies pass them by.
+    ///
+    /// It steps through the index from service to service, so neither a backlog nor what waits for the morning is read.
+    ///
+    /// - Parameter open: how many requests this copy has open, by service.
+    static func claim(at now: Date, open: [String: Int], in tx: borrowing Transaction) throws -> [Ping] {
+        let busy = Array(open)
+        return try tx.records(
             """
+            with recursive waiting (service) as (
+                select min(service) from ping where ended_at is null
+                union all
+                select (select min(service) from ping where ended_at is null and service > w.service) from waiting w where w.service is not null
+            ), rooms as (
+                select service, greatest(0, \(perService)::bigint - coalesce(busy.requests, 0)) as room
+                from waiting left join unnest(\(busy.map(\.key))::text[], \(busy.map(\.value))::bigint[]) as busy (service, requests) using (service)
+                where service is not null
+            )
             update ping set state = 'sending', attempts = attempts + 1, claimed_until = \(now.addingTimeInterval(term))
-            where id in (
-                select id from ping
-                where ended_at is null and try_after <= \(now) and expires_at > \(now) and (claimed_until is null or claimed_until <= \(now))
-                order by kind <> 'passages', try_after limit \(limit) for update skip locked)
-            returning id, person_id, channel, device_id, kind, about, title, body, path, expires_at, attempts, school_id
+            where id = any(array(
+                select taken.id from rooms r cross join lateral (
+                    select due.id from (values (true), (false)) as u (is_urgent) cross join lateral (
+                        select p.id, p.try_after from ping p
+                        where p.service = r.service and p.is_urgent = u.is_urgent and p.ended_at is null and p.try_after <= \(now)
+                            and p.expires_at > \(now) and (p.claimed_until is null or p.claimed_until <= \(now))
+                        order by p.try_after limit r.room for update skip locked) as due
+                    order by u.is_urgent desc, due.try_after limit r.room) as taken))
+            returning id, person_id, channel, device_id, kind, about, title, body, path, expires_at, attempts, school_id, service
             """
         ) { row -> Ping? in
             guard let channel = AlertChannel(rawValue: try row["channel"]), let kind = AlertKind(rawValue: try row["kind"]) else {
@@ -79,7 +104,7 @@ enum PingQueue {
             return try Ping(
                 id: row["id"], personID: row["person_id"], channel: channel, deviceID: row["device_id"], kind: kind, about: row["about"],
                 title: row["title"], text: row["body"], path: row["path"], expiresAt: row["expires_at"], attempts: row["attempts"],
-                schoolID: row["school_id"])
+                schoolID: row["school_id"], service: row["service"])
         }.compactMap(\.self)
     }
 
@@ -96,7 +121,7 @@ enum PingQueue {
         case .sent: try end("sent", nil, tx)
         case .refused(let reason): try end("refused", reason, tx)
         // What else was on its way there goes with it.
-        case .gone: try tx.execute("delete from push_device where id = \(ping.deviceID)")
+        case .gone: try tx.execute("delete from ping where device_id = \(ping.deviceID) and ended_at is null")
         case .later(let reason, let pause):
             let next = now.addingTimeInterval(max(pause ?? 0, Self.pause(after: ping.attempts)))
             try tx.execute(

@@ -25,6 +25,8 @@ struct PushDevice: Sendable, Equatable {
     let keys: Keys
     let name: String
     let addedAt: Date
+    /// Whether its push service has ended it.
+    var isGone = false
 
     /// A hash of the address: a browser recognises its own subscription by it, and the page need not show the address.
     var mark: String { Data(SHA256.hash(data: Data(address.utf8)).prefix(12)).base64URL }
@@ -35,13 +37,14 @@ struct PushDevice: Sendable, Equatable {
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [PushDevice] {
         let rows = try tx.records(
             """
-            select id, person_id, address, public_key, secret, name, added_at, session_id from push_device
+            select id, person_id, address, public_key, secret, name, added_at, session_id, gone_at is not null as is_gone from push_device
             where \(condition) order by added_at desc, id
             """
         ) { row -> (device: PushDevice, session: UUID)? in
             guard let keys = try Keys(publicKey: row["public_key"], secret: row["secret"]) else { return nil }
             let device = try PushDevice(
-                id: row["id"], personID: row["person_id"], address: row["address"], keys: keys, name: row["name"], addedAt: row["added_at"])
+                id: row["id"], personID: row["person_id"], address: row["address"], keys: keys, name: row["name"], addedAt: row["added_at"],
+                isGone: row["is_gone"])
             return (device, try row["session_id"])
         }.compactMap(\.self)
         // Whoever has signed out there, or ended that session from elsewhere, is told nothing there from then on.
@@ -49,18 +52,28 @@ struct PushDevice: Sendable, Equatable {
         return rows.filter { !ended.contains($0.session) }.map(\.device)
     }
 
-    /// Those of some people, the newest first.
+    /// Those at which some people can be told, the newest first.
     static func of(_ people: [UUID], in tx: borrowing Transaction) throws -> [PushDevice] {
-        people.isEmpty ? [] : try found("person_id = any(\(people))", in: tx)
+        people.isEmpty ? [] : try found("person_id = any(\(people)) and gone_at is null", in: tx)
     }
 
+    /// Somebody's, those that are gone too; the newest first.
+    static func all(of person: UUID, in tx: borrowing Transaction) throws -> [PushDevice] { try found("person_id = \(person)", in: tx) }
+
     static func these(_ ids: [UUID], in tx: borrowing Transaction) throws -> [PushDevice] {
-        ids.isEmpty ? [] : try found("id = any(\(ids))", in: tx)
+        ids.isEmpty ? [] : try found("id = any(\(ids)) and gone_at is null", in: tx)
     }
 
     /// Stores the subscription. A browser belongs to the person who subscribed in it last.
     func add(session: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from push_device where address = \(address)")
+        // It takes the place of the one that he was told is gone.
+        let lost = try tx.rows(
+            """
+            delete from push_device where person_id = \(personID) and gone_at is not null and (session_id = \(session) or name = \(name))
+            returning address
+            """, as: String.self)
+        try LostDevices.withdrawLetters(about: lost, of: personID, in: tx)
         try tx.execute(
             """
             insert into push_device (id, person_id, session_id, address, public_key, secret, name, added_at)
@@ -73,8 +86,32 @@ struct PushDevice: Sendable, Equatable {
             """)
     }
 
-    /// Deletes the subscriptions of ended sessions, which the directory remembers for a day only.
+    /// Puts this subscription in the place of one that the browser has replaced by itself. Pings that wait go to the new address.
+    ///
+    /// - Parameter previous: the old address; where the browser does not say it, the session's newest subscription is meant.
+    /// - Returns: false when the person has no such subscription: a browser switches on nothing that he has not.
+    func renew(_ previous: String?, session: UUID, in tx: borrowing Transaction) throws -> Bool {
+        let found = try tx.first(
+            """
+            select id, address from push_device
+            where person_id = \(personID) and (address in (\(previous), \(address)) or \(previous)::text is null and session_id = \(session))
+            order by address = \(address) desc, added_at desc limit 1 for update
+            """, as: UUID.self, String.self)
+        guard let (old, oldAddress) = found else { return false }
+        try tx.execute("delete from push_device where address = \(address) and id <> \(old)")
+        try tx.execute(
+            """
+            update push_device set address = \(address), public_key = \(keys.publicKey), secret = \(keys.secret), session_id = \(session),
+                gone_at = null
+            where id = \(old)
+            """)
+        try LostDevices.withdrawLetters(about: [oldAddress], of: personID, in: tx)
+        return true
+    }
+
+    /// Deletes the subscriptions of ended sessions, which the directory remembers for a day only, and those that are long gone.
     static func sweep(in tx: borrowing Transaction) throws {
+        try tx.execute("delete from push_device where gone_at < \(Date().addingTimeInterval(-LostDevices.memory))")
         let ended = try Directory.endedSessions(in: tx)
         if !ended.isEmpty { try tx.execute("delete from push_device where session_id = any(\(Array(ended)))") }
     }

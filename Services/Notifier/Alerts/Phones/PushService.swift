@@ -11,12 +11,13 @@ struct PushService: Sendable {
     /// Where operators of a push service find ours.
     let contact: String
     private let client: HTTPClient
+    private let signatures = PushSignatures()
 
     static let settings: [Setting] = [
         Setting(
             "push.hosts",
             "push services of browsers that messages go to, with commas: a name, or *.name for all below it; empty sends no web push",
-            default: "fcm.googleapis.com, updates.push.services.mozilla.com, *.push.apple.com, *.notify.windows.com"),
+            default: "fcm.googleapis.com, jmt17.google.com, updates.push.services.mozilla.com, *.push.apple.com, *.notify.windows.com"),
         Setting(
             "push.contact", "where operators of a push service reach yours: mailto: or https:; without it http.publicAddress", default: ""),
         Setting("push.authority", "file with a certificate authority of push services, beside the system's", default: ""),
@@ -33,6 +34,14 @@ struct PushService: Sendable {
             authority: configuration.string(forKey: "push.authority", default: ""))
     }
 
+    /// The addresses of a notification's pictures.
+    struct Pictures: Sendable {
+        /// Stands beside the words.
+        let icon: String
+        /// Stands in Android's status bar, which draws its outline alone: an opaque picture becomes a white square.
+        let badge: String
+    }
+
     /// What `push.js` shows.
     private struct Content: Encodable {
         let id: String
@@ -40,24 +49,24 @@ struct PushService: Sendable {
         let text: String
         let path: String
         let icon: String
+        let badge: String
     }
 
-    func send(_ ping: Ping, to device: PushDevice, _ key: PushKey, icon: String, at now: Date) async -> PingOutcome {
+    /// It names no `Topic`: Google keeps only four topics for a telephone that is offline. A browser knows a repeat by its identifier.
+    func send(_ ping: Ping, to device: PushDevice, _ key: PushKey, _ pictures: Pictures, at now: Date) async -> PingOutcome {
         guard let address = PushAddress(device.address, among: hosts) else { return .refused("its push service is not among push.hosts") }
         do {
             let content = try JSONEncoder().encode(
-                Content(id: ping.id.text, title: ping.title, text: ping.text, path: ping.path, icon: icon))
+                Content(id: ping.id.text, title: ping.title, text: ping.text, path: ping.path, icon: pictures.icon, badge: pictures.badge))
             guard content.count <= PushEncryption.maximumLength else { return .refused("longer than a push service carries") }
             let answer = try await client.send(
                 .post, address.text,
                 [
-                    .authorization: try key.authorization(for: address.origin, contact: contact, at: now),
+                    .authorization: try signatures.authorization(for: address.origin, by: key, contact: contact, at: now),
                     .contentEncoding: "aes128gcm", .contentType: "application/octet-stream",
                     // So long it may wait there for a telephone without a connection.
                     .timeToLive: "\(max(0, Int(ping.expiresAt.timeIntervalSince(now))))",
                     .urgency: ping.kind.isUrgent ? "high" : "normal",
-                    // A repeat takes the place of the first, as long as that waits there.
-                    .topic: withUnsafeBytes(of: ping.id.uuid) { Data($0).base64URL },
                 ],
                 body: try PushEncryption.message(content, for: device.keys))
             return Self.outcome(answer, now)
@@ -74,7 +83,8 @@ struct PushService: Sendable {
         switch answer.status.code {
         case 200...299: return .sent
         case 404, 410: return .gone
-        case 408, 425, 429, 500...: return .later(said, after: answer.fields[.retryAfter].flatMap(TimeInterval.init))
+        // Microsoft's service throttles by 406.
+        case 406, 408, 425, 429, 500...: return .later(said, after: RetryAfter.seconds(answer.fields[.retryAfter], at: now))
         default: return .refused(said)
         }
     }
@@ -84,5 +94,4 @@ extension HTTPField.Name {
     // RFC 8030; each is a valid token, so the initialiser cannot fail.
     fileprivate static let timeToLive = HTTPField.Name("TTL")!
     fileprivate static let urgency = HTTPField.Name("Urgency")!
-    fileprivate static let topic = HTTPField.Name("Topic")!
 }

@@ -8,8 +8,8 @@ import Web
 
 /// Tells telephones what has happened, within moments: a mother reads that her child has come while he takes off his coat (BY-13).
 ///
-/// A round makes pings of what is due and sets off with them; it waits for no answer, so that a push service that is slow today holds up
-/// nobody whose browser has another.
+/// A round makes pings of what is due and sets off with them. It waits for no answer, and each service has its own bound of open
+/// requests, so one that is slow today holds up nobody who is told through another.
 struct SendPings: RepeatedWork {
     static let name = "telephones"
     /// Fired when something is due in this process; the other copies look every two seconds.
@@ -17,18 +17,20 @@ struct SendPings: RepeatedWork {
 
     let database: Database
     let composing: ComposePings
-    /// What stands beside the words on a telephone.
-    let icon: String
+    let pictures: PushService.Pictures
+    let lost: LostDevices
     let push: PushService?
     let gateway: Gateway?
     let logger: Logger
-    private let underWay = PingsUnderWay(width: 200)
+    private let underWay = PingsUnderWay()
     var pause: Duration { .seconds(2) }
 
     init(_ parts: Parts) {
         database = parts.database
         composing = ComposePings(catalogue: parts.pages.catalogue)
-        icon = parts.pages.assets.address(of: "icon-192.png")
+        pictures = PushService.Pictures(
+            icon: parts.pages.assets.address(of: "icon-192.png"), badge: parts.pages.assets.address(of: "badge-96.png"))
+        lost = LostDevices(pages: parts.pages, publicAddress: parts.publicAddress)
         push = PushService(parts.configuration)
         gateway = Gateway(parts.configuration)
         logger = parts.logger
@@ -51,17 +53,12 @@ struct SendPings: RepeatedWork {
         while composed == ComposePings.portion {
             composed = try await database.transaction { tx in try sender.composing.compose(at: now, in: tx) }
         }
-        var count = 0
-        while underWay.room > 0 {
-            let limit = min(underWay.room, 50)
-            let (errands, key) = try await database.transaction { tx in
-                (try sender.errands(at: now, limit: limit, in: tx), sender.push == nil ? nil : try PushKey.own(in: tx))
-            }
-            for errand in errands { underWay.begin(errand.ping.id) { await sender.run(errand, key) } }
-            count += errands.count
-            if errands.count < limit { break }
+        let open = underWay.counts
+        let (errands, key) = try await database.transaction { tx in
+            (try sender.errands(at: now, open: open, in: tx), sender.push == nil ? nil : try PushKey.own(in: tx))
         }
-        return count
+        for errand in errands { underWay.begin(to: errand.ping.service) { await sender.run(errand, key) } }
+        return errands.count
     }
 
     /// Waits for new pings, at most for `pause`. When the task is cancelled, it also waits for the sends in flight.
@@ -73,8 +70,8 @@ struct SendPings: RepeatedWork {
     /// Returns when nothing is under way.
     func finish() async { await underWay.finish() }
 
-    private func errands(at now: Date, limit: Int, in tx: borrowing Transaction) throws -> [Errand] {
-        let pings = try PingQueue.claim(at: now, limit: limit, in: tx)
+    private func errands(at now: Date, open: [String: Int], in tx: borrowing Transaction) throws -> [Errand] {
+        let pings = try PingQueue.claim(at: now, open: open, in: tx)
         guard !pings.isEmpty else { return [] }
         let devices = Dictionary(try PushDevice.these(pings.compactMap(\.deviceID), in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         let called = pings.filter { $0.channel == .gateway }.map(\.personID)
@@ -97,7 +94,14 @@ struct SendPings: RepeatedWork {
             logger.warning("a telephone was not told", metadata: ["channel": "\(ping.channel.rawValue)", "reason": "\(reason)"])
         }
         do {
-            try await database.transaction { try PingQueue.settle(ping, outcome, at: Date(), in: $0) }
+            try await database.transaction { [lost] tx in
+                var outcome = outcome
+                // The device first: of two pings that find it gone, one waits here for the other.
+                if outcome == .gone, let device = errand.device, try !lost.note(device, at: Date(), in: tx) {
+                    outcome = .later("the browser has renewed its subscription")
+                }
+                try PingQueue.settle(ping, outcome, at: Date(), in: tx)
+            }
         } catch {
             // The claim runs out, and it is told once more under the same number.
             logger.warning("a telephone was told, and that is not written down", metadata: ["error": "\(error)"])
@@ -111,7 +115,7 @@ struct SendPings: RepeatedWork {
             guard let push, let key else { return .refused("no push service is named in push.hosts") }
             // Signed out there since.
             guard let device = errand.device else { return .gone }
-            return await push.send(errand.ping, to: device, key, icon: icon, at: now)
+            return await push.send(errand.ping, to: device, key, pictures, at: now)
         case .gateway:
             guard let gateway else { return .refused("gateway.url or gateway.secret is not given") }
             guard let phone = errand.phone else { return .refused("there is no number of a telephone") }
@@ -121,34 +125,32 @@ struct SendPings: RepeatedWork {
     }
 }
 
-/// The pings that somebody has at this moment, so many at most.
+/// The requests that are open at this moment, by service.
 private final class PingsUnderWay: Sendable {
-    private let width: Int
-    private let tasks = Mutex<[UUID: Task<Void, Never>]>([:])
+    private let tasks = Mutex<[String: [UUID: Task<Void, Never>]]>([:])
 
-    init(width: Int) { self.width = width }
+    var counts: [String: Int] { tasks.withLock { $0.mapValues(\.count) } }
 
-    var room: Int { width - tasks.withLock(\.count) }
-
-    func begin(_ id: UUID, _ work: @escaping @Sendable () async -> Void) {
+    func begin(to service: String, _ work: @escaping @Sendable () async -> Void) {
+        let id = UUID()
         tasks.withLock { tasks in
-            tasks[id] = Task {
+            tasks[service, default: [:]][id] = Task {
                 await work()
-                end(id)
+                end(id, of: service)
             }
         }
     }
 
-    private func end(_ id: UUID) {
+    private func end(_ id: UUID, of service: String) {
         let left = tasks.withLock { tasks in
-            tasks[id] = nil
-            return tasks.count
+            tasks[service]?[id] = nil
+            return tasks[service]?.count ?? 0
         }
-        // Where there were too many, others wait: not each who comes back looks for one of them.
-        if left == width / 2 { SendPings.asked.fire() }
+        // More may wait for this service, but not every answer is worth a round.
+        if left == PingQueue.perService / 2 || left == 0 { SendPings.asked.fire() }
     }
 
     func finish() async {
-        for task in tasks.withLock({ Array($0.values) }) { await task.value }
+        for task in tasks.withLock({ $0.values.flatMap(\.values) }) { await task.value }
     }
 }

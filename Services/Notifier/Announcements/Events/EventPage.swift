@@ -65,12 +65,13 @@ extension EventPage {
         let found = try await database.read { try Found(id, for: visit.viewer, in: $0) }
         let facts = found.event.facts
         let words = [facts.people, found.school?.name ?? "", facts.text].filter { !$0.isEmpty }.joined(separator: "\n")
+        let title = found.event.isCancelled ? visit.tr("Called off: %@", facts.title) : facts.title
         let calendar = ICalendar(
             name: facts.title,
             events: [
                 ICalendar.Event(
-                    id: id.text, time: .from(facts.begins, to: facts.ends), title: facts.title, place: facts.place, words: words,
-                    isCancelled: found.event.isCancelled, changes: Int(found.event.version - 1))
+                    id: id.text, time: .from(facts.begins, to: facts.ends), title: title, place: facts.place, words: words,
+                    isCancelled: found.event.isCancelled, changes: Int(found.event.version - 1), changedAt: found.event.changedAt)
             ])
         return .bytes(Data(calendar.text(at: visit.now).utf8), type: "text/calendar; charset=utf-8")
             .with(.contentDisposition, "attachment; filename=\"event.ics\"")

@@ -21,11 +21,14 @@ struct SchoolEvent: Sendable, Equatable {
     /// Grows with every change.
     let version: Int64
     let isCancelled: Bool
+    /// Nil until it is changed.
+    var changedAt: Date?
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [SchoolEvent] {
         try tx.records(
             """
-            select id, school_id, title, body, place, people, begins_at, ends_at, version, cancelled_at is not null as is_cancelled
+            select id, school_id, title, body, place, people, begins_at, ends_at, version, cancelled_at is not null as is_cancelled,
+                coalesce(cancelled_at, changed_at) as changed_at
             from school_event where \(condition)
             """, as: SchoolEvent.self)
     }
@@ -80,7 +83,7 @@ struct SchoolEvent: Sendable, Equatable {
         try tx.execute(
             """
             update school_event set title = \(facts.title), body = \(facts.text), place = \(facts.place), people = \(facts.people),
-                begins_at = \(facts.begins), ends_at = \(facts.ends), version = version + 1
+                begins_at = \(facts.begins), ends_at = \(facts.ends), version = version + 1, changed_at = now()
             where id = \(id) and cancelled_at is null and (title, body, place, people, begins_at, ends_at) is distinct from
                 (\(facts.title), \(facts.text), \(facts.place), \(facts.people), \(facts.begins), \(facts.ends))
             """) == 1
@@ -96,6 +99,8 @@ extension SchoolEvent: Record {
         let facts = try Facts(
             title: row["title"], text: row["body"], place: row["place"], people: row["people"], begins: row["begins_at"],
             ends: row["ends_at"])
-        try self.init(id: row["id"], schoolID: row["school_id"], facts: facts, version: row["version"], isCancelled: row["is_cancelled"])
+        try self.init(
+            id: row["id"], schoolID: row["school_id"], facts: facts, version: row["version"], isCancelled: row["is_cancelled"],
+            changedAt: row["changed_at"])
     }
 }

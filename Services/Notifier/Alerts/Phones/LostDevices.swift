@@ -1,0 +1,69 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Tells the owner of a subscription that its push service has ended it: by one letter, and under «Подписка» until he switches it on again.
+struct LostDevices: Sendable {
+    private struct Letter: Sendable {
+        let sentence: String
+        let address: String
+    }
+
+    /// For so long a lost device is spoken of.
+    static let memory: TimeInterval = 30 * 86_400
+    /// The letter waits so long: the browser may bring a new subscription by itself.
+    static let grace: TimeInterval = 600
+
+    let pages: Pages
+    let publicAddress: String
+
+    /// Marks a device as gone. Of one that its owner has already switched on anew nothing is said.
+    ///
+    /// - Returns: false when the browser has brought a new address meanwhile, so that the device is not gone.
+    func note(_ device: PushDevice, at now: Date, in tx: borrowing Transaction) throws -> Bool {
+        let stored = try tx.first(
+            "select address, gone_at is not null from push_device where id = \(device.id) for no key update", as: String.self, Bool.self)
+        guard let (address, isNoted) = stored, !isNoted else { return true }
+        guard address == device.address else { return false }
+        try tx.execute("update push_device set gone_at = \(now) where id = \(device.id)")
+        let replaced = try tx.execute(
+            """
+            delete from push_device old where id = \(device.id) and exists (
+                select from push_device newer
+                where newer.person_id = old.person_id and newer.session_id = old.session_id and newer.added_at > old.added_at
+                    and newer.gone_at is null)
+            """)
+        if replaced == 0 { try write(about: device, at: now, in: tx) }
+        return true
+    }
+
+    static func withdrawLetters(about addresses: [String], of person: UUID, in tx: borrowing Transaction) throws {
+        try LetterQueue.withdraw(addresses.map { letter(about: $0, to: person) }, in: tx)
+    }
+
+    private static func letter(about address: String, to person: UUID) -> UUID { .derived(from: person, "gone \(address)") }
+
+    private func write(about device: PushDevice, at now: Date, in tx: borrowing Transaction) throws {
+        let person = device.personID
+        guard let email = try ContactAddress.emails(of: [person], in: tx)[person]?.of(nil),
+            try !LetterConsents(of: [person], in: tx).stop(lettersTo: person)
+        else { return }
+        let zone = try Directory.zones(of: [person], in: tx)[person] ?? .moscow
+        let words = Words(catalogue: pages.catalogue, language: try Language.ofReaders([person], in: tx)[person] ?? .russian, zone: zone)
+        let hours = try QuietHours.of([person], in: tx)[person] ?? .usual
+        let name = device.name.isEmpty ? words.tr("A browser") : device.name
+        let content = Letter(
+            sentence: words.tr("Notifications no longer reach one of your devices: %@.", name),
+            address: publicAddress + "/notifier/subscription")
+        let id = Self.letter(about: device.address, to: person)
+        let letter = QueuedLetter(
+            id: id, personID: person, kind: .alert, email: email, subject: words.tr("Notifications on your telephone have stopped"),
+            text: pages.render(content, template: "subscription/lost-text", language: words.language) ?? "",
+            html: pages.render(content, template: "subscription/lost-html", language: words.language) ?? "",
+            name: "device.\(id.text)", expiresAt: now.addingTimeInterval(7 * 86_400),
+            notBefore: hours.next(after: now.addingTimeInterval(Self.grace), in: zone))
+        try LetterQueue.add([letter], at: now, in: tx)
+    }
+}
