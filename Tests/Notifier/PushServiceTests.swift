@@ -154,7 +154,11 @@ import Testing
             func letters() async throws -> [String] {
                 try await school.database.rows("select body_text || body_html from letter where state = 'waiting'", as: String.self)
             }
-            func isSaid() async throws -> Bool { try await browser.get("/notifier/subscription").body.contains(sentence) }
+            func isSaid() async throws -> Bool {
+                let isAtHome = try await browser.get("/notifier/home").body.contains(sentence)
+                #expect(try await browser.get("/notifier/subscription").body.contains(sentence) == isAtHome)
+                return isAtHome
+            }
             func renew(_ way: Int, previous: Int?, by browser: Browser) async throws -> HTTPResponse.Status {
                 let new = service.subscriptions[way]
                 let old = previous.map { service.subscriptions[$0].address } ?? ""

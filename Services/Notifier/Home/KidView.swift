@@ -225,7 +225,7 @@ extension HomePage {
                 days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
                 stopped: try ReturnedAddresses.stopped([reader.personID], in: tx)[reader.personID],
                 low: try Notice.lowBalances(of: children.map(\.id), since: visit.today - 14, in: tx),
-                work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
+                work: try LostDevices.waiting(for: visit, in: tx) + WaitsAtWork.all(for: visit, catalogue, in: tx))
         }
         let days = read.days
         let kids = days.map { KidView($0, visit.words(catalogue, zone: $0.zone)) }

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Tells the owner of a subscription that its push service has ended it: by one letter, and under «Подписка» until he switches it on again.
+/// Tells the owner of a subscription that its push service has ended it: by one letter, and at home and under «Подписка» until he switches it on again.
 struct LostDevices: Sendable {
     private struct Letter: Sendable {
         let sentence: String
@@ -18,6 +18,18 @@ struct LostDevices: Sendable {
 
     let pages: Pages
     let publicAddress: String
+
+    /// A line of the home page for each of the reader's devices that is gone.
+    static func waiting(for visit: Visit, in tx: borrowing Transaction) throws -> [WaitsForReader] {
+        let names = try tx.rows(
+            "select distinct name from push_device where person_id = \(visit.viewer.personID) and gone_at is not null order by name",
+            as: String.self)
+        return names.map { name in
+            WaitsForReader(
+                text: visit.tr("Notifications no longer reach one of your devices: %@.", name.isEmpty ? visit.tr("A browser") : name),
+                action: visit.tr("Look what to do"), address: "/notifier/subscription")
+        }
+    }
 
     /// Marks a device as gone. Of one that its owner has already switched on anew nothing is said.
     ///
