@@ -8,7 +8,7 @@ struct ApplicationInputs: Inputs {
     let email = Input.line(
         "email", .tr("E-mail"), maximumLength: 254,
         hint: .tr("An address that the parent has confirmed in the cabinet goes before this one.")
-    ).assisted(type: "email").converted(emailError, read: { InformationApplication.email($0) }, written: { $0 }).explained(emailError)
+    ).assisted(type: "email").converted(emailError, read: { EmailAddress($0)?.text }, written: { $0 }).explained(emailError)
     let day = Input.day("day", .tr("Date of the application")).within(days: -3660...0).explained(.tr("Choose a day up to today."))
     /// The ticked ones of ``ApplicationOption``; one that is not offered means nothing.
     let options = Input.line("on", maximumLength: 100).many

@@ -76,16 +76,6 @@ struct InformationApplication: Sendable, Equatable {
         default: nil
         }
     }
-
-    /// One plain address, in which nothing can be taken for a second one.
-    static func email(_ typed: String) -> String? {
-        let text = typed.trimmingCharacters(in: .whitespaces)
-        guard text.utf8.count <= 254, text.wholeMatch(of: #/[A-Za-z0-9!#$%&'*+\/=?^_`{|}~.\-]+@[A-Za-z0-9\-]+(\.[A-Za-z0-9\-]+)+/#) != nil
-        else {
-            return nil
-        }
-        return text
-    }
 }
 
 extension InformationApplication: Record {
