@@ -37,6 +37,7 @@ struct NotifierRoutes {
         book.page("/notifier/fates", .managePeople, about: .anySchool, inputs: LetterFatesPage.query) {
             try await LetterFatesPage(for: $0, database)
         }
+        book.post("/notifier/fates/again", .managePeople, about: .anySchool, inputs: WriteAgain.inputs) { try await again.many($0) }
         book.post("/notifier/fates/{person}/again", .managePeople, about: .anySchool) { try await again.somebodys($0) }
         let copies = SendCopies(pages: pages, publicAddress: parts.publicAddress)
         AnnouncementRoutes(database: database, catalogue: pages.catalogue, copies: copies).add(to: &book)

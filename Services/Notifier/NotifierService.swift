@@ -35,7 +35,7 @@ import Web
             let access = AccessLetters(pages: parts.pages, zone: parts.zone)
             work += [
                 DigestWorker(digests: Digests(pages: parts.pages, publicAddress: parts.publicAddress), delivery: evening),
-                UrgentLetters(delivery: urgent), MeasureLetters(database: parts.database, logger: parts.logger),
+                UrgentLetters(delivery: urgent), MeasureLetters(database: parts.database, logger: parts.logger, quota: evening.quota),
                 SendAlerts(database: parts.database, pages: parts.pages, publicAddress: parts.publicAddress, logger: parts.logger),
                 LettersOfBefore(database: parts.database, access: access, logger: parts.logger),
             ]
@@ -46,12 +46,17 @@ import Web
     }
 
     static func checks(_ parts: Parts) -> [ReadinessCheck] {
-        [LetterHealth.check(parts, isVital: true), GatewayHealth.check(parts), PushHealth.check(parts), PushHealth.contactCheck(parts)]
+        [
+            LetterHealth.check(parts, isVital: true), BounceHealth.check(parts), GatewayHealth.check(parts), PushHealth.check(parts),
+            PushHealth.contactCheck(parts),
+        ]
     }
 
     static func concerns(_ parts: Parts) -> [ReadinessCheck] {
-        [LetterHealth.check(parts, isVital: false), GatewayHealth.check(parts), PushHealth.check(parts)]
+        [LetterHealth.check(parts, isVital: false), BounceHealth.check(parts), GatewayHealth.check(parts), PushHealth.check(parts)]
     }
 
-    static let commands: [any AsyncParsableCommand.Type] = [SendDigestsCommand.self]
+    static let commands: [any AsyncParsableCommand.Type] = [
+        SendDigestsCommand.self, SendTestCommand.self, ResumeLettersCommand.self, ReopenAddressesCommand.self, UnclearReturnsCommand.self,
+    ]
 }

@@ -43,9 +43,10 @@ enum WhatIsKept {
         KeptTable("digest", about: ["person_id"], shown: KeptRows.digests, .deleted),
         // What waits to be sent may hold a way in.
         KeptTable(
-            "letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by"],
+            "letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in"],
             owner: "person_id", .deleted),
         KeptTable("returned_address", about: ["person_id"], owner: "person_id", .deleted),
+        KeptTable("unclear_return", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("access_letter", about: ["person_id"], hides: ["link", "claimed_by"], owner: "person_id", .deleted),
         // That he had taken a consent back holds on: nothing may be sent by a message that comes late.
         KeptTable("consent", about: ["person_id"], .kept("Which consents were taken back stays, without a name.")),
@@ -55,6 +56,7 @@ enum WhatIsKept {
     private static func forgetTraces(of person: UUID, in tx: borrowing Transaction) throws {
         try LetterContent.forget(person, in: tx)
         try forgetTeachersNames(in: tx)
+        try UnclearReturn.forgetUntied(in: tx)
         let copies = try tx.rows(
             "select c.message_id, c.person_id from message m join message_copy c on c.message_id = m.id where m.written_by = \(person)",
             as: UUID.self, UUID.self)

@@ -51,8 +51,8 @@ enum FuzzTargets {
     }
 
     static func bounce(_ input: Data) async {
-        guard let report = DeliveryReport(input) else { return }
-        _ = report.status?.verdict
+        guard let report = DeliveryReport(ReceivedLetter(input)) else { return }
+        _ = report.diagnosis(of: "olga@example.org")
         mustBeKept([report.reason])
     }
 

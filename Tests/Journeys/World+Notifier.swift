@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Mail
 import Postgres
 
 @testable import Notifier
@@ -93,7 +94,8 @@ extension World {
                     personID: world.mother, schoolID: world.school, email: "a@example.org", phone: "+79160001234",
                     day: SchoolZone.moscow.day(of: Date()))
                 try application.record(by: UUID.v7(), in: tx)
-                let returned = ReturnedAddresses.Returned(personID: world.mother, address: "a@example.org", status: nil, reason: "Тайнова")
+                let returned = ReturnedAddresses.Returned(
+                    personID: world.mother, address: "a@example.org", diagnosis: .troubledMailbox, reason: "Тайнова")
                 try ReturnedAddresses.note([returned], at: Date(), in: tx)
             }
             return { _ in

@@ -24,7 +24,7 @@ import Testing
             try LetterQueue.add(letters, at: now, in: tx)
             return try LetterQueue.claim(at: now, by: worker, in: tx)
         }
-        let outcomes: [String: LetterOutcome] = ["refused": .refused("550"), "deferred": .later("451")]
+        let outcomes: [String: LetterOutcome] = ["refused": .refused("550 5.1.1"), "deferred": .later("451")]
         let round = LetterRound(
             database: database, worker: worker, width: 1, clock: { now }, logger: Logger(label: "test"),
             send: { outcomes[$0.name] ?? .sent }, tell: { _, _, _ in })

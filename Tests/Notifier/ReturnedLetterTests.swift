@@ -76,9 +76,10 @@ import Web
 
     @Test("whatever a server writes as its reason can be stored") func reasons() throws {
         let address = "returns+0123456789abcdef0123456789abcdef@school.test"
-        let zero = try #require(DeliveryReport(Data(report(to: address, said: "550 User\0 unknown").utf8)))
+        let zero = try #require(DeliveryReport(ReceivedLetter(Data(report(to: address, said: "550 User\0 unknown").utf8))))
         #expect(zero.reason.hasPrefix("550 User unknown"))
-        let heavy = try #require(DeliveryReport(Data(report(to: address, said: "a" + String(repeating: "\u{301}", count: 9000)).utf8)))
+        let heavy = try #require(
+            DeliveryReport(ReceivedLetter(Data(report(to: address, said: "a" + String(repeating: "\u{301}", count: 9000)).utf8))))
         #expect(heavy.reason == "failed")
     }
 
@@ -118,6 +119,8 @@ import Web
         try await eventually { try FileManager.default.contentsOfDirectory(atPath: folder.path).isEmpty }
         #expect(try await returned.collect() == 0)
         #expect(try await states() == ["returned": 1])
+        // The thank-you and the letter of nobody's.
+        #expect(try await school.database.read { try UnclearReturn.count(in: $0) } == 2)
 
         // The next day there is news, and no letter; the page says why, and that is mended there.
         try await school.tell(school.mark("4"))
@@ -150,7 +153,7 @@ import Web
             // Three letters a day tell no more than one.
             for hour in 0...2 {
                 let now = start.addingTimeInterval(Double(day) * 86_400 + Double(hour))
-                let one = ReturnedAddresses.Returned(personID: person, address: address, status: DeliveryStatus(in: status), reason: status)
+                let one = ReturnedAddresses.Returned(personID: person, address: address, diagnosis: MailDiagnosis(status), reason: status)
                 try await school.database.transaction { try ReturnedAddresses.note([one], at: now, in: $0) }
             }
             let stopped = try await school.database.rows("select stopped_at is not null from returned_address", as: Bool.self)

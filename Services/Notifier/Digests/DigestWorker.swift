@@ -94,13 +94,14 @@ struct SendDigestsCommand: AsyncParsableCommand {
     func run() async throws {
         let moment = now.flatMap { Date(iso8601: $0) }
         if now != nil, moment == nil { throw ValidationError("--now is no moment in ISO 8601") }
-        let (count, held) = try await withParts(of: NotifierService.self, options) { parts in
+        let (count, trouble) = try await withParts(of: NotifierService.self, options) { parts in
             guard let delivery = LetterDelivery(parts) else { throw ValidationError("mail.url is not configured") }
             let digests = Digests(pages: parts.pages, publicAddress: parts.publicAddress)
             let count = try await DigestWorker(digests: digests, delivery: delivery).sendDue { moment ?? Date() }
-            return (count, try await parts.database.read { try LetterHealth.held(in: $0) })
+            let end = moment ?? Date()
+            return (count, try await parts.database.read { try LetterHealth.trouble(delivery.quota, at: end, in: $0) })
         }
         print("\(count) letters sent")
-        if let held { print("\(held.count) letters wait: \(held.reason)") }
+        if let trouble { print("\(trouble.count) letters wait: \(trouble.words)") }
     }
 }

@@ -20,6 +20,8 @@ struct LetterDelivery: Sendable {
     var returns: ReturnAddress?
     /// Nil where every domain gets letters as fast as they are written.
     var pace: LetterPace?
+    /// Nil where the relay sets no daily limit.
+    var quota: DailyQuota?
     /// Whose claims are whose.
     let worker = UUID()
 
@@ -42,7 +44,7 @@ struct LetterDelivery: Sendable {
         self.init(
             database: parts.database, outbox: parts.outbox, mailer: Mailer(relay, signedBy: settings.key, logger: parts.logger),
             from: settings.from, publicAddress: parts.publicAddress, logger: parts.logger, width: relay.connections)
-        (returns, pace) = (settings.returnAddress, settings.pace)
+        (returns, pace, quota) = (settings.returnAddress, settings.pace, settings.quota)
     }
 
     /// Sends what waits, set by set, until nothing does or the server takes nothing from us.
@@ -53,7 +55,9 @@ struct LetterDelivery: Sendable {
         while !result.isShut {
             try Task.checkCancellation()
             let (now, worker) = (clock(), worker)
-            let claimed = try await database.transaction { try LetterQueue.claim(kinds, at: now, by: worker, limit: portion, in: $0) }
+            let claimed = try await database.transaction { tx in
+                try LetterQueue.claim(open(kinds, at: now, in: tx), at: now, by: worker, limit: portion, in: tx)
+            }
             guard !claimed.isEmpty else { break }
             let round = try await deliver(claimed, claimedAt: now, at: clock)
             result.sent += round.sent
@@ -62,16 +66,31 @@ struct LetterDelivery: Sendable {
         return result
     }
 
-    /// Sends claimed letters, as many of them as their domains may get now.
+    /// Sends claimed letters, as many of them as may go now; the others wait in the queue.
     func deliver(
         _ claimed: [QueuedLetter], claimedAt now: Date, at clock: @escaping @Sendable () -> Date
     ) async throws -> LetterRound.Result {
-        var ready = claimed
-        if let pace, !claimed.isEmpty {
-            let worker = worker
-            ready = try await database.transaction { try pace.ready(claimed, at: now, by: worker, in: $0) }
+        guard !claimed.isEmpty else { return LetterRound.Result() }
+        let ready = try await database.transaction { tx in
+            let paused = try LetterPause.all(at: now, in: tx).map(\.kind)
+            let unpaused = claimed.filter { !paused.contains($0.kind) }
+            let admitted = try quota?.admit(unpaused, at: now, in: tx) ?? unpaused
+            let left = Set(claimed.map(\.id)).subtracting(admitted.map(\.id))
+            if !left.isEmpty { try LetterQueue.release(Array(left), by: worker, in: tx) }
+            return try pace?.ready(admitted, at: now, by: worker, in: tx) ?? admitted
         }
         return await round(at: clock).run(ready, claimedUntil: now.addingTimeInterval(LetterQueue.term))
+    }
+
+    /// Those of these kinds that do not pause and have room in the quota.
+    private func open(_ kinds: [LetterKind], at now: Date, in tx: borrowing Transaction) throws -> [LetterKind] {
+        let paused = try LetterPause.all(at: now, in: tx).map(\.kind)
+        let unpaused = kinds.filter { !paused.contains($0) }
+        guard let quota else { return unpaused }
+        // The day's letters are counted only when another one is due.
+        guard try LetterQueue.hasDue(unpaused, at: now, in: tx) else { return [] }
+        let use = try DailyQuota.use(at: now, in: tx)
+        return unpaused.filter { quota.hasRoom(for: $0, after: use) }
     }
 
     /// How claimed letters are sent.
@@ -98,7 +117,7 @@ struct LetterDelivery: Sendable {
 
     /// The same letter each time, under the same Message-ID.
     func letter(_ queued: QueuedLetter, at now: Date) -> Letter {
-        var fields = [("Auto-Submitted", "auto-generated")]
+        var fields = [("Auto-Submitted", "auto-generated"), (ReturnAddress.field, ReturnAddress.mark(queued.returnToken))]
         if let token = queued.unsubscribeToken {
             fields += [
                 // RFC 8058: one address over TLS, acted upon by a POST without any other context.

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Mail
 import Postgres
 import Web
 
@@ -26,6 +27,13 @@ struct LetterFatesPage: Page {
         let again: String
     }
 
+    /// A button that lets letters go again to many addresses.
+    struct Reopening: Encodable, Sendable, Equatable {
+        let label: String
+        /// Empty for all.
+        let domain: String
+    }
+
     static let template = "fates/index"
     let title: String
     let section = "messages"
@@ -34,6 +42,7 @@ struct LetterFatesPage: Page {
     let words: Field
     let silent: [Silent]
     let hasSilent: Bool
+    let reopenings: [Reopening]
     let rows: [Row]
     let empty: StateBlock?
     let done: String?
@@ -70,17 +79,16 @@ extension LetterFatesPage {
         let today = visit.today
         let read = try await database.read {
             tx -> (fates: [LetterFate], silent: [(person: UUID, stopped: ReturnedAddresses.Stopped)], people: Correspondents) in
-            var people = try Self.people(of: visit, in: tx)
             let schools = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
+            var people = try Self.people(at: schools, on: today, in: tx)
             let stopped = try ReturnedAddresses.stopped(people, at: schools, in: tx)
             if !words.isEmpty { people = try Self.called(words, among: people, at: schools, in: tx) }
             let since = visit.now.addingTimeInterval(-Double(Self.days) * 86_400)
             let fates = try Self.fates(of: people, at: schools, isAll: isAll || !words.isEmpty, since: since, in: tx)
             let silent = people.compactMap { person in stopped[person].map { (person: person, stopped: $0) } }
                 .sorted { $0.stopped.since > $1.stopped.since }
-            let shown = Array(silent.prefix(Self.maximumRows))
-            let named = Set(fates.map(\.personID) + shown.map(\.person))
-            return (fates, shown, try Correspondents(of: named, at: Set(schools), on: today, in: tx))
+            let named = Set(fates.map(\.personID) + silent.prefix(Self.maximumRows).map(\.person))
+            return (fates, silent, try Correspondents(of: named, at: Set(schools), on: today, in: tx))
         }
         let rows = read.fates.map { fate in
             Row(
@@ -97,12 +105,14 @@ extension LetterFatesPage {
                     .init(visit.tr("All of two weeks"), "/notifier/fates?all=1", isCurrent: isAll),
                 ]),
             isAll: isAll, words: search.field,
-            silent: read.silent.map { person, stopped in
+            silent: read.silent.prefix(Self.maximumRows).map { person, stopped in
                 Silent(
                     who: read.people.line(person, visit), address: stopped.address, reason: stopped.reason,
                     since: visit.format.moment(stopped.since, now: visit.now),
                     again: Routes.address("/notifier/fates/{person}/again", person))
-            }, hasSilent: !read.silent.isEmpty, rows: rows,
+            }, hasSilent: !read.silent.isEmpty,
+            // A search shows a part of what the buttons would reopen.
+            reopenings: words.isEmpty ? Self.reopenings(of: read.silent.map(\.stopped.address), visit) : [], rows: rows,
             empty: !rows.isEmpty || !read.silent.isEmpty
                 ? nil
                 : words.isEmpty
@@ -111,12 +121,24 @@ extension LetterFatesPage {
             done: visit.isAsked(.done) ? visit.tr("Letters go there again.") : nil)
     }
 
-    /// Everybody to whom the schools of the reader write: guardians and staff.
-    static func people(of visit: Visit, in tx: borrowing Transaction) throws -> [UUID] {
+    /// For all of these addresses, and for each of the largest domains that has several of them but not all.
+    private static func reopenings(of addresses: [String], _ visit: Visit) -> [Reopening] {
+        guard addresses.count > 1 else { return [] }
+        let domains = Dictionary(grouping: addresses) { MailAddress($0).domain.lowercased() }
+            .filter { (2..<addresses.count).contains($0.value.count) }.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }
+        return [Reopening(label: visit.tr("Write to all again (%@)", "\(addresses.count)"), domain: "")]
+            + domains.prefix(4).map { domain, its in
+                let written = its.first?.split(separator: "@").last?.lowercased() ?? domain
+                return Reopening(label: visit.tr("Only at %@ (%@)", written, "\(its.count)"), domain: domain)
+            }
+    }
+
+    /// Everybody to whom these schools write: guardians and staff.
+    static func people(at schools: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID] {
         var people: Set<UUID> = []
-        for school in try Directory.schools(of: visit.viewer, .managePeople, in: tx) {
-            people.formUnion(try Directory.everybodyLetIn(to: Directory.pupils(ofSchool: school.id, in: tx).map(\.id), in: tx))
-            people.formUnion(try Audience(.colleagues, school.id).members(on: visit.today, in: tx).map(\.personID))
+        for school in schools {
+            people.formUnion(try Directory.everybodyLetIn(to: Directory.pupils(ofSchool: school, in: tx).map(\.id), in: tx))
+            people.formUnion(try Audience(.colleagues, school).members(on: day, in: tx).map(\.personID))
         }
         return people.sorted()
     }
@@ -135,13 +157,19 @@ extension LetterFatesPage {
     private static func fates(
         of people: [UUID], at schools: [UUID], isAll: Bool, since: Date, in tx: borrowing Transaction
     ) throws -> [LetterFate] {
-        try tx.records(
+        // In the statement's text, so that its plan can use the index of failed letters.
+        let shown: SQL = isAll ? "true" : "last_error is not null and state in ('returned', 'refused', 'waiting', 'sending')"
+        // The offsets fix the plan: these people's letters are sorted from an index, and only the latest are read.
+        return try tx.records(
             """
-            select person_id, kind, email, state, attempts, last_error, queued_at, ended_at, try_after from letter
-            where person_id = any(\(people)) and queued_at > \(since)
-                and not \(ContactAddress.isOfOthers("letter.email", of: "letter.person_id", than: schools))
-                and (\(isAll) or state in ('returned', 'refused') or state in ('waiting', 'sending') and last_error is not null)
-            order by queued_at desc, id limit \(maximumRows)
+            select person_id, kind, email, state, attempts, last_error, latest.queued_at, ended_at, try_after
+            from (
+                select own.id, own.queued_at from unnest(\(people)) as p (id) cross join lateral (
+                    select l.id, l.queued_at from letter l where l.person_id = p.id and l.queued_at > \(since) and \(shown) offset 0) own
+                order by own.queued_at desc, own.id offset 0) latest
+            cross join lateral (select * from letter l where l.id = latest.id offset 0) letter
+            where not \(ContactAddress.isOfOthers("letter.email", of: "letter.person_id", than: schools))
+            order by latest.queued_at desc, latest.id limit \(maximumRows)
             """
         ) { row -> LetterFate? in
             guard let kind = LetterKind(rawValue: try row["kind"]) else { return nil }

@@ -3,8 +3,10 @@ import Mail
 /// How one attempt to send a letter ended.
 enum LetterOutcome: Sendable, Equatable {
     case sent
-    /// The server will never take it.
+    /// The server refuses it for good; ``RelayRefusals`` decides whether that is believed.
     case refused(String)
+    /// The server refuses it, and that may pass: again after a long pause.
+    case held(String, isAboutUs: Bool = true)
     /// Not known to have arrived: later again, under the same Message-ID.
     case later(String, isAboutUs: Bool = false, mayHaveArrived: Bool = false)
 
@@ -12,7 +14,9 @@ enum LetterOutcome: Sendable, Equatable {
         let reason = "\(failure)"
         switch failure {
         case .refused: self = .refused(reason)
-        case .unwelcome, .blocked, .unreachable, .later: self = .later(reason, isAboutUs: failure.isAboutUs)
+        case .blocked: self = .held(reason)
+        case .unwelcome, .unreachable: self = .later(reason, isAboutUs: true)
+        case .later: self = .later(reason, isAboutUs: MailDiagnosis(reason) == .limit)
         case .unknown: self = .later(reason, mayHaveArrived: true)
         }
     }
@@ -21,6 +25,17 @@ enum LetterOutcome: Sendable, Equatable {
     var isAboutUs: Bool {
         if case .later(_, true, _) = self { true } else { false }
     }
+
+    /// The words of a 5xx that may be about this letter alone, or about all.
+    var refusal: String? {
+        switch self {
+        case .refused(let reason), .held(let reason, _): reason
+        case .sent, .later: nil
+        }
+    }
+
+    /// The server says that we have sent too much: that needs no second letter to be believed.
+    var isOverLimit: Bool { refusal.map { MailDiagnosis($0) == .limit } ?? false }
 }
 
 /// A letter with the end of its attempt.
@@ -32,6 +47,6 @@ struct TriedLetter: Sendable {
     var returned: ReturnedAddresses.Returned? {
         guard case .refused(let reason) = outcome else { return nil }
         return ReturnedAddresses.Returned(
-            personID: letter.personID, address: letter.email, status: DeliveryStatus(in: reason), reason: reason)
+            personID: letter.personID, address: letter.email, diagnosis: MailDiagnosis(reason), reason: reason)
     }
 }

@@ -39,13 +39,15 @@ enum LetterQueue {
             update letter set state = 'late', subject = '', body_text = '', body_html = '', claimed_until = null, ended_at = \(now)
             where state in ('waiting', 'sending') and expires_at <= \(now) and (claimed_until is null or claimed_until <= \(now))
             """)
+        guard !kinds.isEmpty else { return [] }
         return try tx.records(
             """
             update letter set state = 'sending', attempts = attempts + 1, claimed_by = \(worker),
                 claimed_until = \(now.addingTimeInterval(term))
             where id in (
                 select id from letter where state in ('waiting', 'sending') and kind = any(\(kinds.map(\.rawValue)))
-                    and try_after <= \(now) and (claimed_until is null or claimed_until <= \(now))
+                    and urgency = any(\(kinds.map(\.urgency))) and try_after <= \(now)
+                    and (claimed_until is null or claimed_until <= \(now))
                 order by urgency, try_after, id limit \(limit) for update skip locked)
             returning id, person_id, kind, email, subject, body_text, body_html, name, unsubscribe_token, expires_at, attempts, return_token
             """
@@ -56,6 +58,15 @@ enum LetterQueue {
                 html: row["body_html"], name: row["name"], unsubscribeToken: row["unsubscribe_token"], expiresAt: row["expires_at"],
                 attempts: row["attempts"], returnToken: row["return_token", as: UUID?.self] ?? UUID())
         }.compactMap(\.self).sorted { ($0.kind.urgency, $0.id.uuidString) < ($1.kind.urgency, $1.id.uuidString) }
+    }
+
+    /// Whether a letter of these kinds may be waiting to be claimed.
+    static func hasDue(_ kinds: [LetterKind], at now: Date, in tx: borrowing Transaction) throws -> Bool {
+        try tx.first(
+            """
+            select exists (
+                select from letter where state in ('waiting', 'sending') and urgency = any(\(kinds.map(\.urgency))) and try_after <= \(now))
+            """, as: Bool.self) ?? false
     }
 
     /// Holds letters for another term; gives those that are still the worker's.
@@ -97,7 +108,7 @@ enum LetterQueue {
             switch one.outcome {
             case .sent: (one.letter.id, "sent", nil)
             case .refused(let reason): (one.letter.id, "refused", reason)
-            case .later: nil
+            case .later, .held: nil
             }
         }
         if !ended.isEmpty {
@@ -111,12 +122,19 @@ enum LetterQueue {
                     """, as: UUID.self))
         }
         for one in tried {
-            guard case .later(let reason, let isAboutUs, let mayHaveArrived) = one.outcome else { continue }
+            let (kind, attempts) = (one.letter.kind, one.letter.attempts)
+            let kept: (String, Bool, Bool, TimeInterval)? =
+                switch one.outcome {
+                case .later(let reason, let isAboutUs, let mayHaveArrived): (reason, isAboutUs, mayHaveArrived, kind.pause(after: attempts))
+                case .held(let reason, let isAboutUs): (reason, isAboutUs, false, kind.longPause(after: attempts))
+                case .sent, .refused: nil
+                }
+            guard let (reason, isAboutUs, mayHaveArrived, pause) = kept else { continue }
             try tx.execute(
                 """
                 update letter set state = 'waiting', last_error = \(reason), waits_for_operator = \(isAboutUs),
                     may_have_arrived = may_have_arrived or \(mayHaveArrived), claimed_until = null, claimed_by = null,
-                    try_after = \(now.addingTimeInterval(one.letter.kind.pause(after: one.letter.attempts)))
+                    try_after = \(now.addingTimeInterval(pause))
                 where id = \(one.letter.id) and state = 'sending'
                 """)
         }

@@ -42,17 +42,25 @@ struct LetterRound: Sendable {
         var until = claimedUntil
         var result = Result()
         var faults = 0
-        let note = { (outcome: LetterOutcome) in
-            if outcome == .sent { result.sent += 1 }
-            faults = outcome.isAboutUs ? faults + 1 : 0
-            if faults >= Self.patience { result.isShut = true }
+        // Refusals are written down with what follows them: the first ones of a run must not end their letters.
+        var refused: [TriedLetter] = []
+        func note(_ tried: TriedLetter) -> [TriedLetter] {
+            if tried.outcome == .sent { result.sent += 1 }
+            faults = tried.outcome.isAboutUs ? faults + 1 : 0
+            if tried.outcome.refusal != nil { refused.append(tried) }
+            if faults >= Self.patience || refused.count >= RelayRefusals.run || tried.outcome.isOverLimit { result.isShut = true }
+            guard tried.outcome.refusal == nil else { return [] }
+            var ended = [tried]
+            if tried.outcome == .sent { (ended, refused) = (refused + ended, []) }
+            for one in ended { underWay.end(one.letter.id) }
+            return ended
         }
         async let _: Void = keep(underWay)
-        await withTaskGroup(of: LetterOutcome.self) { group in
+        await withTaskGroup(of: TriedLetter.self) { group in
             var running = 0
             while !waiting.isEmpty, !Task.isCancelled, !result.isShut {
                 if running == width {
-                    if let outcome = await group.next() { note(outcome) }
+                    if let tried = await group.next() { await settler.add(note(tried)) }
                     running -= 1
                     continue
                 }
@@ -64,17 +72,12 @@ struct LetterRound: Sendable {
                 }
                 let letter = waiting.removeFirst()
                 underWay.begin(letter.id)
-                group.addTask {
-                    let outcome = await send(letter)
-                    outcome.counter(of: letter.kind).increment()
-                    await settler.add(TriedLetter(letter: letter, outcome: outcome))
-                    underWay.end(letter.id)
-                    return outcome
-                }
+                group.addTask { TriedLetter(letter: letter, outcome: await send(letter)) }
                 running += 1
             }
-            for await outcome in group { note(outcome) }
+            for await tried in group { await settler.add(note(tried)) }
         }
+        await settler.add(refused)
         await settler.finish()
         let left = waiting.map(\.id)
         // Outside of a task that is being cancelled: what was taken back is taken back, or the claim runs out.
@@ -99,10 +102,13 @@ struct LetterRound: Sendable {
 
     private func settle(_ tried: [TriedLetter]) async throws {
         let (now, tell) = (clock(), tell)
-        try await database.transaction { tx in
-            let over = try LetterQueue.settle(tried, at: now, in: tx)
-            try tell(tried.filter { over.contains($0.letter.id) }, now, tx)
+        let judged = try await database.transaction { tx in
+            let judged = try RelayRefusals.judge(tried, at: now, in: tx)
+            let over = try LetterQueue.settle(judged, at: now, in: tx)
+            try tell(judged.filter { over.contains($0.letter.id) }, now, tx)
+            return judged
         }
+        for one in judged { one.outcome.counter(of: one.letter.kind).increment() }
     }
 
     private func release(_ ids: [UUID]) async {
@@ -135,8 +141,8 @@ private actor Settler {
         self.logger = logger
     }
 
-    func add(_ letter: TriedLetter) {
-        tried.append(letter)
+    func add(_ letters: [TriedLetter]) {
+        tried += letters
         if task == nil { task = Task { await drain() } }
     }
 

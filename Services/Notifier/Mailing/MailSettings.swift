@@ -15,6 +15,7 @@ struct MailSettings: Sendable {
     /// The mailbox of that address.
     let returns: MailCollector?
     let pace: LetterPace?
+    let quota: DailyQuota?
 
     static let settings: [Setting] = [
         Setting("mail.url", "smtp://host:port or smtps://host:port of the mail server; empty sends no letters", default: ""),
@@ -34,6 +35,8 @@ struct MailSettings: Sendable {
         Setting(
             "mail.pace", "letters a minute to the addresses of one domain at the most; 0 for as fast as the mail server takes them", .number,
             default: "0"),
+        Setting("mail.dailyQuota", "letters in any 24 hours at the most, where the mail server has such a limit; 0 for none", .number, default: "0"),
+        Setting("mail.signInShare", "percent of mail.dailyQuota that only invitations and other letters about access may use", .number, default: "10"),
         Setting(
             "mail.returns",
             "the address to which letters come back that cannot be delivered, each with a mark behind a plus sign: returned@school.example; empty sends them back to mail.from",
@@ -63,7 +66,9 @@ struct MailSettings: Sendable {
         }
         let perMinute = configuration.int(forKey: "mail.pace", default: 0)
         pace = perMinute > 0 ? LetterPace(perMinute: perMinute) : nil
-        let host = text("http.publicAddress").flatMap { URLComponents(string: $0)?.host }
+        let perDay = configuration.int(forKey: "mail.dailyQuota", default: 0)
+        quota = perDay > 0 ? DailyQuota(letters: perDay, signInShare: configuration.int(forKey: "mail.signInShare", default: 10)) : nil
+        let host = text("http.publicAddress").flatMap { URLComponents(string: $0)?.encodedHost }
         relay = MailRelay(
             url: url, user: text("mail.user"), password: text("mail.password", isSecret: true),
             requiresTLS: requiresTLS, authorityFile: authority,

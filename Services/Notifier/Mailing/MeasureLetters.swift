@@ -10,6 +10,7 @@ struct MeasureLetters: RepeatedWork {
 
     let database: Database
     let logger: Logger
+    var quota: DailyQuota?
     var pause: Duration { .seconds(30) }
 
     func round() async throws -> Int {
@@ -32,6 +33,18 @@ struct MeasureLetters: RepeatedWork {
             Gauge(label: "notifier_letters_waiting").record(count)
             Gauge(label: "notifier_letter_delay_seconds").record(max(0, now.timeIntervalSince(due ?? now)))
         }
+        let quota = quota
+        let figures = try await database.read { tx -> [String: Int] in
+            let use = quota == nil ? DailyQuota.Use() : try DailyQuota.use(at: now, in: tx)
+            return [
+                "notifier_letter_kinds_paused": try LetterPause.all(at: now, in: tx).count,
+                "notifier_letters_over_quota": try quota?.waiting(at: now, after: use, in: tx) ?? 0,
+                "notifier_letter_quota_used": use.access + use.others,
+                "notifier_bounces_of_sender": try BounceHealth.ourFault(at: now, in: tx)?.count ?? 0,
+                "notifier_unclear_returns": try UnclearReturn.count(in: tx),
+            ]
+        }
+        for (label, figure) in figures { Gauge(label: label).record(figure) }
     }
 }
 
@@ -42,7 +55,7 @@ extension LetterOutcome {
             switch self {
             case .sent: "sent"
             case .refused: "refused"
-            case .later: "deferred"
+            case .later, .held: "deferred"
             }
         return Counter(label: "notifier_letter_attempts_total", dimensions: [("kind", kind.rawValue), ("outcome", outcome)])
     }

@@ -31,6 +31,12 @@ enum LetterKind: String, Sendable, CaseIterable {
             }
         return min(maximum, first * Double(1 << min(6, max(0, attempts - 1))))
     }
+
+    /// How long letters wait after a refusal that may pass. Relays block for up to a day, and asking meanwhile may prolong it.
+    func longPause(after refusals: Int) -> TimeInterval {
+        let (first, maximum): (Double, Double) = self == .access ? (600, 3600) : (3600, 86_400)
+        return min(maximum, first * Double(1 << min(6, max(0, refusals - 1))))
+    }
 }
 
 /// A letter on its way: its words are frozen, so that every repeat is the same.

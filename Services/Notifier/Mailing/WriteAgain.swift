@@ -5,6 +5,12 @@ import Web
 
 /// Lets letters go again to an address that has been mended.
 struct WriteAgain: Sendable {
+    struct Fields: Inputs {
+        /// Empty for all.
+        let domain = Input.line("domain", maximumLength: 254).optional
+    }
+
+    static let inputs = Fields()
     let database: Database
 
     /// The reader's own.
@@ -17,9 +23,20 @@ struct WriteAgain: Sendable {
     func somebodys(_ visit: Visit) async throws -> Answer {
         let person = try visit.uuid("person")
         try await database.transaction { tx in
-            guard try LetterFatesPage.people(of: visit, in: tx).contains(person) else { throw Problem.notFound }
             let schools = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
+            guard try LetterFatesPage.people(at: schools, on: visit.today, in: tx).contains(person) else { throw Problem.notFound }
             try ReturnedAddresses.forget(person, at: schools, in: tx)
+        }
+        return .seeOther("/notifier/fates?done=1")
+    }
+
+    /// All stopped addresses of the reader's schools, or those of one domain.
+    func many(_ visit: Visit) async throws -> Answer {
+        let domain: String? = try await visit.formReader().read(Self.inputs.domain)
+        try await database.transaction { tx in
+            let schools = try Directory.schools(of: visit.viewer, .managePeople, in: tx).map(\.id)
+            let people = try LetterFatesPage.people(at: schools, on: visit.today, in: tx)
+            _ = try ReturnedAddresses.reopen(people, at: schools, domain: domain, in: tx)
         }
         return .seeOther("/notifier/fates?done=1")
     }

@@ -34,23 +34,38 @@ struct CollectReturned: RepeatedWork {
     /// - Returns: how many letters were found to have come back.
     func collect() async throws -> Int {
         let database = database
-        return try await mailbox.collect { letter in
-            guard let report = DeliveryReport(letter), report.hasFailed else { return false }
-            return try await database.transaction { try Self.note(report, at: Date(), in: $0) }
-        }
+        return try await mailbox.collect { letter in try await database.transaction { try Self.take(letter, at: Date(), in: $0) } }
     }
 
-    /// - Returns: false for a letter that is not known, or has come back already.
-    static func note(_ report: DeliveryReport, at now: Date, in tx: borrowing Transaction) throws -> Bool {
+    /// Acts on one letter of the mailbox; what is not understood is kept.
+    ///
+    /// - Returns: whether it tells of a letter that was not known to have come back.
+    static func take(_ bytes: Data, at now: Date, in tx: borrowing Transaction) throws -> Bool {
+        let received = ReceivedLetter(bytes)
+        guard let report = DeliveryReport(received) else {
+            if !received.isAutomaticReply { try UnclearReturn.keep(bytes, received, .noBounce, of: nil, at: now, in: tx) }
+            return false
+        }
+        guard report.hasFailed else { return false }
+        // Only the mark counts: anybody can write a bounce that names somebody's address.
+        let known = try tx.first(
+            "select id, person_id, email from letter where return_token = \(report.token)", as: UUID.self, UUID.self, String.self)
+        guard let (id, person, email) = known else {
+            try UnclearReturn.keep(bytes, received, .unknownLetter, of: nil, at: now, in: tx)
+            return false
+        }
+        let diagnosis = report.diagnosis(of: email)
         // A server that took a letter and did not say so may send it back too.
-        let letter = try tx.first(
+        let sentAt = try tx.first(
             """
             update letter set state = 'returned', last_error = \(report.reason), subject = '', body_text = '', body_html = '',
-                claimed_until = null, ended_at = coalesce(ended_at, \(now))
-            where return_token = \(report.token) and (state = 'sent' or state = 'waiting' and may_have_arrived) returning person_id, email
-            """, as: UUID.self, String.self)
-        guard let (person, email) = letter else { return false }
-        let returned = ReturnedAddresses.Returned(personID: person, address: email, status: report.status, reason: report.reason)
+                claimed_until = null, ended_at = coalesce(ended_at, \(now)), returned_at = \(now), diagnosis = \(diagnosis.rawValue)
+            where id = \(id) and (state = 'sent' or state = 'waiting' and may_have_arrived) returning ended_at
+            """, as: Date.self)
+        guard let sentAt else { return false }
+        if diagnosis == .unknown { try UnclearReturn.keep(bytes, received, .unknownReason, of: person, at: now, in: tx) }
+        let returned = ReturnedAddresses.Returned(
+            personID: person, address: email, diagnosis: diagnosis, reason: report.reason, sentAt: sentAt)
         try ReturnedAddresses.note([returned], at: now, in: tx)
         return true
     }

@@ -1,93 +1,73 @@
 import Foundation
 import Kernel
+import Mail
 
-/// What a mail server says of a letter that it took and could not deliver (RFC 3464), as far as it matters here.
+/// What a mail server says of a letter that it took and could not deliver: in the form of RFC 3464, or in plain text, as Exim and
+/// Mail.ru write it.
 struct DeliveryReport: Sendable, Equatable {
-    /// The return token of the letter.
-    let token: UUID
+    /// The return token of the letter; nil where the report has lost it.
+    let token: UUID?
     /// It will not arrive any more; false while the server still tries.
     let hasFailed: Bool
-    let status: DeliveryStatus?
+    let diagnosis: MailDiagnosis
     /// In the server's words.
     let reason: String
-
-    /// More than this of a letter is not looked at: reports stand at its beginning, and what was sent at its end.
-    private static let maximumBytes = 256 << 10
+    /// The addresses that it says have failed, in small letters and punycode.
+    private let recipients: [String]
 
     /// Nil for everything else that comes into a mailbox: thanks, questions, «I am on holiday».
-    init?(_ letter: Data) {
-        let text = String(decoding: letter.prefix(Self.maximumBytes), as: UTF8.self).replacing("\r\n", with: "\n")
-        guard let token = ReturnAddress.token(in: text), let fields = Self.fields(of: text), let action = fields["action"]?.lowercased()
-        else {
-            return nil
-        }
-        guard ["failed", "delayed"].contains(action) else { return nil }
-        self.token = token
+    init?(_ letter: ReceivedLetter) {
+        guard let action = letter.report["action"]?.lowercased().prefix(while: \.isLetter) ?? Self.action(ofPlain: letter),
+            ["failed", "delayed"].contains(action)
+        else { return nil }
+        token = ReturnAddress.token(in: letter.whole)
         hasFailed = action == "failed"
-        let said = fields["diagnostic-code"].map { $0.split(separator: ";", maxSplits: 1).last.map(String.init) ?? $0 }
-        status = fields["status"].flatMap(DeliveryStatus.init(in:)) ?? said.flatMap(DeliveryStatus.init(in:))
-        let reason = (said ?? fields["status"] ?? action).trimmingCharacters(in: .whitespaces)
-        // By signs and without the character 0, so that the database takes it whatever the server wrote.
-        let signs = String(reason.unicodeScalars.filter { $0.value != 0 }.prefix(300))
-        self.reason = signs.canBeKept ? signs : action
-    }
+        let named = ["original-recipient", "final-recipient"].map { letter.report[$0] } + [letter.fields["x-failed-recipients"]]
+        recipients = named.compactMap(\.self).flatMap { $0.split { ";,<> ".contains($0) }.prefix(20) }.filter { $0.contains("@") }
+            .map { Self.comparable(String($0)) }
 
-    /// The fields of the part that programs read, folded lines in one; of a name that stands there twice the first.
-    private static func fields(of text: String) -> [String: String]? {
-        guard let head = text.range(of: "message/delivery-status", options: .caseInsensitive),
-            let empty = text.range(of: "\n\n", range: head.upperBound..<text.endIndex)
-        else { return nil }
-        var lines: [String] = []
-        for line in text[empty.upperBound...].split(separator: "\n", omittingEmptySubsequences: false) {
-            // The next part begins.
-            if line.hasPrefix("--") { break }
-            if let first = line.first, first == " " || first == "\t", let last = lines.popLast() {
-                lines.append(last + " " + line.trimmingCharacters(in: .whitespaces))
-            } else {
-                lines.append(String(line))
-            }
+        let status = letter.report["status"]
+        let reported = status.flatMap(DeliveryStatus.init(in:))
+        let code = letter.report["diagnostic-code"].map { $0.split(separator: ";", maxSplits: 1).last.map(String.init) ?? $0 }
+        let passages = (code.map { [$0] } ?? Self.passages(of: letter.text)).map {
+            // By signs and without the character 0, so that the database takes it whatever the server wrote.
+            String($0.unicodeScalars.filter { $0.value != 0 }.prefix(1000)).trimmingCharacters(in: .whitespaces)
         }
-        let named = lines.compactMap { line -> (String, String)? in
-            guard let colon = line.firstIndex(of: ":") else { return nil }
-            return (line[..<colon].lowercased(), line[line.index(after: colon)...].trimmingCharacters(in: .whitespaces))
+        let said = passages.first { MailDiagnosis($0) != .unknown } ?? passages.first ?? status ?? ""
+        diagnosis = MailDiagnosis(said, reported: reported)
+        let signs = String(said.unicodeScalars.prefix(300))
+        reason = signs.canBeKept && !signs.isEmpty ? signs : String(action)
+    }
+
+    /// What it says of the address that we wrote to. Where that forwards to another one which is gone, it may itself still be read.
+    func diagnosis(of address: String) -> MailDiagnosis {
+        diagnosis == .noMailbox && !recipients.isEmpty && !recipients.contains(Self.comparable(address)) ? .troubledMailbox : diagnosis
+    }
+
+    private static func comparable(_ address: String) -> String { MailAddress(address).address.lowercased() }
+
+    /// What the field `Action` would say; nil for a letter that no mail server wrote.
+    private static func action(ofPlain letter: ReceivedLetter) -> Substring? {
+        if letter.fields["x-failed-recipients"] != nil { return "failed" }
+        guard letter.isOfServer else { return nil }
+        let subject = letter.fields["subject"]?.lowercased() ?? ""
+        let words = subject + " " + letter.text.prefix(4000).lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        if ["warning", "delay"].contains(where: subject.contains) || stillTrying.contains(where: words.contains) { return "delayed" }
+        return givenUp.contains(where: words.contains) ? "failed" : nil
+    }
+
+    private static let stillTrying = ["warning only", "only a warning", "will be retried", "not yet been delivered", "has been delayed"]
+    private static let givenUp = [
+        "fail", "undeliver", "not be delivered", "not delivered", "unable to deliver", "returned mail", "не доставлено", "не может быть",
+    ]
+
+    /// Where a report for people may give its reason, the likeliest first. The remote server's answer goes before all advice around it.
+    private static func passages(of text: String) -> [String] {
+        let lines = text.prefix(8000).split(separator: "\n", omittingEmptySubsequences: false).map {
+            $0.trimmingCharacters(in: .whitespaces)
         }
-        return Dictionary(named, uniquingKeysWith: { first, _ in first })
-    }
-}
-
-/// The number by which mail servers say what became of a letter (RFC 3463): `5.1.1` is a mailbox that does not exist.
-struct DeliveryStatus: Sendable, Equatable {
-    let (kind, subject, detail): (Int, Int, Int)
-
-    init(_ kind: Int, _ subject: Int, _ detail: Int) { (self.kind, self.subject, self.detail) = (kind, subject, detail) }
-
-    /// The first one in a text.
-    init?(in text: String) {
-        guard let found = text.firstMatch(of: #/\b([245])\.(\d{1,3})\.(\d{1,3})\b(?!\.)/#), let kind = Int(found.1),
-            let subject = Int(found.2),
-            let detail = Int(found.3)
-        else { return nil }
-        self.init(kind, subject, detail)
-    }
-
-    /// What it says of the address it was sent to.
-    enum Verdict: Sendable, Equatable {
-        /// There is no such mailbox, or it takes nothing any more.
-        case gone
-        /// It is full, or its server cannot be found: perhaps for a day.
-        case troubled
-        /// The letter or its sender was not liked: another one may well arrive.
-        case sound
-    }
-
-    var verdict: Verdict {
-        switch (subject, detail) {
-        // These speak of the sender's address.
-        case (1, 7), (1, 8): .sound
-        case (1, _) where kind == 5: .gone
-        case (2, 1) where kind == 5: .gone
-        case (0, _), (1, _), (2, _), (4, _): .troubled
-        default: .sound
-        }
+        let paragraphs = lines.split(separator: "").map { $0.joined(separator: " ") }
+        let answers = paragraphs.filter { $0.contains(#/(?:^|[\s:'"(])[45][0-5][0-9][ :-]/#) }
+        return answers.isEmpty ? paragraphs.filter { $0.contains("@") } + paragraphs.filter { !$0.contains("@") } : answers
     }
 }

@@ -16,11 +16,18 @@ struct ReturnAddress: Sendable, Equatable {
         (local, domain) = (String(parts[0]), String(parts[1]))
     }
 
-    func address(for token: UUID) -> String { "\(local)+\(token.text.replacing("-", with: ""))@\(domain)" }
+    /// The header field that has the mark too: a bounce that quotes it is known even where the relay allows no address of returns.
+    static let field = "X-Zvonok-Mark"
 
-    /// The mark of the first such address in a letter.
+    static func mark(_ token: UUID) -> String { token.text.replacing("-", with: "") }
+
+    func address(for token: UUID) -> String { "\(local)+\(Self.mark(token))@\(domain)" }
+
+    /// The first mark in a letter, in such an address or in the quoted field.
     static func token(in text: String) -> UUID? {
-        guard let mark = text.firstMatch(of: #/\+([0-9a-fA-F]{32})@/#)?.output.1 else { return nil }
+        guard let found = text.firstMatch(of: #/\+([0-9a-fA-F]{32})@|X-Zvonok-Mark: ([0-9a-f]{32})/#), let mark = found.1 ?? found.2 else {
+            return nil
+        }
         var parts: [Substring] = []
         var rest = mark
         for length in [8, 4, 4, 4, 12] {

@@ -1,0 +1,112 @@
+import Foundation
+import Kernel
+
+/// A letter from the mailbox of returns, read as far as a bounce needs it: header fields, and parts as text (RFC 2045, 2046).
+struct ReceivedLetter: Sendable {
+    /// More than this of a letter is not looked at: reports stand at its beginning, and what was sent at its end.
+    private static let maximumBytes = 256 << 10
+    private static let maximumDepth = 3
+    private static let maximumParts = 10
+
+    /// By their names in small letters.
+    let fields: [String: String]
+    /// What the sender wrote in plain text, without the copy of our letter.
+    private(set) var text = ""
+    /// The fields of the part that programs read (RFC 3464); empty where there is none.
+    private(set) var report: [String: String] = [:]
+    /// Everything, with the encoded parts once more in decoded form.
+    private(set) var whole: String
+
+    init(_ letter: Data) {
+        let lines = Self.lines(of: letter.prefix(Self.maximumBytes))
+        fields = Self.fields(of: lines.prefix { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) })
+        whole = String(decoding: Data(lines.joined(separator: [10])), as: UTF8.self)
+        read(lines[...], depth: 0)
+        // Servers that break the form of parts often write the report's fields all the same.
+        if report["action"] == nil, let start = whole.range(of: "message/delivery-status", options: .caseInsensitive) {
+            report = Self.fields(of: whole[start.upperBound...].split(separator: "\n").prefix { !$0.hasPrefix("--") }.map(String.init))
+        }
+    }
+
+    /// «I am on holiday» (RFC 3834). A mail server's own letters say the same of themselves, and are none.
+    var isAutomaticReply: Bool { fields["auto-submitted"]?.lowercased().hasPrefix("auto-replied") == true && !isOfServer && report.isEmpty }
+
+    /// Whether its sender is one by which mail servers write.
+    var isOfServer: Bool { ["mailer-daemon", "mailer daemon", "postmaster"].contains(where: (fields["from"] ?? "").lowercased().contains) }
+
+    private mutating func read(_ lines: ArraySlice<Data>, depth: Int) {
+        let head = lines.prefix { !$0.isEmpty }
+        let body = lines.dropFirst(head.count + 1)
+        let fields = Self.fields(of: head.map { String(decoding: $0, as: UTF8.self) })
+        let type = fields["content-type"]?.lowercased() ?? "text/plain"
+        if type.hasPrefix("multipart/"), depth < Self.maximumDepth, let boundary = Self.parameter("boundary", of: fields["content-type"]) {
+            let parts = body.split(omittingEmptySubsequences: false) { $0.starts(with: "--\(boundary)".utf8) }
+            if parts.count > 1 {
+                for part in parts.dropFirst().prefix(Self.maximumParts) { read(part, depth: depth + 1) }
+                return
+            }
+        }
+        let encoding = fields["content-transfer-encoding"]?.lowercased()
+        let content = Self.lines(of: Self.decoded(body, encoding)).map { Self.text($0, charset: Self.parameter("charset", of: type)) }
+        if encoding == "base64" || encoding == "quoted-printable" { whole += "\n" + content.joined(separator: "\n") }
+        if type.contains("delivery-status") {
+            if report.isEmpty { report = Self.fields(of: content) }
+        } else if text.isEmpty, type.hasPrefix("text/plain") || type.hasPrefix("multipart/") {
+            text = content.prefix { !Self.beginsCopy($0) }.joined(separator: "\n").trimmingCharacters(in: .whitespacesAndNewlines)
+        }
+    }
+
+    /// Whether the copy of our letter begins with this line.
+    private static func beginsCopy(_ line: String) -> Bool {
+        let line = line.lowercased()
+        return ["received:", "return-path:", "dkim-signature:", "content-type: message/rfc822"].contains(where: line.hasPrefix)
+            || line.drop { $0 == " " }.hasPrefix("--") && ["copy of", "original message", "message follows"].contains(where: line.contains)
+    }
+
+    private static func lines(of bytes: Data) -> [Data] {
+        bytes.split(separator: 10, omittingEmptySubsequences: false).map { $0.last == 13 ? $0.dropLast() : $0 }
+    }
+
+    /// Folded lines are one; of a name that stands there twice the first counts.
+    private static func fields(of lines: [String]) -> [String: String] {
+        var unfolded: [String] = []
+        for line in lines {
+            if line.first == " " || line.first == "\t", !unfolded.isEmpty {
+                unfolded[unfolded.count - 1] += " " + line.trimmingCharacters(in: .whitespaces)
+            } else {
+                unfolded.append(line)
+            }
+        }
+        let named = unfolded.compactMap { line -> (String, String)? in
+            guard let colon = line.firstIndex(of: ":") else { return nil }
+            return (line[..<colon].lowercased(), line[line.index(after: colon)...].trimmingCharacters(in: .whitespaces))
+        }
+        return Dictionary(named, uniquingKeysWith: { first, _ in first })
+    }
+
+    private static func parameter(_ name: String, of field: String?) -> String? {
+        guard let field, let start = field.range(of: "\(name)=", options: .caseInsensitive) else { return nil }
+        let rest = field[start.upperBound...]
+        return String(rest.first == "\"" ? rest.dropFirst().prefix { $0 != "\"" } : rest.prefix { $0 != ";" && $0 != " " })
+    }
+
+    private static func decoded(_ lines: ArraySlice<Data>, _ encoding: String?) -> Data {
+        let bytes = Data(lines.joined(separator: [10]))
+        if encoding == "base64" { return Data(base64Encoded: bytes, options: .ignoreUnknownCharacters) ?? bytes }
+        guard encoding == "quoted-printable" else { return bytes }
+        let pieces = bytes.split(separator: UInt8(ascii: "="), omittingEmptySubsequences: false)
+        return pieces.dropFirst().reduce(into: Data(pieces.first ?? Data())) { plain, piece in
+            if piece.first == 10 {
+                plain += piece.dropFirst()
+            } else if piece.count >= 2, let byte = UInt8(String(decoding: piece.prefix(2), as: UTF8.self), radix: 16) {
+                plain += [byte] + piece.dropFirst(2)
+            } else {
+                plain += [UInt8(ascii: "=")] + piece
+            }
+        }
+    }
+
+    private static func text(_ bytes: Data, charset: String?) -> String {
+        (charset == "windows-1251" ? Windows1251.decode(bytes) : nil) ?? String(decoding: bytes, as: UTF8.self)
+    }
+}

@@ -1,0 +1,186 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Mail
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+@Suite("What a bounce says of an address", .database(NotifierService.migrations)) struct BounceTests {
+    let school = SchoolOfTests()
+    let now = Date()
+
+    /// In the manner of Exim and Mail.ru, without a part for programs.
+    private func plain(_ letter: QueuedLetter, _ said: String, failed: String? = nil) -> String {
+        let address = failed ?? MailAddress(letter.email).address
+        return """
+            X-Failed-Recipients: \(address)
+            Auto-Submitted: auto-replied
+            From: mailer-daemon@relay.test
+            To: returned+\(ReturnAddress.mark(letter.returnToken))@school.test
+            Content-Type: text/plain; charset=utf-8
+
+            Письмо не дошло до получателя:
+
+              \(address)
+                SMTP error from remote mail server after RCPT TO:<\(address)>:
+                host mx.example.org [192.0.2.5]: \(said)
+
+            ------ This is a copy of the message, including all the headers. ------
+
+            Subject: 550 no such user
+
+            Секрет
+            """
+    }
+
+    /// With the status that Exim gives to everything, and the mark in the quoted header alone.
+    private func report(_ letter: QueuedLetter, _ said: String) -> String {
+        """
+        From: Mailer-Daemon@relay.test
+        To: zvonok@school.test
+        Content-Type: multipart/report; report-type=delivery-status; boundary=B
+
+        --B
+        Content-Type: message/delivery-status
+
+        Action: failed
+        Final-Recipient: rfc822;\(letter.email)
+        Status: 5.0.0
+        Diagnostic-Code: smtp; \(said)
+
+        --B
+        Content-Type: text/rfc822-headers
+
+        X-Zvonok-Mark: \(ReturnAddress.mark(letter.returnToken))
+        --B--
+        """
+    }
+
+    /// Letters that a relay has taken.
+    private func sent(to addresses: [String]) async throws -> [QueuedLetter] {
+        let letters = try await school.queue(to: addresses, at: now)
+        let server = try await MailServer("plain")
+        #expect(try await school.delivery(server).sendWaiting { now }.sent == letters.count)
+        let heads = try await server.taken(letters.count).map(\.head)
+        #expect(heads.contains { $0.contains("X-Zvonok-Mark: \(ReturnAddress.mark(letters[0].returnToken))") })
+        return letters
+    }
+
+    @discardableResult private func take(_ text: String) async throws -> Bool {
+        try await school.database.transaction { try CollectReturned.take(Data(text.utf8), at: now, in: $0) }
+    }
+
+    @Test("the school's own fault counts against nobody, and the operator is warned") func ourFault() async throws {
+        let answers = [
+            "550 Please fix reverse DNS for 192.0.2.7", "554 Your address is listed at bl.example", "550 Rate limit exceeded",
+            "550 spam message rejected", "550 5.7.26 Unauthenticated email is not accepted due to DMARC policy",
+        ]
+        let letters = try await sent(to: answers.indices.map { "a@d\($0).test" })
+        for (letter, said) in zip(letters, answers) {
+            #expect(try await school.complaint(of: "bounces") == nil)
+            #expect(try await take(report(letter, said)))
+        }
+        #expect(try await school.database.rows("select count(*) from returned_address", as: Int.self) == [0])
+        #expect(try await school.complaint(of: "bounces")?.contains("5 letters came back") == true)
+    }
+
+    @Test("a dead address is known from plain text, in either spelling of its domain; what is not understood is kept and counted")
+    func dead() async throws {
+        let letters = try await sent(to: [
+            "a@one.test", "b@two.test", "ivan@пример.рф", "forwards@three.test", "odd@four.test", "e@five.test",
+        ])
+        #expect(try await take(plain(letters[0], "550 Message was not accepted -- invalid mailbox")))
+        #expect(try await take(report(letters[1], "550 5.7.1 No such user!")))
+        #expect(try await take(plain(letters[2], "550 5.1.1 User unknown")))
+        #expect(try await take(plain(letters[3], "550 5.1.1 User unknown", failed: "elsewhere@example.org")))
+        #expect(try await take(plain(letters[4], "550 Not today")))
+        // Without the mark of a letter, anybody could have written it.
+        var forged = letters[5]
+        forged.returnToken = UUID()
+        let others = [
+            plain(forged, "550 5.1.1 User unknown"), "From: olga@example.org\n\nСпасибо!\0\n> https://school.test/way/secret\n",
+            "From: olga@example.org\nAuto-Submitted: auto-replied\n\nВ отпуске.",
+        ]
+        for text in others + others { #expect(try await !take(text)) }
+        #expect(try await school.stoppedAddresses() == ["a@one.test", "b@two.test", "ivan@пример.рф"])
+        let kept = try await school.database.read { try UnclearReturn.latest(10, in: $0) }
+        #expect(kept.map(\.why).sorted() == [UnclearReturn.Why.unknownLetter, .noBounce, .unknownReason].map(\.rawValue).sorted())
+        #expect(kept.contains { $0.excerpt.contains("550 Not today") } && kept.contains { $0.excerpt.contains("Спасибо!") })
+        #expect(!kept.contains { $0.excerpt.contains("Секрет") || $0.excerpt.contains("secret") })
+        let (person, later) = (letters[4].personID, now + 36 * 86_400)
+        try await school.database.transaction { tx in
+            try WhatIsKept.book.forget(person, in: tx)
+            #expect(try UnclearReturn.count(in: tx) == 0)
+            _ = try CollectReturned.take(Data(others[1].utf8), at: now, in: tx)
+            try ReturnedAddresses.sweep(at: later, in: tx)
+            #expect(try UnclearReturn.count(in: tx) == 0)
+        }
+    }
+
+    @Test("encoded text is read, and a warning is no failure") func encoded() throws {
+        func read(_ head: String, _ body: String) -> DeliveryReport? {
+            DeliveryReport(ReceivedLetter(Data("From: postmaster@relay.test\r\n\(head)\r\n\r\n\(body)".utf8)))
+        }
+        let words = Data(try #require(Windows1251.encode("Не доставлено: пользователь не найден"))).base64EncodedString()
+        #expect(read("Content-Type: text/plain; charset=windows-1251\r\nContent-Transfer-Encoding: base64", words)?.diagnosis == .noMailbox)
+        #expect(read("Content-Transfer-Encoding: quoted-printable", "Failed: 552 mail=\r\nbox=20full=")?.diagnosis == .troubledMailbox)
+        #expect(read("Subject: Warning: message delayed", "451 try later")?.hasFailed == false)
+        #expect(read("Subject: Welcome", "Your mailbox is ready.") == nil)
+    }
+
+    @Test("nobody is stopped while most of his domain bounces, not even the first; one dead address among many is") func wave() async throws
+    {
+        let letters = try await sent(to: addresses(8, at: "wave.test") + addresses(8, at: "calm.test"))
+        for letter in letters[..<6] + letters[8..<11] { try await take(plain(letter, "550 5.1.1 User unknown")) }
+        #expect(try await school.stoppedAddresses() == addresses(3, at: "calm.test"))
+    }
+
+    @Test("the secretary and the operator reopen addresses in bulk, of one domain or all, and only of that school") func reopening()
+        async throws
+    {
+        let city = TalkingSchool(seed: 12)
+        // The first two classes are the first school's.
+        let mothers = (0..<4).flatMap { index in
+            let pupils = city.people.filter { $0.home?.schoolClass == city.classes[index].id }.map(\.id).prefix(2)
+            return pupils.compactMap { pupil in city.people.first { $0.children.first?.id == pupil }?.id }
+        }
+        let written = ["a@пример.рф", "b@xn--e1afmkfd.xn--p1ai", "c@one.test", "d@two.test", "e@пример.рф", "f@one.test"]
+        let (school, now) = (school, now)
+        try await city.story { browsers in
+            try await city.database.transaction { tx in
+                for (person, address) in zip(mothers, written) {
+                    let contact = ContactChanged(personID: person, version: 1, email: address, emailConfirmed: true, language: "ru")
+                    try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
+                    try ReturnedAddresses.note(
+                        [.init(personID: person, address: address, diagnosis: .noMailbox, reason: "550")], at: now, in: tx)
+                }
+            }
+            let office = try await browsers.of(city.person(.secretary))
+            let page = try await office.get("/notifier/fates").body
+            #expect(page.contains("Возобновить все (4)") && page.contains("value=\"xn--e1afmkfd.xn--p1ai\""))
+            #expect(try await browsers.of(city.mother(0)).post("/notifier/fates/again").status == .notFound)
+            #expect(
+                try await office.post("/notifier/fates/again", [("domain", String(repeating: "a", count: 300))]).status
+                    == .unprocessableContent)
+            #expect(
+                try await office.post("/notifier/fates/again", [("domain", "xn--e1afmkfd.xn--p1ai")]).location == "/notifier/fates?done=1")
+            #expect(try await school.stoppedAddresses() == Array(written[2...]))
+            _ = try await office.post("/notifier/fates/again", [("domain", "")])
+            #expect(try await school.stoppedAddresses() == Array(written[4...]))
+        }
+        func reopen(_ name: String?, _ domain: String? = nil) async throws -> Int {
+            try await city.database.transaction { try ReopenAddressesCommand.reopen(at: name, domain: domain, now: now, in: $0) }
+        }
+        for name in [nil, "Школа 3"] { await #expect(throws: (any Error).self) { try await reopen(name) } }
+        #expect(try await reopen("Школа 1") == 0)
+        #expect(try await reopen("Школа 2", "ПРИМЕР.РФ") == 1)
+        #expect(try await school.stoppedAddresses() == ["f@one.test"])
+    }
+}
