@@ -122,6 +122,9 @@ CASES = [
          {5: [], 7: ["ReadingsUnreadable"], 80: []}),
     Case("a letter waits", {"notifier_letter_delay_seconds": "0+60x90"}, {60: [], 80: ["LettersLate"]}),
     Case("the relay refuses half", letters(sent="0+10x30", refused="0+10x30"), {30: ["LettersRefused"]}),
+    Case("the relay blocks the school", {"notifier_letter_kinds_paused": "0x5 1x30"}, {5: [], 15: ["LettersPaused"]}),
+    Case("the day's quota is used up", {"notifier_letters_over_quota": "0x5 40x30"}, {15: [], 25: ["LettersOverQuota"]}),
+    Case("more and more letters bounce because of the sender", {"notifier_bounces_of_sender": "0+1x10"}, {4: [], 6: ["LettersBounce"]}),
     Case("a few addresses are wrong", letters(sent="0+100x30", refused="0+2x30"), {30: []}),
 ]
 

@@ -265,6 +265,29 @@ groups:
           summary: A letter has been due for more than an hour.
           manual: watching.md#letters-do-not-go-out
 
+      - alert: LettersPaused
+        expr: max(notifier_letter_kinds_paused) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The mail relay has blocked the school's letters; they are kept and pause.
+          manual: mail.md#when-the-relay-refuses
+
+      - alert: LettersOverQuota
+        expr: max(notifier_letters_over_quota) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Letters wait because the daily quota is used up.
+          manual: mail.md#daily-quota
+
+      - alert: LettersBounce
+        expr: max(notifier_bounces_of_sender) >= 5
+        labels: { severity: warning }
+        annotations:
+          summary: Letters come back as spam, or because of the sender's DNS records or rate.
+          manual: mail.md#letters-that-come-back
+
       - alert: LettersRefused
         expr: |
           sum(increase(notifier_letter_attempts_total{outcome="refused"}[1h]))
