@@ -37,25 +37,23 @@ extension ClubsOfChildPage {
         let child = try visit.uuid("child")
         let today = visit.today
         let (record, groups, teachers, people, lessons, cells, seesAbsence) = try await database.read { tx in
+            let powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let groups = try Directory.groups(of: child, on: today, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
             let teachers = try Directory.teachers(of: groups.map(\.id), on: today, in: tx)
-            var lessons: [UUID: [WrittenLesson]] = [:]
-            for group in groups {
-                lessons[group.id] = try WrittenLesson.before(
-                    ClubLessons.key(group.id, today + 1), subject: group.subject ?? group.title, limit: Self.shown, in: tx)
-            }
+            let lessons = try WrittenLesson.latest(
+                ofClubs: groups.map { ($0.id, $0.subject ?? $0.title) }, through: today, limit: Self.shown, in: tx)
             return (
                 record, groups, teachers, try Directory.people(teachers.values.joined().map(\.personID), in: tx), lessons,
                 try LessonCells.of(lessons.values.joined().map(\.id), in: tx),
-                try Directory.decide(visit.viewer, .seeAttendance, about: .child(child), on: today, in: tx) == .allowed
+                powers.may(.seeAttendance, child)
             )
         }
         title = visit.tr("Clubs and extra lessons")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
         clubs = groups.map { group in
-            let rows = (lessons[group.id] ?? []).reversed().map { lesson in
+            let rows = (lessons[group.id] ?? []).map { lesson in
                 let cell = cells[lesson.id]?[child]
                 let attendance = seesAbsence ? cell?.attendance : nil
                 let sign = cell?.mark?.value ?? attendance.flatMap { RegisterSign.text($0.state, $0.reason) }

@@ -24,7 +24,7 @@ struct ExtraHomework: Sendable, Equatable {
     /// The longest text, in characters.
     static let longest = 1000
     /// How long a task can wait for its lesson, in days.
-    private static let farthest = 60
+    static let farthest = 60
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [ExtraHomework] {
         try transaction.records(

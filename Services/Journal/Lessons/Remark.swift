@@ -24,10 +24,12 @@ struct Remark: Sendable, Equatable {
     static func of(
         _ people: [UUID], from: Day, to: Day, withRemarks: Bool, in transaction: borrowing Transaction
     ) throws -> [Remark] {
-        let condition: SQL = "person_id = any(\(people)) and day between \(from) and \(to) and not ended order by written_at"
-        let comments = try read(isForParentsOnly: false, where: condition, in: transaction)
-        guard withRemarks else { return comments }
-        return try read(isForParentsOnly: true, where: condition, in: transaction) + comments
+        let condition: SQL = "person_id = any(\(people)) and day between \(from) and \(to) and not ended"
+        let comments = select(isForParentsOnly: false, where: condition)
+        guard withRemarks else { return try found("\(comments) order by written_at", in: transaction) }
+        return try found(
+            "\(select(isForParentsOnly: true, where: condition)) union all \(comments) order by is_for_parents desc, written_at",
+            in: transaction)
     }
 
     /// One of them, as long as it stands: for its author alone.
@@ -45,16 +47,22 @@ struct Remark: Sendable, Equatable {
     fileprivate static func read(
         isForParentsOnly: Bool, where condition: SQL, in transaction: borrowing Transaction
     ) throws -> [Remark] {
-        try transaction.records(
-            """
-            select id, person_id, day, subject, body, written_by_name, written_by, version, written_at
-            from \(unescaped: table(isForParentsOnly: isForParentsOnly)) where \(condition)
-            """
-        ) { row in
+        try found(select(isForParentsOnly: isForParentsOnly, where: condition), in: transaction)
+    }
+
+    private static func select(isForParentsOnly: Bool, where condition: SQL) -> SQL {
+        """
+        select id, person_id, day, subject, body, written_by_name, written_by, version, written_at, \(isForParentsOnly) as is_for_parents
+        from \(unescaped: table(isForParentsOnly: isForParentsOnly)) where \(condition)
+        """
+    }
+
+    private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [Remark] {
+        try transaction.records(sql) { row in
             try Remark(
                 id: row["id"], personID: row["person_id"], day: row["day"], subject: row["subject"], text: row["body"],
-                by: row["written_by_name"], isForParentsOnly: isForParentsOnly, writtenBy: row["written_by"], version: row["version"],
-                at: row["written_at"])
+                by: row["written_by_name"], isForParentsOnly: row["is_for_parents"], writtenBy: row["written_by"],
+                version: row["version"], at: row["written_at"])
         }
     }
 

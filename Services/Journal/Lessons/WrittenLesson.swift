@@ -68,13 +68,44 @@ struct WrittenLesson: Sendable, Equatable {
             uniquingKeysWith: { first, _ in first })
     }
 
-    /// The same of several classes and clubs in one statement, with the lessons of the named parts that stand in other journals.
+    /// The same of several classes and clubs in one statement, by class or club. Of their parts, those count that the timetable knows.
+    ///
+    /// - Parameter timetables: by class.
     static func of(
-        journals: [UUID], parts: [UUID], from: Day, to: Day, in transaction: borrowing Transaction
-    ) throws -> [WrittenLesson] {
-        guard !journals.isEmpty else { return [] }
-        return try found(
-            "\(columns) where day between \(from) and \(to) and (class_id = any(\(journals)) or group_id = any(\(parts)))", in: transaction)
+        _ timetables: [UUID: SchoolTimetable], clubs: [UUID] = [], from: Day, to: Day, in transaction: borrowing Transaction
+    ) throws -> [UUID: [UUID: WrittenLesson]] {
+        guard !timetables.isEmpty || !clubs.isEmpty else { return [:] }
+        var classesOfParts: [UUID: [UUID]] = [:]
+        for (schoolClass, timetable) in timetables {
+            for part in timetable.partIDs(of: schoolClass) { classesOfParts[part, default: []].append(schoolClass) }
+        }
+        let lessons = try found(
+            """
+            \(columns) where day between \(from) and \(to)
+                and (class_id = any(\(Array(timetables.keys) + clubs)) or group_id = any(\(Array(classesOfParts.keys))))
+            """, in: transaction)
+        var written: [UUID: [UUID: WrittenLesson]] = [:]
+        for lesson in lessons {
+            if timetables[lesson.classID] != nil || clubs.contains(lesson.classID) { written[lesson.classID, default: [:]][lesson.id] = lesson }
+            for schoolClass in lesson.groupID.flatMap({ classesOfParts[$0] }) ?? [] { written[schoolClass, default: [:]][lesson.id] = lesson }
+        }
+        return written
+    }
+
+    /// The last lessons of several clubs up to a day, the latest first, by club.
+    static func latest(
+        ofClubs clubs: [(id: UUID, subject: String)], through day: Day, limit: Int, in transaction: borrowing Transaction
+    ) throws -> [UUID: [WrittenLesson]] {
+        guard !clubs.isEmpty else { return [:] }
+        let lessons = try found(
+            """
+            \(columns) where id = any(array(
+                select recent.id from unnest(\(clubs.map(\.id)), \(clubs.map(\.subject))) as club (id, subject) cross join lateral (
+                    select l.id from lesson l where l.class_id = club.id and l.group_id is null and l.subject = club.subject and l.day <= \(day)
+                    order by l.day desc, l.number desc limit \(limit)) recent))
+            order by day desc, number desc
+            """, in: transaction)
+        return Dictionary(grouping: lessons, by: \.classID)
     }
 
     /// A subject's lessons within days in their order, of a class as a whole or of one of its groups.

@@ -172,6 +172,9 @@ struct SchoolTimetable: Sendable, Equatable {
 
     func part(_ id: UUID) -> Part? { parts[id] }
 
+    /// The groups with pupils of a class that ever had a lesson of their own.
+    func partIDs(of schoolClass: UUID) -> [UUID] { parts.values.filter { $0.classIDs.contains(schoolClass) }.map(\.id) }
+
     /// The lessons as they are announced; one without a bell has no time and is left out.
     func lessons(of schoolClass: UUID, on day: Day, _ names: TeacherNames) -> [LessonSlot] {
         plan(of: schoolClass, on: day).compactMap { announced($0, of: schoolClass, on: day, names) }
@@ -195,7 +198,7 @@ struct SchoolTimetable: Sendable, Equatable {
     // MARK: - Looking around
 
     /// How far a lesson is looked for, in days: longer than any holidays.
-    private static let farthest = 120
+    static let farthest = 120
 
     /// The lesson asked for on a day; when none is named, the one nearest to the day: that day's, the last before, the next.
     /// A lesson of an earlier term, which may be closed, comes after all those.

@@ -72,16 +72,16 @@ extension AbsencePage {
         let asked = noteForm.reader?[AbsenceInputs.note] ?? visit.query(Self.query.corrected)
         let viewer = visit.viewer
         let read = try await database.read { tx -> Reading in
+            let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: visit.today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let notes = try AbsenceNote.of(child, since: visit.today - Self.shown, in: tx)
-            let seesFiles = try Directory.decide(viewer, .seeAbsenceFiles, about: .child(child), on: visit.today, in: tx) == .allowed
-            let seesMeals = try Directory.decide(viewer, .seeMeals, about: .child(child), on: visit.today, in: tx) == .allowed
+            let (seesFiles, seesMeals) = (powers.may(.seeAbsenceFiles, child), powers.may(.seeMeals, child))
             return Reading(
                 child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
-                sent: sent, meals: seesMeals ? try NoteMeals(of: record, notes, today: visit.today, in: tx) : nil,
+                sent: sent, meals: seesMeals ? try NoteMeals(of: record, today: visit.today, in: tx) : nil,
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
                 timetable: try SchoolTimetable.of(school: record.schoolID, only: record.classID, in: tx),
-                maySend: try Directory.decide(viewer, .sendAbsenceNotes, about: .child(child), on: visit.today, in: tx) == .allowed,
+                maySend: powers.may(.sendAbsenceNotes, child),
                 siblings: try Directory.children(of: viewer, .seeAbsenceNotes, at: visit.now, in: tx))
         }
         title = visit.tr("Absence note")

@@ -8,8 +8,6 @@ import Web
 
 /// What a child's notes of absence did to his meals, as Canteen has decided it (BY-06). Only for readers who see his meals.
 struct NoteMeals: Sendable {
-    /// By note, the days whose meals were cancelled, and those for which it came too late.
-    private let days: [UUID: (cancelled: [Day], cooked: [Day])]
     /// From today on, in the order of their days.
     private let cutOffs: [MealCutOff]
 
@@ -29,28 +27,25 @@ struct NoteMeals: Sendable {
             """)
     }
 
-    init(of child: ChildRecord, _ notes: [AbsenceNote], today: Day, in transaction: borrowing Transaction) throws {
-        let rows = try transaction.rows(
-            "select id, meals_cancelled_on, meals_cooked_on from absence_note where id = any(\(notes.map(\.id))) and meals_version is not null",
-            as: UUID.self, [Day].self, [Day].self)
-        days = Dictionary(rows.map { id, cancelled, cooked in (id, (cancelled: cancelled, cooked: cooked)) }, uniquingKeysWith: { $1 })
+    init(of child: ChildRecord, today: Day, in transaction: borrowing Transaction) throws {
         cutOffs = try MealCutOff.of(child.schoolID, from: today, through: today + Self.ahead, in: transaction)
     }
 
     /// - Parameter shown: the days of which to speak; nil for all.
     func sentences(of note: AbsenceNote, within shown: ClosedRange<Day>? = nil, _ visit: Visit) -> [String] {
         func isAway(_ day: Day) -> Bool { !note.isWithdrawn && note.term.isWholeDays && note.term.takesIn(day) }
-        func listed(_ days: [Day]?, where fits: (Day) -> Bool) -> String? {
-            let days = (days ?? []).filter { fits($0) && shown?.contains($0) != false }
+        func listed(_ days: [Day], where fits: (Day) -> Bool) -> String? {
+            let days = days.filter { fits($0) && shown?.contains($0) != false }
             guard let first = days.first, let last = days.last else { return nil }
             return first == last ? visit.format.date(first) : visit.format.days(first, last)
         }
-        let own = days[note.id]
-        let lost = listed(own?.cancelled) { !isAway($0) && isClosed($0, at: note.writtenAt) }
+        let lost = listed(note.mealsCancelledOn) { !isAway($0) && isClosed($0, at: note.writtenAt) }
         let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && cutOffs.contains { $0.day == note.term.from }
         return [
-            listed(own?.cooked, where: isAway).map { visit.tr("Too late to cancel the meals of %@: the kitchen was cooking already.", $0) },
-            listed(own?.cancelled, where: isAway).map { visit.tr("The meals of %@ are cancelled and not charged.", $0) },
+            listed(note.mealsCookedOn, where: isAway).map {
+                visit.tr("Too late to cancel the meals of %@: the kitchen was cooking already.", $0)
+            },
+            listed(note.mealsCancelledOn, where: isAway).map { visit.tr("The meals of %@ are cancelled and not charged.", $0) },
             lost.map { visit.tr("The meals of %@ stay cancelled: ordering has closed.", $0) },
             keepsMeals ? visit.tr("A part of a day does not cancel meals.") : nil,
         ].compactMap(\.self)
@@ -58,7 +53,7 @@ struct NoteMeals: Sendable {
 
     /// What taking a note back would do to the meals; nil if it has cancelled none that are still to come.
     func ifWithdrawn(_ note: AbsenceNote, _ visit: Visit) -> String? {
-        let cancelled = (days[note.id]?.cancelled ?? []).filter { $0 >= visit.today }
+        let cancelled = note.mealsCancelledOn.filter { $0 >= visit.today }
         guard !cancelled.isEmpty else { return nil }
         guard let closed = cancelled.last(where: { isClosed($0, at: visit.now) }) else { return visit.tr("The meals are ordered again.") }
         return visit.tr("Up to %@ the meals stay cancelled: ordering has closed.", visit.format.date(closed))

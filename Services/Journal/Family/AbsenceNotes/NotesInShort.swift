@@ -39,7 +39,7 @@ struct NotesInShort: Sendable {
         guard powers.may(.seeAbsenceNotes, child.id) else { return }
         notes = try AbsenceNote.standing(of: [child.id], from: days.lowerBound, to: days.upperBound, in: tx)
             .sorted { $0.term.from < $1.term.from }
-        if !notes.isEmpty, powers.may(.seeMeals, child.id) { meals = try NoteMeals(of: child, notes, today: today, in: tx) }
+        if !notes.isEmpty, powers.may(.seeMeals, child.id) { meals = try NoteMeals(of: child, today: today, in: tx) }
     }
 
     func lines(_ days: ClosedRange<Day>, _ visit: Visit) -> [Line] {
@@ -55,9 +55,9 @@ struct NotesInShort: Sendable {
         let id = try visit.uuid("child")
         let day = visit.query(query.day) ?? visit.today
         let days = visit.query(query.week).map { $0.monday...($0.monday + 6) } ?? day...day
-        let notes = try await database.read { tx in
-            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+        let notes = try await database.read(keepingPlans: true) { tx in
             let powers = try Directory.powers(of: visit.viewer, about: [id], at: visit.now, on: visit.today, in: tx)
+            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
             return try NotesInShort(of: child, days, powers, today: visit.today, in: tx)
         }
         let text = pages.render(Fragment(absenceNotes: notes.lines(days, visit)), template: "absence/short", language: visit.language)

@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Postgres
 import Web
 
 /// A pupil's clubs, courses and programmes in a week of his diary, with what their teachers have recorded (JR-08, DO-4).
@@ -14,31 +13,26 @@ struct DiaryClubs: Sendable {
         let isNow: Bool
     }
 
-    private let own: OwnClubs
-    /// By identifier.
-    private var written: [UUID: WrittenLesson] = [:]
+    let own: OwnClubs
+    /// By club and identifier.
+    let written: [UUID: [UUID: WrittenLesson]]
     /// His own cells, by lesson.
-    private let cells: [UUID: LessonCells]
-    private let seesAbsence: Bool
-
-    init(of pupil: UUID, from: Day, to: Day, seesAbsence: Bool, in transaction: borrowing Transaction) throws {
-        own = try OwnClubs.of(pupil, from: from, to: to, in: transaction)
-        for group in own.groups { written.merge(try WrittenLesson.of(group.id, from: from, to: to, in: transaction)) { $1 } }
-        cells = written.isEmpty ? [:] : try LessonCells.of(Array(written.keys), in: transaction).compactMapValues { $0[pupil] }
-        self.seesAbsence = seesAbsence
-    }
+    let cells: [UUID: LessonCells]
+    let seesAbsence: Bool
 
     /// The day's meetings, then the lessons that were recorded outside their group's hours.
-    func rows(on day: Day, _ visit: Visit) -> [Row] {
+    ///
+    /// - Parameter time: the time of day now.
+    func rows(on day: Day, at time: TimeOfDay, _ visit: Visit) -> [Row] {
         let meetings = own.meetings(on: day)
-        let time = visit.zone.timeOfDay(of: visit.now)
         let planned = meetings.map { meeting in
             let words = [meeting.hours, meeting.room.map { visit.tr("Room %@", $0) }]
             return row(meeting.group, lesson: meeting.id, words, isNow: meeting.isRunning(at: time, on: visit.today))
         }
         let unplanned = own.groups.compactMap { group -> Row? in
+            guard let lessons = written[group.id] else { return nil }
             let lesson = ClubLessons.key(group.id, day).lessonID
-            guard written[lesson] != nil, own.belongs(to: group.id, on: day), !meetings.contains(where: { $0.id == lesson }) else {
+            guard lessons[lesson] != nil, own.belongs(to: group.id, on: day), !meetings.contains(where: { $0.id == lesson }) else {
                 return nil
             }
             return row(group, lesson: lesson, [], isNow: false)
@@ -50,7 +44,7 @@ struct DiaryClubs: Sendable {
         let cell = cells[lesson]
         let absence = seesAbsence ? cell?.attendance.flatMap { RegisterSign.text($0.state, $0.reason) } : nil
         return Row(
-            title: group.title, detail: (words + [written[lesson]?.topic]).compactMap(\.self).joined(separator: " · "),
+            title: group.title, detail: (words + [written[group.id]?[lesson]?.topic]).compactMap(\.self).joined(separator: " · "),
             sign: (cell?.mark?.value ?? absence).map { MarkCell($0) }, isNow: isNow)
     }
 }

@@ -1,6 +1,5 @@
 import Directory
 import Events
-import Files
 import Foundation
 import Kernel
 import Postgres
@@ -104,64 +103,19 @@ extension DiaryPage {
         let today = visit.today
         let monday = (visit.query(Self.week) ?? today).monday
         let viewer = visit.viewer
-        let link = { @Sendable (task: UUID, file: AttachedFile) in
-            file.link(at: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", child, task, file.id), for: visit)
-        }
-        let read = try await database.read { tx -> Reading in
-            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            let saturday = monday + 6
-            // Remarks and absences are topics of their own: the one decision is asked anew for them.
-            let powers = try Directory.powers(of: viewer, about: [child], at: visit.now, on: today, in: tx)
-            let clubs = try DiaryClubs(of: child, from: monday, to: saturday, seesAbsence: powers.may(.seeAttendance, child), in: tx)
-            guard let schoolClass = record.classID else {
-                return Reading(
-                    child: record, places: nil, timetables: [:], written: [:], cells: [:], remarks: [], siblings: [], due: [:], groups: nil,
-                    next: nil, hasClubs: false, clubs: clubs, releases: .none, powers: powers)
-            }
-            // Old weeks of a pupil who has moved are those of his old class.
-            let places = try PastPlaces.of(child, present: .init(schoolID: record.schoolID, classID: schoolClass), in: tx)
-            let groups = try OwnGroups.of([child], in: tx)
-            var timetables: [UUID: SchoolTimetable] = [:]
-            var written: [UUID: [UUID: WrittenLesson]] = [:]
-            var due: [UUID: DueHomework] = [:]
-            for place in places.places(from: monday, to: saturday) {
-                timetables[place.classID] = try SchoolTimetable.of(school: place.schoolID, only: place.classID, in: tx)
-                written[place.classID] = try WrittenLesson.of(place.classID, from: monday, to: saturday, in: tx)
-                due[place.classID] = try timetables[place.classID].map {
-                    try DueHomework.of(child, in: place.classID, from: monday, to: saturday, $0, groups, in: tx, link: link)
-                }
-            }
-            var next: (day: Day, tasks: [DueHomework.Task])?
-            if today.monday == monday, let timetable = timetables[schoolClass], let day = timetable.schoolDay(of: schoolClass, after: today)
-            {
-                let due = try DueHomework.of(child, in: schoolClass, from: day, to: day, timetable, groups, in: tx, link: link)
-                next = (day, due.tasks(on: day))
-            }
-            let cells = try LessonCells.of(written.values.flatMap(\.keys), in: tx)
-            return Reading(
-                child: record, places: places, timetables: timetables, written: written,
-                cells: cells.compactMapValues { $0[child] },
-                remarks: try Remark.of([child], from: monday, to: saturday, withRemarks: powers.may(.seeRemarks, child), in: tx),
-                siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx), due: due,
-                groups: groups, next: next,
-                hasClubs: try Directory.groups(of: child, on: today, in: tx).contains { ClubLessons.kinds.contains($0.kind) },
-                clubs: clubs,
-                releases: try Releases(of: [child], from: monday, to: saturday, in: tx), powers: powers,
-                notes: try NotesInShort(of: record, monday...saturday, powers, today: today, in: tx))
-        }
+        let read = try await database.read(keepingPlans: true) { tx in try DiaryReading(of: child, week: monday, visit, in: tx) }
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, word: visit.tr("done"))
-        let lastOfClubs = [7, 6].first { !read.clubs.rows(on: monday + ($0 - 1), visit).isEmpty }
-        let last = lastOfClubs ?? (read.slots(on: monday + 5).isEmpty ? 5 : 6)
+        let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, visit) }
+        let last = [7, 6].first { !clubs[$0 - 1].isEmpty } ?? (read.slots(on: monday + 5).isEmpty ? 5 : 6)
         let days = (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
             let day = monday + offset
             let classID = read.places?.place(on: day).classID ?? child
             let rows = read.slots(on: day).map { slot -> Row in
-                let key = slot.key(in: classID, on: day)
-                let bell = read.timetables[classID]?.bell(slot.number, of: classID, on: day)
-                let isNow = slot.isHeld && day == today && bell.map { $0.starts <= time && time < $0.ends } ?? false
-                return read.row(slot, key, in: classID, isNow: isNow, homework, visit)
+                let bell = slot.isHeld && day == today ? read.timetables[classID]?.bell(slot.number, of: classID, on: day) : nil
+                let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
+                return read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
             }
             func said(_ isForParentsOnly: Bool) -> [Said] {
                 read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
@@ -171,7 +125,7 @@ extension DiaryPage {
                 hasLessons: !rows.isEmpty, short: read.short(on: day, in: classID, visit), remarks: said(true),
                 comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day),
                 absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit),
-                afterLessons: read.clubs.rows(on: day, visit))
+                afterLessons: clubs[offset])
         }
         let half = (days.count + 1) / 2
         title = visit.tr("Diary")
@@ -192,78 +146,13 @@ extension DiaryPage {
         let isParent = read.siblings.contains { $0.id == child }
         absence = read.powers.may(.sendAbsenceNotes, child) ? Routes.address("/journal/children/{child}/absence", child) : nil
         statistics = read.child.classID == nil ? nil : Routes.address("/journal/children/{child}/statistics", child)
-        clubs = read.hasClubs ? Routes.address("/journal/children/{child}/clubs", child) : nil
+        self.clubs = read.hasClubs ? Routes.address("/journal/children/{child}/clubs", child) : nil
         calendar = isParent || viewer.personID == child ? Routes.address("/journal/children/{child}/calendar", child) : nil
         next = read.next.map { day, tasks in
             Next(
                 title: day == today + 1
                     ? visit.tr("For tomorrow") : visit.tr("For %@", "\(visit.format.date(day)), \(visit.format.weekday(day))"),
                 tasks: homework.shown(tasks, for: day, at: "next"), isEmpty: tasks.isEmpty)
-        }
-    }
-
-    private struct Reading {
-        let child: ChildRecord
-        /// None for a pupil without a class.
-        let places: PastPlaces?
-        /// By class.
-        let timetables: [UUID: SchoolTimetable]
-        /// By class and lesson.
-        let written: [UUID: [UUID: WrittenLesson]]
-        /// The child's own cells by lesson.
-        let cells: [UUID: LessonCells]
-        let remarks: [Remark]
-        let siblings: [ChildRecord]
-        /// By class.
-        let due: [UUID: DueHomework]
-        let groups: OwnGroups?
-        let next: (day: Day, tasks: [DueHomework.Task])?
-        let hasClubs: Bool
-        let clubs: DiaryClubs
-        let releases: Releases
-        let powers: Powers
-        var notes = NotesInShort()
-
-        /// What his class of that day had: as it was written down, where the timetable has changed since.
-        func slots(on day: Day) -> [SchoolTimetable.Slot] {
-            guard let classID = places?.place(on: day).classID else { return [] }
-            guard let timetable = timetables[classID], let groups else { return [] }
-            let all = timetable.slots(of: classID, on: day, written: written[classID]?.values.filter { $0.day == day } ?? [], all: true)
-            return groups.own(all, of: child.id, in: classID, on: day, by: timetable)
-        }
-
-        func short(on day: Day, in classID: UUID, _ visit: Visit) -> String? {
-            guard let timetable = timetables[classID], let name = timetable.shortDay(day) else { return nil }
-            let ends = slots(on: day).filter(\.isHeld).compactMap { timetable.bell($0.number, of: classID, on: day)?.ends }.max()
-            return ends.map { visit.tr("%@, until %@", name, $0.text) }
-        }
-
-        func row(
-            _ slot: SchoolTimetable.Slot, _ key: LessonKey, in classID: UUID, isNow: Bool, _ homework: Tasks, _ visit: Visit
-        ) -> Row {
-            let lesson = slot.isHeld ? written[classID]?[key.lessonID] : nil
-            let cell = slot.isHeld ? cells[key.lessonID] : nil
-            // Who has no place yet in a divided class has two lessons at one hour.
-            let id = ["l-\(key.day)-\(key.number)", key.groupID?.text, slot.isHeld ? nil : "off"].compactMap(\.self).joined(separator: "-")
-            let history = MarkStory.address(of: child.id, lesson: key.lessonID)
-            let marks = cell.map { Mark.all($0, lesson, id: id, history: history, visit) } ?? []
-            let seesAbsence = powers.may(.seeAttendance, child.id)
-            let attendance = seesAbsence ? cell?.attendance : nil
-            let isReleased =
-                seesAbsence && slot.isHeld && marks.isEmpty && releases.release(of: child.id, from: slot.subject, on: key.day) != nil
-            let sign = attendance.flatMap { RegisterSign.text($0.state, $0.reason) } ?? (isReleased ? Release.sign : nil)
-            let absence: String? =
-                switch attendance?.state {
-                case .absent: visit.tr("absent")
-                case .excused: attendance?.reason == .illness ? visit.tr("absent through illness") : visit.tr("absent with a reason")
-                case .late: visit.tr("late")
-                default: isReleased ? visit.tr("released") : nil
-                }
-            return Row(
-                number: slot.number, subject: lesson?.subject ?? slot.subject, homework: lesson?.homework ?? "",
-                due: homework.shown(due[classID]?.tasks(for: slot, on: key.day) ?? [], for: key.day), topic: lesson?.topic,
-                mark: marks.first, others: Array(marks.dropFirst()), absence: absence,
-                absenceSign: sign, isNow: isNow, rowID: id, change: ChangeNote(slot, on: key.day, visit))
         }
     }
 }

@@ -33,6 +33,26 @@ struct DueHomework: Sendable {
         let task: Task
     }
 
+    /// A subject as a class, or one of its groups, has it.
+    private struct Taught: Hashable {
+        /// The class in whose journal its lessons stand.
+        let journal: UUID
+        let group: UUID?
+        let subject: String
+    }
+
+    /// A lesson that is written down, with or without homework.
+    private struct Held {
+        let key: LessonKey
+        let subject: String
+        let given: Given?
+
+        /// Whether it is a later lesson of the same pupils and subject.
+        func follows(_ other: Held) -> Bool {
+            (key.day, key.number) > (other.key.day, other.key.number) && key.groupID == other.key.groupID && subject == other.subject
+        }
+    }
+
     /// By day; each with its lesson, nil where the pupil has none of the subject on that day.
     private let tasks: [Day: [(place: Place?, task: Task)]]
 
@@ -43,9 +63,46 @@ struct DueHomework: Sendable {
         _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, _ timetable: SchoolTimetable, _ groups: OwnGroups,
         in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
     ) throws -> DueHomework {
-        let all =
-            try ofLessons(pupil, in: schoolClass, from: from, to: to, in: transaction)
-            + special(pupil, in: schoolClass, from: from, to: to, in: transaction, link: link)
+        try of(pupil, in: schoolClass, during: [from...to], timetable, groups, in: transaction, link: link)[0]
+    }
+
+    /// The same for each of several spans of days, which are read together.
+    static func of(
+        _ pupil: UUID, in schoolClass: UUID, during spans: [ClosedRange<Day>], _ timetable: SchoolTimetable, _ groups: OwnGroups,
+        in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
+    ) throws -> [DueHomework] {
+        guard let from = spans.map(\.lowerBound).min(), let to = spans.map(\.upperBound).max() else { return [] }
+        var taught: Set<Taught> = []
+        for slot in Set(spans.joined()).flatMap({ timetable.slots(of: schoolClass, on: $0) }) {
+            // What the class was given as a whole is due in its groups' lessons once it is divided.
+            taught.insert(Taught(journal: schoolClass, group: nil, subject: slot.subject))
+            if let part = slot.part {
+                taught.insert(Taught(journal: part.classIDs.first ?? schoolClass, group: part.id, subject: slot.subject))
+            }
+        }
+        let held = try lessons(pupil, in: schoolClass, from: from, to: to, Array(taught), timetable, in: transaction)
+        let extra = try special(pupil, in: schoolClass, from: from, to: to, in: transaction, link: link)
+        return spans.map { span in
+            let days = (span.lowerBound - ExtraHomework.farthest)...span.upperBound
+            let all = given(in: held, for: span) + extra.filter { days.contains($0.lesson.day) }
+            return placing(all, of: pupil, in: schoolClass, timetable, groups)
+        }
+    }
+
+    /// What may be due within some days. Of earlier lessons only the last of each subject can be, unless a day was named.
+    private static func given(in held: [Held], for span: ClosedRange<Day>) -> [Given] {
+        let earlier = held.filter { $0.key.day < span.lowerBound }
+        return held.compactMap { one in
+            guard let given = one.given, one.key.day < span.upperBound else { return nil }
+            if let due = given.due { return span.contains(due) ? given : nil }
+            return one.key.day >= span.lowerBound || !earlier.contains { $0.follows(one) } ? given : nil
+        }
+    }
+
+    /// Puts each task under the lesson for which it is.
+    private static func placing(
+        _ all: [Given], of pupil: UUID, in schoolClass: UUID, _ timetable: SchoolTimetable, _ groups: OwnGroups
+    ) -> DueHomework {
         var tasks: [Day: [(place: Place?, task: Task)]] = [:]
         for given in all {
             let (lesson, task) = (given.lesson, given.task)
@@ -65,47 +122,63 @@ struct DueHomework: Sendable {
             if let due = given.due {
                 guard isHis(on: due) else { continue }
                 tasks[due, default: []].append((hisLesson(on: due), task))
-            } else if lesson.groupID == nil, let day = firstDividedDay(after: lesson, task.subject, timetable) {
-                tasks[day, default: []].append((hisLesson(on: day), task))
-            } else if let next = timetable.step(from: lesson, by: 1, where: fits), isHis(on: next.day) {
+                continue
+            }
+            let first = lesson.groupID == nil ? timetable.step(from: lesson, by: 1) { $0.subject == task.subject } : nil
+            if let first, isDivided(first, of: schoolClass, task.subject, timetable) {
+                tasks[first.day, default: []].append((hisLesson(on: first.day), task))
+            } else if let next = first.flatMap({ $0.groupID == nil ? $0 : nil }) ?? timetable.step(from: lesson, by: 1, where: fits),
+                isHis(on: next.day)
+            {
                 tasks[next.day, default: []].append((Place(number: next.number, group: lesson.groupID), task))
             }
         }
         return DueHomework(tasks: tasks)
     }
 
-    /// The day of a subject's next lesson, if the class's lessons have been divided between this lesson and that one.
-    private static func firstDividedDay(after lesson: LessonKey, _ subject: String, _ timetable: SchoolTimetable) -> Day? {
-        guard let next = timetable.step(from: lesson, by: 1, where: { $0.subject == subject }), next.groupID != nil else { return nil }
-        let lines = timetable.lines(inYearWith: next.day)
-        return lines.contains { $0.group == lesson.classID && $0.subject == subject && $0.holds(on: next.day) } ? nil : next.day
+    /// Whether the class's lessons of a subject have been divided by the time of this one.
+    private static func isDivided(_ lesson: LessonKey, of schoolClass: UUID, _ subject: String, _ timetable: SchoolTimetable) -> Bool {
+        guard lesson.groupID != nil else { return false }
+        return !timetable.lines(inYearWith: lesson.day).contains {
+            $0.group == schoolClass && $0.subject == subject && $0.holds(on: lesson.day)
+        }
     }
 
-    /// What stands in the lessons themselves.
-    private static func ofLessons(
-        _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction
-    ) throws -> [Given] {
-        // Of earlier lessons only the last of each subject can be due now, unless a day was named. The groups stand in an array, for which
-        // an index is used; `in (select …)` beside another condition reads the lessons of the whole school.
-        try transaction.records(
+    /// The lessons from the first day on, earlier ones whose homework names one of the days, and those of each subject's last day
+    /// before them.
+    ///
+    /// `offset 0` makes the server find named days by their index, instead of among all earlier lessons.
+    private static func lessons(
+        _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, _ taught: [Taught], _ timetable: SchoolTimetable,
+        in transaction: borrowing Transaction
+    ) throws -> [Held] {
+        let isOwn: SQL = "(class_id = \(schoolClass) or group_id = any(\(timetable.partIDs(of: schoolClass))))"
+        let columns: SQL = "select id, day, number, subject, homework, due_on, group_id from lesson"
+        return try transaction.records(
             """
-            select day, number, subject, homework, due_on, group_id, id, exists (
-                select from homework_done as done
-                where done.person_id = \(pupil) and done.lesson_id = given.id and done.homework = given.homework) as is_done
-            from lesson as given
-            where homework is not null and day < \(to) and (class_id = \(schoolClass)
-                or group_id = any(array(select id from study_group where kind <> 'wholeClass' and \(schoolClass) = any(class_ids)))) and (
-                due_on between \(from) and \(to) or due_on is null and (day >= \(from) or not exists (
-                    select from lesson as later where later.class_id = given.class_id and later.subject = given.subject
-                        and later.group_id is not distinct from given.group_id
-                        and later.day < \(from) and (later.day, later.number) > (given.day, given.number))))
-            order by day, number
+            select id, day, number, subject, homework, due_on, group_id, coalesce(homework = (
+                select done.homework from homework_done as done where done.person_id = \(pupil) and done.lesson_id = given.id), false) as is_done
+            from (
+                \(columns) where \(isOwn) and day >= \(from) and day < \(to)
+                union all
+                select * from (\(columns) where \(isOwn) and due_on between \(from) and \(to) offset 0) named where day < \(from)
+                union all
+                select latest.* from unnest(\(taught.map(\.journal)), \(taught.map(\.group)), \(taught.map(\.subject))) as t (journal, part, title)
+                cross join lateral (
+                    \(columns) where class_id = t.journal and group_id is not distinct from t.part and subject = t.title
+                        and day between \(from - SchoolTimetable.farthest) and \(from - 1)
+                    order by day desc fetch first row with ties) latest
+                where due_on is null or due_on not between \(from) and \(to)
+            ) given order by day, number, id
             """
         ) { row in
-            let lesson = try LessonKey(classID: schoolClass, day: row["day"], number: row["number"], groupID: row["group_id"])
-            let task = try Task(
-                subject: row["subject"], text: row["homework"], given: lesson.day, lesson: row["id"], isDone: row["is_done"])
-            return try Given(lesson: lesson, due: row["due_on"], task: task)
+            let key = try LessonKey(classID: schoolClass, day: row["day"], number: row["number"], groupID: row["group_id"])
+            let subject = try row["subject", as: String.self]
+            let given = try row["homework", as: String?.self].map { text in
+                let task = try Task(subject: subject, text: text, given: key.day, lesson: row["id"], isDone: row["is_done"])
+                return try Given(lesson: key, due: row["due_on"], task: task)
+            }
+            return Held(key: key, subject: subject, given: given)
         }
     }
 

@@ -27,14 +27,14 @@ struct KioskTodayPage: Page {
 
     init(for visit: Visit, _ guest: KioskGuest, _ database: Database) async throws {
         let today = visit.today
-        let found = try await database.read { tx -> (SchoolTimetable, [SchoolTimetable.Slot], UUID)? in
+        let (found, clubs) = try await database.read { tx -> ((SchoolTimetable, [SchoolTimetable.Slot], UUID)?, OwnClubs) in
             guard let child = try Directory.child(guest.pupil, in: tx) else { throw Problem.notFound }
-            guard let classID = child.classID else { return nil }
+            let clubs = try OwnClubs.of(child.id, from: today, to: today, in: tx)
+            guard let classID = child.classID else { return (nil, clubs) }
             let timetable = try SchoolTimetable.of(school: child.schoolID, only: classID, in: tx)
             let groups = try OwnGroups.of([child.id], in: tx)
-            return (
-                timetable, groups.own(timetable.slots(of: classID, on: today), of: child.id, in: classID, on: today, by: timetable), classID
-            )
+            let slots = groups.own(timetable.slots(of: classID, on: today), of: child.id, in: classID, on: today, by: timetable)
+            return ((timetable, slots, classID), clubs)
         }
         let time = visit.zone.timeOfDay(of: visit.now)
         title = visit.tr("Today")
@@ -46,7 +46,6 @@ struct KioskTodayPage: Page {
                 number: slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "", subject: slot.subject, room: slot.room,
                 isNow: bell.map { $0.starts <= time && time < $0.ends } ?? false)
         }
-        let clubs = try await database.read { try OwnClubs.of(guest.pupil, from: today, to: today, in: $0) }
         afterLessons = clubs.meetings(on: today).map {
             Row(number: ClubLessons.number, time: $0.hours, subject: $0.group.title, room: $0.room, isNow: $0.isRunning(at: time, on: today))
         }

@@ -23,6 +23,9 @@ struct AbsenceNote: Sendable, Equatable {
     var version: Int64 = 1
     /// When it was first sent; nil if that was not kept.
     var sentAt: Date?
+    /// The days whose meals it cancelled, and those for which it came too late, as Canteen has said. `NoteMeals` shows them.
+    var mealsCancelledOn: [Day] = []
+    var mealsCookedOn: [Day] = []
 
     /// The longest words, in characters.
     static let longest = 500
@@ -53,12 +56,13 @@ extension AbsenceNote: Record {
             id: row["id"], schoolID: row["school_id"], classID: row["class_id"], personID: row["person_id"], term: term,
             reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
-            version: row["version"], sentAt: row["sent_at"])
+            version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
+            mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [])
     }
 
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-            confirmed_by, confirmed_at, ended, version, sent_at
+            confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on
         from absence_note
         """
 

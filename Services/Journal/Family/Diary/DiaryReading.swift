@@ -1,0 +1,118 @@
+import Directory
+import Events
+import Files
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What a week of a pupil's diary is made of.
+struct DiaryReading: Sendable {
+    let child: ChildRecord
+    let powers: Powers
+    let clubs: DiaryClubs
+    /// None for a pupil without a class.
+    let places: PastPlaces?
+    /// By class.
+    let timetables: [UUID: SchoolTimetable]
+    private(set) var remarks: [Remark] = []
+    private(set) var siblings: [ChildRecord] = []
+    /// By class.
+    private(set) var due: [UUID: DueHomework] = [:]
+    /// What is due on the next school day, in the present week alone.
+    private(set) var next: (day: Day, tasks: [DueHomework.Task])?
+    private(set) var hasClubs = false
+    private(set) var notes = NotesInShort()
+    /// By class or club, and lesson.
+    private let written: [UUID: [UUID: WrittenLesson]]
+    /// The child's own cells by lesson.
+    private let cells: [UUID: LessonCells]
+    private let groups: OwnGroups
+    private let seesAbsence: Bool
+    private var releases = Releases.none
+
+    init(of id: UUID, week monday: Day, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let (viewer, today, sunday) = (visit.viewer, visit.today, monday + 6)
+        // Remarks and absences are topics of their own: the one decision is asked anew for them. This reads the children too.
+        powers = try Directory.powers(of: viewer, about: [id], at: visit.now, on: today, in: tx)
+        guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+        self.child = child
+        seesAbsence = powers.may(.seeAttendance, id)
+        // Old weeks of a pupil who has moved are those of his old class.
+        places = try child.classID.map { try PastPlaces.of(id, present: .init(schoolID: child.schoolID, classID: $0), in: tx) }
+        let homes = places?.places(from: monday, to: sunday) ?? []
+        let stays = try OwnStays(of: id, in: tx)
+        let snapshots = try TimetableSnapshot.of(
+            schools: stays.schoolsOfClubs(from: monday, to: sunday).union(homes.map(\.schoolID)), in: tx)
+        let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
+        groups = stays.groups
+        timetables = homes.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
+        written = try WrittenLesson.of(timetables, clubs: ownClubs.groups.map(\.id), from: monday, to: sunday, in: tx)
+        cells = try LessonCells.of(written.values.flatMap(\.keys), in: tx).compactMapValues { $0[id] }
+        clubs = DiaryClubs(own: ownClubs, written: written, cells: cells, seesAbsence: seesAbsence)
+        guard child.classID != nil else { return }
+        try readHomework(of: monday...sunday, visit, in: tx)
+        remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
+        siblings = viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
+        hasClubs = !child.hasLeft && stays.hasClubs(on: today)
+        if seesAbsence { releases = try Releases(of: [id], from: monday, to: sunday, in: tx) }
+        notes = try NotesInShort(of: child, monday...sunday, powers, today: today, in: tx)
+    }
+
+    private mutating func readHomework(of week: ClosedRange<Day>, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let pupil = child.id
+        func link(_ task: UUID, _ file: AttachedFile) -> AttachedLink {
+            file.link(at: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", pupil, task, file.id), for: visit)
+        }
+        // Two classes in the week of a move.
+        for (schoolClass, timetable) in timetables {
+            let isPresent = schoolClass == child.classID && week.contains(visit.today)
+            let day = isPresent ? timetable.schoolDay(of: schoolClass, after: visit.today) : nil
+            let spans = [week] + (day.map { [$0...$0] } ?? [])
+            let found = try DueHomework.of(pupil, in: schoolClass, during: spans, timetable, groups, in: tx, link: link)
+            due[schoolClass] = found[0]
+            if let day { next = (day, found[1].tasks(on: day)) }
+        }
+    }
+
+    /// What his class of that day had: as it was written down, where the timetable has changed since.
+    func slots(on day: Day) -> [SchoolTimetable.Slot] {
+        guard let classID = places?.place(on: day).classID, let timetable = timetables[classID] else { return [] }
+        let all = timetable.slots(of: classID, on: day, written: written[classID]?.values.filter { $0.day == day } ?? [], all: true)
+        return groups.own(all, of: child.id, in: classID, on: day, by: timetable)
+    }
+
+    func short(on day: Day, in classID: UUID, _ visit: Visit) -> String? {
+        guard let timetable = timetables[classID], let name = timetable.shortDay(day) else { return nil }
+        let ends = slots(on: day).filter(\.isHeld).compactMap { timetable.bell($0.number, of: classID, on: day)?.ends }.max()
+        return ends.map { visit.tr("%@, until %@", name, $0.text) }
+    }
+
+    func row(
+        _ slot: SchoolTimetable.Slot, _ key: LessonKey, in classID: UUID, isNow: Bool, _ homework: DiaryPage.Tasks, _ visit: Visit
+    ) -> DiaryPage.Row {
+        let lessonID = key.lessonID
+        let lesson = slot.isHeld ? written[classID]?[lessonID] : nil
+        let cell = slot.isHeld ? cells[lessonID] : nil
+        // Who has no place yet in a divided class has two lessons at one hour.
+        let id = ["l-\(key.day)-\(key.number)", key.groupID?.text, slot.isHeld ? nil : "off"].compactMap(\.self).joined(separator: "-")
+        let marks =
+            cell.map { DiaryPage.Mark.all($0, lesson, id: id, history: MarkStory.address(of: child.id, lesson: lessonID), visit) } ?? []
+        let attendance = seesAbsence ? cell?.attendance : nil
+        let isReleased =
+            seesAbsence && slot.isHeld && marks.isEmpty && releases.release(of: child.id, from: slot.subject, on: key.day) != nil
+        let sign = attendance.flatMap { RegisterSign.text($0.state, $0.reason) } ?? (isReleased ? Release.sign : nil)
+        let absence: String? =
+            switch attendance?.state {
+            case .absent: visit.tr("absent")
+            case .excused: attendance?.reason == .illness ? visit.tr("absent through illness") : visit.tr("absent with a reason")
+            case .late: visit.tr("late")
+            default: isReleased ? visit.tr("released") : nil
+            }
+        return DiaryPage.Row(
+            number: slot.number, subject: lesson?.subject ?? slot.subject, homework: lesson?.homework ?? "",
+            due: homework.shown(due[classID]?.tasks(for: slot, on: key.day) ?? [], for: key.day), topic: lesson?.topic,
+            mark: marks.first, others: Array(marks.dropFirst()), absence: absence,
+            absenceSign: sign, isNow: isNow, rowID: id, change: ChangeNote(slot, on: key.day, visit))
+    }
+}
