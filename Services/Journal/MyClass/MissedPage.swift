@@ -66,10 +66,8 @@ extension MissedPage {
                 }
             let roll = try Roll(ofClass: schoolClass, in: tx)
             let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: from, to: today)), in: tx)
-            var missed: [UUID: AbsenceCount] = [:]
-            for (last, people) in Dictionary(grouping: pupils.map(\.id), by: { min(roll.lastDay(of: $0) ?? today, today) }) {
-                missed.merge(try AbsenceCount.of(people, schoolClass, from: from, to: last, timetable, in: tx)) { $1 }
-            }
+            let lastDays: [UUID: Day] = pupils.reduce(into: [:]) { $0[$1.id] = roll.lastDay(of: $1.id) }
+            let missed = try AbsenceCount.of(pupils.map(\.id), schoolClass, from: from, to: today, lastDays: lastDays, timetable, in: tx)
             return (
                 record, roll, pupils, missed, from,
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed

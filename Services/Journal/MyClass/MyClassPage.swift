@@ -33,14 +33,7 @@ extension MyClassPage {
                 let known = Set(classes.map(\.id))
                 classes += all.filter { place.classID ?? $0.id == $0.id && !known.contains($0.id) }
             }
-            var timetables: [UUID: SchoolTimetable] = [:]
-            var days: [ClassToday] = []
-            for record in classes where classes.count > 1 {
-                let timetable = try timetables[record.schoolID] ?? SchoolTimetable.of(school: record.schoolID, in: tx)
-                timetables[record.schoolID] = timetable
-                days.append(try ClassToday.of(record, on: visit.today, visit.zone, by: timetable, in: tx))
-            }
-            return (classes, days)
+            return (classes, try ClassToday.of(classes.count > 1 ? classes : [], on: visit.today, visit.zone, in: tx))
         }
         func address(_ schoolClass: ClassRecord) -> String { Routes.address("/journal/classes/{class}/today", schoolClass.id) }
         if classes.count == 1 { return .seeOther(address(classes[0])) }

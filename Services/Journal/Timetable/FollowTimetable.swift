@@ -12,6 +12,8 @@ struct FollowTimetable {
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let day = max(today, try SchoolCalendar.of(school: school, in: transaction).firstDay(ofYearWith: today))
         let holds: SQL = "(s.from_on is null or s.from_on <= \(day)) and (s.until_on is null or s.until_on >= \(day))"
+        // In an array: by a join the server would read the teachers of all schools for each school.
+        let isOfSchool: SQL = "t.group_id = any(array(select id from study_group where school_id = \(school)))"
         let classes = try Directory.classes(ofSchool: school, in: transaction)
         var changed = try WholeClasses.keep(classes, in: transaction)
         // A class that had nobody for a subject has its teacher from the beginning, one that had somebody from today.
@@ -22,25 +24,25 @@ struct FollowTimetable {
                 select distinct s.group_id, teacher, s.subject, case when exists (
                     select from study_group_teacher known where known.group_id = s.group_id and known.subject = s.subject
                 ) then \(today)::date end, true
-                from timetable_line s join study_group g on g.id = s.group_id cross join unnest(s.teacher_ids) teacher
+                from timetable_line s join study_group g on g.id = s.group_id and g.school_id = \(school) cross join unnest(s.teacher_ids) teacher
                 where s.school_id = \(school) and \(holds) and not exists (
                     select from study_group_teacher t
-                    where t.group_id = s.group_id and t.person_id = teacher and t.subject = s.subject and t.until_on is null)
+                    where \(isOfSchool) and t.group_id = s.group_id and t.person_id = teacher and t.subject = s.subject
+                        and t.until_on is null)
                 on conflict do nothing returning group_id
                 """, as: UUID.self))
         let gone: SQL = """
-            t.by_timetable and t.until_on is null and t.group_id = g.id and g.school_id = \(school) and not exists (
+            t.by_timetable and t.until_on is null and \(isOfSchool) and not exists (
                 select from timetable_line s
-                where s.group_id = t.group_id and s.subject = t.subject and t.person_id = any(s.teacher_ids) and \(holds))
+                where s.school_id = \(school) and s.group_id = t.group_id and s.subject = t.subject and t.person_id = any(s.teacher_ids)
+                    and \(holds))
             """
         changed.formUnion(
             try transaction.rows(
-                "delete from study_group_teacher t using study_group g where t.from_on >= \(today) and \(gone) returning group_id",
-                as: UUID.self))
+                "delete from study_group_teacher t where t.from_on >= \(today) and \(gone) returning group_id", as: UUID.self))
         changed.formUnion(
-            try transaction.rows(
-                "update study_group_teacher t set until_on = \(today - 1) from study_group g where \(gone) returning group_id",
-                as: UUID.self))
+            try transaction.rows("update study_group_teacher t set until_on = \(today - 1) where \(gone) returning group_id", as: UUID.self)
+        )
         try GroupStates.changed(changed, in: transaction)
     }
 }

@@ -42,8 +42,11 @@ struct AbsenceCount: Sendable, Equatable {
     }
 
     /// The counts of several pupils between two days, by pupil.
+    ///
+    /// - Parameter lastDays: of those whose absences count until an earlier day.
     static func of(
-        _ people: [UUID], _ schoolClass: UUID, from: Day, to: Day, _ timetable: SchoolTimetable, in transaction: borrowing Transaction
+        _ people: [UUID], _ schoolClass: UUID, from: Day, to: Day, lastDays: [UUID: Day] = [:], _ timetable: SchoolTimetable,
+        in transaction: borrowing Transaction
     ) throws -> [UUID: AbsenceCount] {
         var entries: [UUID: [Entry]] = [:]
         let missed = try transaction.records(
@@ -53,8 +56,11 @@ struct AbsenceCount: Sendable, Equatable {
                 and number <> \(ClubLessons.number)
             """
         ) { try (person: $0["person_id", as: UUID.self], entry: Entry(row: $0)) }
-        for (person, entry) in missed { entries[person, default: []].append(entry) }
-        let written = Dictionary(grouping: try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction).values, by: \.day)
+        for (person, entry) in missed where entry.day <= lastDays[person] ?? to { entries[person, default: []].append(entry) }
+        // Only the days on which somebody was away need their lessons.
+        let days = entries.values.joined().filter { $0.classID == schoolClass && $0.state != .late }.map(\.day)
+        guard let first = days.min(), let last = days.max() else { return entries.mapValues { AbsenceCount($0) { _, _ in [] } } }
+        let written = Dictionary(grouping: try WrittenLesson.of(schoolClass, from: first, to: last, in: transaction).values, by: \.day)
         let groups = try OwnGroups.of(people, in: transaction)
         var held: [Day: [SchoolTimetable.Slot]] = [:]
         var found: [UUID: AbsenceCount] = [:]

@@ -6,6 +6,7 @@ import Postgres
 
 /// A class on one day: every pupil with what is known of him.
 struct ClassToday: Sendable {
+    let classID: UUID
     let pupils: [(child: ChildRecord, day: PupilDay)]
     /// What parents have sent and nobody has confirmed, for this day and later.
     let waiting: [AbsenceNote]
@@ -21,47 +22,96 @@ struct ClassToday: Sendable {
         return (unexplained + places.count { $0 == .excused }, unexplained)
     }
 
-    /// - Parameter known: the school's timetable, where it has been read already.
-    static func of(
-        _ record: ClassRecord, on day: Day, _ zone: SchoolZone, by known: SchoolTimetable? = nil, in transaction: borrowing Transaction
-    ) throws -> ClassToday {
-        let timetable = try known ?? SchoolTimetable.of(school: record.schoolID, only: record.id, in: transaction)
-        let children = try Directory.pupils(of: record.id, in: transaction)
-        let ids = children.map(\.id)
-        let written = try WrittenLesson.of(record.id, from: day, to: day, in: transaction)
-        let cells = try LessonCells.of(Array(written.keys), in: transaction)
-        let notes = try AbsenceNote.standing(of: ids, from: day, to: day + ahead, in: transaction)
+    static func of(_ record: ClassRecord, on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws -> ClassToday {
+        let timetable = try SchoolTimetable.of(school: record.schoolID, only: record.id, in: transaction)
+        return try Facts([record.id: timetable], on: day, zone, in: transaction).today(of: record.id, timetable)
+    }
+
+    /// Several classes in their order, with as many statements as one.
+    static func of(_ records: [ClassRecord], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws -> [ClassToday]
+    {
+        guard !records.isEmpty else { return [] }
+        let snapshots = try TimetableSnapshot.of(schools: Set(records.map(\.schoolID)), in: transaction)
+        let timetables: [UUID: SchoolTimetable] = records.reduce(into: [:]) { $0[$1.id] = snapshots[$1.schoolID]?.timetable(only: $1.id) }
+        let facts = try Facts(timetables, on: day, zone, in: transaction)
+        return records.compactMap { record in timetables[record.id].map { facts.today(of: record.id, $0) } }
+    }
+
+    /// What register, gate and parents say about the pupils of some classes on a day.
+    private struct Facts {
+        let day: Day
+        /// By class.
+        let children: [UUID: [ChildRecord]]
+        /// By class and lesson.
+        let written: [UUID: [UUID: WrittenLesson]]
+        /// By lesson and pupil.
+        var attendance: [UUID: [UUID: (state: AttendanceState, reason: AbsenceReason?)]] = [:]
+        let notes: [AbsenceNote]
+        /// By pupil.
         var passages: [UUID: [PupilDay.Passage]] = [:]
-        for (person, isEntering, at) in try transaction.rows(
-            "select person_id, is_entering, passed_at from gate_passage where person_id = any(\(ids)) and day = \(day) order by passed_at, id",
-            as: UUID.self, Bool.self, Date.self)
-        {
-            passages[person, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: isEntering))
-        }
-        let somebody = try transaction.first(
-            "select id from gate_passage where school_id = \(record.schoolID) and day = \(day) limit 1", as: UUID.self)
-        let slots = timetable.slots(of: record.id, on: day, written: Array(written.values))
-        let groups = try OwnGroups.of(ids, in: transaction)
-        let releases = try Releases(of: ids, from: day, to: day, in: transaction)
-        let pupils = children.map { child -> (child: ChildRecord, day: PupilDay) in
-            let own = groups.own(slots, of: child.id, in: record.id, on: day, by: timetable)
-            let lessons = own.compactMap { slot -> PupilDay.Lesson? in
-                // Nobody waits there for who is released.
-                guard releases.release(of: child.id, from: slot.subject, on: day) == nil else { return nil }
-                guard let bell = timetable.bell(slot.number, of: record.id, on: day) else { return nil }
-                let id = slot.key(in: record.id, on: day).lessonID
-                let cell = cells[id]?[child.id]?.attendance
-                return PupilDay.Lesson(
-                    number: slot.number, starts: bell.starts, ends: bell.ends, state: written[id] == nil ? nil : cell?.state ?? .present,
-                    reason: cell?.reason)
+        /// The schools whose gate somebody has passed.
+        let gatesInUse: Set<UUID>
+        let groups: OwnGroups
+        let releases: Releases
+
+        /// - Parameter timetables: by class.
+        init(_ timetables: [UUID: SchoolTimetable], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws {
+            self.day = day
+            children = try Directory.pupils(ofClasses: Array(timetables.keys), in: transaction)
+            let ids = children.values.joined().map(\.id)
+            written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
+            notes = try AbsenceNote.standing(of: ids, from: day, to: day + ClassToday.ahead, in: transaction)
+            groups = try OwnGroups.of(ids, in: transaction)
+            releases = try Releases(of: ids, from: day, to: day, in: transaction)
+            // The latest day is one step in the index; asked for any passage of this day, the server searches the table from its start.
+            gatesInUse = Set(
+                try transaction.rows(
+                    """
+                    select school from unnest(\(Array(Set(timetables.values.map(\.school))))) as school
+                    where (select max(day) from gate_passage where school_id = school and day <= \(day)) = \(day)
+                    """, as: UUID.self))
+            for (lesson, person, text, reason) in try transaction.rows(
+                "select lesson_id, person_id, state, reason from attendance where lesson_id = any(\(written.values.flatMap(\.keys)))",
+                as: UUID.self, UUID.self, String.self, String?.self)
+            {
+                let state = AttendanceState(rawValue: text) ?? .present
+                attendance[lesson, default: [:]][person] = (state, RegisterSign.reason(reason.flatMap(AbsenceReason.init), of: state))
             }
-            return (
-                child,
-                PupilDay(
-                    passages: passages[child.id] ?? [], lessons: lessons,
-                    notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) }, day: day, isGateInUse: somebody != nil)
-            )
+            for (person, isEntering, at) in try transaction.rows(
+                "select person_id, is_entering, passed_at from gate_passage where person_id = any(\(ids)) and day = \(day) order by passed_at, id",
+                as: UUID.self, Bool.self, Date.self)
+            {
+                passages[person, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: isEntering))
+            }
         }
-        return ClassToday(pupils: pupils, waiting: notes.filter { $0.state == .sent }, timetable: timetable)
+
+        func today(of schoolClass: UUID, _ timetable: SchoolTimetable) -> ClassToday {
+            let (children, written) = (children[schoolClass] ?? [], written[schoolClass] ?? [:])
+            let ids = Set(children.map(\.id))
+            let notes = notes.filter { ids.contains($0.personID) }
+            let timed = timetable.slots(of: schoolClass, on: day, written: Array(written.values)).compactMap { slot in
+                timetable.bell(slot.number, of: schoolClass, on: day).map {
+                    (slot: slot, bell: $0, id: slot.key(in: schoolClass, on: day).lessonID)
+                }
+            }
+            let pupils = children.map { child -> (child: ChildRecord, day: PupilDay) in
+                let lessons = timed.compactMap { slot, bell, id -> PupilDay.Lesson? in
+                    guard groups.learns(child.id, in: slot.part, slot.subject, of: schoolClass, on: day, by: timetable) else { return nil }
+                    // Nobody waits there for who is released.
+                    guard releases.release(of: child.id, from: slot.subject, on: day) == nil else { return nil }
+                    let cell = attendance[id]?[child.id]
+                    return PupilDay.Lesson(
+                        number: slot.number, starts: bell.starts, ends: bell.ends,
+                        state: written[id] == nil ? nil : cell?.state ?? .present,
+                        reason: cell?.reason)
+                }
+                let own = PupilDay(
+                    passages: passages[child.id] ?? [], lessons: lessons,
+                    notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) },
+                    day: day, isGateInUse: gatesInUse.contains(timetable.school))
+                return (child, own)
+            }
+            return ClassToday(classID: schoolClass, pupils: pupils, waiting: notes.filter { $0.state == .sent }, timetable: timetable)
+        }
     }
 }

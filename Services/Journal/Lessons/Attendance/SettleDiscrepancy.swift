@@ -38,7 +38,7 @@ struct SettleDiscrepancy {
                 try excuse(term, .illness, today, now, in: transaction, outbox: outbox)
             }
         }
-        try WatchDiscrepancies(schoolClass: schoolClass, zone: zone).run(at: now, in: transaction, outbox: outbox)
+        try WatchDiscrepancies(classes: [schoolClass], zone: zone).run(at: now, in: transaction, outbox: outbox)
     }
 
     private func excuse(

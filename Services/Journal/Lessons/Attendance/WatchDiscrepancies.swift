@@ -7,12 +7,13 @@ import Messaging
 import Postgres
 import Service
 
-/// Stores the discrepancies between gate, register and notes in a class's day, and publishes those that last for an hour.
+/// Stores the discrepancies between gate, register and notes in the day of some classes, and publishes those that last for an hour.
 struct WatchDiscrepancies {
     /// How long the class teacher has before the parents hear.
     static let patience: TimeInterval = 3600
 
-    let schoolClass: ClassRecord
+    /// Of one school.
+    let classes: [ClassRecord]
     let zone: SchoolZone
 
     private struct Known: Sendable {
@@ -26,21 +27,34 @@ struct WatchDiscrepancies {
     /// - Returns: how many events were published.
     @discardableResult
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
-        // A round and a button at once would give one version twice.
-        try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\(schoolClass.id.text), 3))")
+        // A round and a button at once would give one version twice. In one order, so that two rounds wait instead of deadlocking.
+        try transaction.execute(
+            "select pg_advisory_xact_lock(hashtextextended(id, 3)) from unnest(\(classes.map(\.id.text).sorted())) as id")
         let day = zone.day(of: now)
-        let time = zone.timeOfDay(of: now)
+        let known = try known(on: day, in: transaction)
+        var told: [DiscrepancyChanged] = []
+        for today in try ClassToday.of(classes, on: day, zone, in: transaction) {
+            told += try watch(today, known[today.classID] ?? [:], at: now, in: transaction)
+        }
+        try outbox.publish(told, in: transaction)
+        return told.count
+    }
+
+    /// Stores what has changed in one class, and gives the events to publish.
+    private func watch(
+        _ today: ClassToday, _ known: [UUID: Known], at now: Date, in transaction: borrowing Transaction
+    ) throws -> [DiscrepancyChanged] {
+        let (day, time) = (zone.day(of: now), zone.timeOfDay(of: now))
         var open: [UUID: (person: UUID, found: Discrepancy)] = [:]
-        for (child, pupilDay) in try ClassToday.of(schoolClass, on: day, zone, in: transaction).pupils {
+        for (child, pupilDay) in today.pupils {
             guard let found = pupilDay.discrepancy(at: time) else { continue }
             open[.derived(from: child.id, "discrepancy \(day) \(found.kind.rawValue)")] = (child.id, found)
         }
-        let known = try known(on: day, in: transaction)
         var told: [DiscrepancyChanged] = []
         func tell(_ id: UUID, _ person: UUID, _ found: Discrepancy, _ foundAt: Date, version: Int64, ended: Bool) {
             told.append(
                 DiscrepancyChanged(
-                    discrepancyID: id, version: version, personID: person, schoolID: schoolClass.schoolID, day: day, kind: found.kind,
+                    discrepancyID: id, version: version, personID: person, schoolID: today.timetable.school, day: day, kind: found.kind,
                     lessons: found.lessons, passedAt: found.passedAt, at: foundAt, ended: ended))
         }
         for (id, entry) in open {
@@ -54,7 +68,7 @@ struct WatchDiscrepancies {
                 tell(id, entry.person, entry.found, foundAt, version: version, ended: false)
             }
             guard isNew || version != before?.version || entry.found != before?.discrepancy else { continue }
-            try save(id, entry.person, entry.found, day, foundAt, version: version, ended: false, in: transaction)
+            try save(id, entry.person, entry.found, today, day, foundAt, version: version, ended: false, in: transaction)
         }
         for (id, before) in known where open[id] == nil && !before.hasEnded {
             var version = before.version
@@ -62,36 +76,36 @@ struct WatchDiscrepancies {
                 version += 1
                 tell(id, before.person, before.discrepancy, before.foundAt, version: version, ended: true)
             }
-            try save(id, before.person, before.discrepancy, day, before.foundAt, version: version, ended: true, in: transaction)
+            try save(id, before.person, before.discrepancy, today, day, before.foundAt, version: version, ended: true, in: transaction)
         }
-        try outbox.publish(told, in: transaction)
-        return told.count
+        return told
     }
 
-    private func known(on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Known] {
+    /// By class and identifier.
+    private func known(on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [UUID: Known]] {
         let rows = try transaction.records(
             """
-            select id, person_id, kind, lessons, passed_at, found_at, version, ended from discrepancy
-            where class_id = \(schoolClass.id) and day = \(day)
+            select id, class_id, person_id, kind, lessons, passed_at, found_at, version, ended from discrepancy
+            where class_id = any(\(classes.map(\.id))) and day = \(day)
             """
-        ) { row -> (UUID, Known)? in
+        ) { row -> (classID: UUID, id: UUID, known: Known)? in
             guard let kind = DiscrepancyKind(rawValue: try row["kind"]) else { return nil }
             let known = try Known(
                 person: row["person_id"], discrepancy: Discrepancy(kind: kind, lessons: row["lessons"], passedAt: row["passed_at"]),
                 foundAt: row["found_at"], version: row["version"], hasEnded: row["ended"])
-            return (try row["id"], known)
+            return try (row["class_id"], row["id"], known)
         }
-        return Dictionary(rows.compactMap(\.self), uniquingKeysWith: { $1 })
+        return rows.compactMap(\.self).reduce(into: [:]) { $0[$1.classID, default: [:]][$1.id] = $1.known }
     }
 
     private func save(
-        _ id: UUID, _ person: UUID, _ found: Discrepancy, _ day: Day, _ foundAt: Date, version: Int64, ended: Bool,
+        _ id: UUID, _ person: UUID, _ found: Discrepancy, _ today: ClassToday, _ day: Day, _ foundAt: Date, version: Int64, ended: Bool,
         in transaction: borrowing Transaction
     ) throws {
         try transaction.execute(
             """
             insert into discrepancy (id, school_id, class_id, person_id, day, kind, lessons, passed_at, found_at, version, ended)
-            values (\(id), \(schoolClass.schoolID), \(schoolClass.id), \(person), \(day), \(found.kind.rawValue), \(found.lessons),
+            values (\(id), \(today.timetable.school), \(today.classID), \(person), \(day), \(found.kind.rawValue), \(found.lessons),
                 \(found.passedAt), \(foundAt), \(version), \(ended))
             on conflict (id) do update set lessons = excluded.lessons, passed_at = excluded.passed_at, found_at = excluded.found_at,
                 version = excluded.version, ended = excluded.ended
@@ -124,10 +138,9 @@ struct DiscrepancyRound: RepeatedWork {
                 guard let first = timetable.bells.values.map(\.starts).min(), first <= school.zone.timeOfDay(of: now) else { return [] }
                 return try Directory.classes(ofSchool: school.id, in: tx).filter { !timetable.slots(of: $0.id, on: day).isEmpty }
             }
-            for schoolClass in classes {
-                let watch = WatchDiscrepancies(schoolClass: schoolClass, zone: school.zone)
-                count += try await database.transaction { [outbox] in try watch.run(at: now, in: $0, outbox: outbox) }
-            }
+            guard !classes.isEmpty else { continue }
+            let watch = WatchDiscrepancies(classes: classes, zone: school.zone)
+            count += try await database.transaction { [outbox] in try watch.run(at: now, in: $0, outbox: outbox) }
         }
         return count
     }
