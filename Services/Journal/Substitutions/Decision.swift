@@ -71,9 +71,7 @@ enum AbsentTeacherReading {
     ) throws -> (planner: Planner, absence: AbsentTeacher, days: [SchoolDay]) {
         guard let absence = try AbsentTeacher.find(id, school: school, in: transaction) else { throw Problem.notFound }
         let planner = try Planner(school, in: transaction)
-        var days: [SchoolDay] = []
-        for day in absence.from...min(absence.until, absence.from + longest) { days.append(try planner.day(day, in: transaction)) }
-        return (planner, absence, days)
+        return (planner, absence, try planner.days(absence.from...min(absence.until, absence.from + longest), in: transaction))
     }
 }
 

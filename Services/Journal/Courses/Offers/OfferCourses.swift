@@ -52,7 +52,7 @@ struct OfferCourses {
         let address = try await database.transaction { [outbox] tx -> String in
             try CourseOffer.lock(try CourseOffer.named(visit, in: tx).schoolID, in: tx)
             let known = try CourseOffer.named(visit, in: tx)
-            let taken = try known.periods.map { try SignUpList.of(known, $0, in: tx).taken }.max() ?? 0
+            let taken = try SignUpList.of([known], in: tx).map(\.taken).max() ?? 0
             let offer = try OfferForm(reader, known, staff: try Self.staff(of: known.schoolID, in: tx), taken: taken)
             try tx.execute(
                 """

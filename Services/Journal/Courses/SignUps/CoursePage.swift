@@ -43,7 +43,7 @@ extension CoursePage {
             ).filter { $0.isFor(pupil) }
             return Reading(
                 offer: offer, own: own, teacher: try Directory.person(offer.teacherID, in: tx)?.name.full,
-                lists: try offer.periods.map { try SignUpList.of(offer, $0, in: tx) }, others: others)
+                lists: try SignUpList.of([offer], in: tx), others: others)
         }
         let offer = read.offer
         title = offer.title

@@ -54,8 +54,7 @@ extension CoursesPage {
                 id = any(\(signUps.map(\.offerID))) or school_id = \(pupil.schoolID) and not ended and closes_at > \(visit.now)
                 """, in: tx
             ).filter { offer in offer.isFor(pupil) || signUps.contains { $0.offerID == offer.id } }
-            var lists: [UUID: SignUpList] = [:]
-            for offer in offers { for period in offer.periods { lists[period.id] = try SignUpList.of(offer, period, in: tx) } }
+            let lists = Dictionary(try SignUpList.of(offers, in: tx).map { ($0.periodID, $0) }, uniquingKeysWith: { $1 })
             return Reading(
                 signUps: signUps, offers: offers, lists: lists, teachers: try Directory.people(offers.map(\.teacherID), in: tx))
         }

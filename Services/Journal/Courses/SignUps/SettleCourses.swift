@@ -23,7 +23,8 @@ struct SettleCourses {
         try transaction.rows(
             """
             select distinct o.school_id from course_offer o join course_period p on p.offer_id = o.id
-            where not o.ended and (p.decided_at is null and o.closes_at <= \(now) or p.until_on >= \(now)::date and (
+            where (p.decided_at is null or p.until_on >= \(now)::date) and not o.ended
+                and (p.decided_at is null and o.closes_at <= \(now) or p.until_on >= \(now)::date and (
                 exists (select from study_group g where g.id = p.group_id and g.ended)
                 or exists (
                     select from course_sign_up s

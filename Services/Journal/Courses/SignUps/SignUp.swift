@@ -172,6 +172,15 @@ struct SignUpList: Sendable, Equatable {
             all: try SignUp.found("period_id = \(period.id)", in: transaction))
     }
 
+    /// The lists of all periods of some offers, in their order, by one statement.
+    static func of(_ offers: [CourseOffer], in transaction: borrowing Transaction) throws -> [SignUpList] {
+        guard !offers.isEmpty else { return [] }
+        let all = Dictionary(grouping: try SignUp.found("offer_id = any(\(offers.map(\.id)))", in: transaction), by: \.periodID)
+        return offers.flatMap { offer in
+            offer.periods.map { SignUpList(offer: offer.id, period: $0.id, largest: offer.largest, all: all[$0.id] ?? []) }
+        }
+    }
+
     /// Stores the changed sign-ups. Freed seats are written first, because a seat is unique.
     mutating func save(at now: Date, in transaction: borrowing Transaction) throws {
         let known = Dictionary(saved.map { ($0.personID, $0) }, uniquingKeysWith: { $1 })

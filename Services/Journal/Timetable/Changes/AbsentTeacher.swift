@@ -23,10 +23,6 @@ struct AbsentTeacher: Sendable, Equatable {
         try rows("school_id = \(school) and from_on <= \(to) and until_on >= \(from)", in: transaction)
     }
 
-    static func people(of school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
-        Set(try of(school: school, from: day, to: day, in: transaction).map(\.person))
-    }
-
     /// Records an absence. A second one of the same teacher and first day only changes the last day.
     static func note(
         _ person: UUID, from: Day, until: Day, school: UUID, by noter: UUID, at now: Date, in transaction: borrowing Transaction

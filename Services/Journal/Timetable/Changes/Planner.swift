@@ -28,7 +28,11 @@ struct Planner: Sendable {
     }
 
     func day(_ day: Day, in transaction: borrowing Transaction) throws -> SchoolDay {
-        try SchoolDay(timetable, day, order: classes.map(\.id), in: transaction)
+        try days(day...day, in: transaction)[0]
+    }
+
+    func days(_ days: ClosedRange<Day>, in transaction: borrowing Transaction) throws -> [SchoolDay] {
+        try SchoolDay.of(timetable, days, order: classes.map(\.id), in: transaction)
     }
 
     /// The id of the list that suggests known subjects, because another spelling would make a new subject.

@@ -39,15 +39,23 @@ struct SchoolDay: Sendable {
     /// Who learns in the groups that name their members.
     private let members: [UUID: Set<UUID>]
 
-    init(_ timetable: SchoolTimetable, _ day: Day, order: [UUID], in transaction: borrowing Transaction) throws {
-        self.day = day
-        self.timetable = timetable
-        meetings = timetable.meetings(on: day, order: order)
-        absent = try AbsentTeacher.people(of: timetable.school, on: day, in: transaction)
-        let parts = Array(Set(meetings.compactMap(\.slot.part?.id)))
-        members = Dictionary(
-            grouping: try GroupPeople.learners(of: parts, in: transaction).filter { $0.isThere(on: day) }, by: \.groupID
-        ).mapValues { Set($0.map(\.personID)) }
+    /// Several days, with as many statements as one.
+    ///
+    /// - Parameter order: the classes of the school.
+    static func of(
+        _ timetable: SchoolTimetable, _ days: ClosedRange<Day>, order: [UUID], in transaction: borrowing Transaction
+    ) throws -> [SchoolDay] {
+        let meetings = days.map { timetable.meetings(on: $0, order: order) }
+        let absences = try AbsentTeacher.of(school: timetable.school, from: days.lowerBound, to: days.upperBound, in: transaction)
+        let learners = try GroupPeople.learners(of: Set(meetings.joined().compactMap(\.slot.part?.id)).sorted(), in: transaction)
+        return zip(days, meetings).map { day, meetings in
+            let parts = Set(meetings.compactMap(\.slot.part?.id))
+            let members = Dictionary(grouping: learners.filter { parts.contains($0.groupID) && $0.isThere(on: day) }, by: \.groupID)
+            return SchoolDay(
+                day: day, timetable: timetable, meetings: meetings,
+                absent: Set(absences.filter { $0.from <= day && day <= $0.until }.map(\.person)),
+                members: members.mapValues { Set($0.map(\.personID)) })
+        }
     }
 
     /// The lesson that a page names, held or not.

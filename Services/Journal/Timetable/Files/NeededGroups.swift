@@ -51,7 +51,7 @@ struct NeededGroups: Sendable {
                 insert into study_group_member (group_id, person_id, from_on)
                 select \(group.id), m.person_id, \(day) from study_group_member m where m.until_on is null and m.group_id = (
                     select g.id from study_group g join study_group_member k on k.group_id = g.id and k.until_on is null
-                    where g.kind = 'subgroup' and not g.ended and g.title = \(group.title) and \(group.schoolClass) = any(g.class_ids)
+                    where g.kind = 'subgroup' and not g.ended and g.title = \(group.title) and g.class_ids @> array[\(group.schoolClass)::uuid]
                         and g.id <> \(group.id)
                     group by g.id order by count(*) desc, g.id limit 1)
                 on conflict do nothing
