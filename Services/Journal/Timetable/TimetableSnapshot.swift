@@ -9,8 +9,7 @@ import Synchronization
 /// Every use first reads the school's stamp, which `stamp_timetable.sql` changes in the transaction that changes a source. So a snapshot is
 /// never stale, a transaction sees its own changes, and copies of the service agree. It holds no names and no pupils.
 ///
-/// A table that is read here needs a trigger there. Nothing else may run the statements of ``read(school:in:)`` in a read-only
-/// transaction: a repeated statement is answered from memory, and its rows would be older than the stamp.
+/// A table that is read here needs a trigger there.
 final class TimetableSnapshot: Sendable {
     /// Those that have ended too, in the order of the week.
     let lines: [TimetableLine]
@@ -106,7 +105,7 @@ extension TimetableSnapshot {
     private static func snapshot(of school: UUID, _ stamp: Stamp, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
         if let known = cache.withLock({ $0[school] }), known.stamp == stamp { return known.snapshot }
         let snapshot = try read(school: school, in: transaction)
-        // A change that was committed between its statements may be in it by half.
+        // A transaction that writes may have seen half of a change that was committed between its statements.
         let after = try transaction.rows("select id from timetable_stamp where school_id = \(school) order by id", as: UUID.self)
         guard after == stamp.ids else { return snapshot }
         cache.withLock { cache in
