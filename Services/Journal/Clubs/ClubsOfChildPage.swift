@@ -45,7 +45,7 @@ extension ClubsOfChildPage {
                 ofClubs: groups.map { ($0.id, $0.subject ?? $0.title) }, through: today, limit: Self.shown, in: tx)
             return (
                 record, groups, teachers, try Directory.people(teachers.values.joined().map(\.personID), in: tx), lessons,
-                try LessonCells.of(lessons.values.joined().map(\.id), in: tx),
+                try LessonCells.of(lessons.values.joined().map(\.id), only: child, in: tx),
                 powers.may(.seeAttendance, child)
             )
         }

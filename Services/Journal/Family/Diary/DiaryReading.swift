@@ -48,7 +48,7 @@ struct DiaryReading: Sendable {
         groups = stays.groups
         timetables = homes.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
         written = try WrittenLesson.of(timetables, clubs: ownClubs.groups.map(\.id), from: monday, to: sunday, in: tx)
-        cells = try LessonCells.of(written.values.flatMap(\.keys), in: tx).compactMapValues { $0[id] }
+        cells = try LessonCells.of(written.values.flatMap(\.keys), only: id, in: tx).compactMapValues { $0[id] }
         clubs = DiaryClubs(own: ownClubs, written: written, cells: cells, seesAbsence: seesAbsence)
         guard child.classID != nil else { return }
         try readHomework(of: monday...sunday, visit, in: tx)

@@ -50,11 +50,7 @@ struct AbsenceCount: Sendable, Equatable {
     ) throws -> [UUID: AbsenceCount] {
         var entries: [UUID: [Entry]] = [:]
         let missed = try transaction.records(
-            """
-            select person_id, class_id, day, number, state, reason from attendance join lesson on lesson.id = lesson_id
-            where person_id = any(\(people)) and day between \(from) and \(to) and state <> 'present'
-                and number <> \(ClubLessons.number)
-            """
+            "select person_id, class_id, day, number, state, reason from \(PupilEntries.absences(of: people, from: from, to: to))"
         ) { try (person: $0["person_id", as: UUID.self], entry: Entry(row: $0)) }
         for (person, entry) in missed where entry.day <= lastDays[person] ?? to { entries[person, default: []].append(entry) }
         // Only the days on which somebody was away need their lessons.

@@ -67,20 +67,24 @@ struct LessonCells: Sendable, Equatable {
     }
 
     /// The written cells of several lessons.
-    static func of(_ lessons: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [UUID: LessonCells]] {
+    ///
+    /// - Parameter pupil: nil for all.
+    static func of(_ lessons: [UUID], only pupil: UUID? = nil, in transaction: borrowing Transaction) throws -> [UUID: [UUID: LessonCells]]
+    {
         guard !lessons.isEmpty else { return [:] }
+        let isOwn: SQL = pupil.map { "and person_id = \($0)" } ?? ""
         var cells: [UUID: [UUID: LessonCells]] = [:]
         _ = try transaction.records(
             """
             select lesson_id, person_id, place, part, attempt, value, shown, comment, previous, previous_shown,
                 null::date as due_on, null as homework, null as state, null::integer as late_minutes, null as reason
-            from mark where lesson_id = any(\(lessons)) and not ended
+            from mark where lesson_id = any(\(lessons)) \(isOwn) and not ended
             union all
             select lesson_id, person_id, place, null, null, null, null, null, null, null, due_on, homework, null, null, null
-            from owed_mark where lesson_id = any(\(lessons))
+            from owed_mark where lesson_id = any(\(lessons)) \(isOwn)
             union all
             select lesson_id, person_id, null, null, null, null, null, null, null, null, null, null, state, late_minutes, reason
-            from attendance where lesson_id = any(\(lessons))
+            from attendance where lesson_id = any(\(lessons)) \(isOwn)
             order by part, attempt
             """
         ) { row in
