@@ -5,6 +5,7 @@ import Files
 import Foundation
 import Lists
 import Messaging
+import Postgres
 import Service
 import ServiceLifecycle
 import Web
@@ -21,9 +22,14 @@ import Web
     static func main() async { await run() }
 
     static func hearings(_ parts: Parts) -> [Hearing] { [
-        DirectoryParts.hearing(queue: "journal.directory", placed: WhenPlacesChange.react), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
+        DirectoryParts.hearing(queue: "journal.directory", placed: placed), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
     ] }
+
+    private static func placed(_ placed: DirectoryParts.Placed, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        try WhenPlacesChange.react(to: placed, in: tx, outbox)
+        try PublishAverages.recount(placed.pupils, in: tx)
+    }
 
     /// Lines of lists wait for their pupil: here he comes.
     static let arrivals = Hearing(
@@ -49,6 +55,7 @@ import Web
             HourlyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             DiscrepancyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             StandingRound(database: parts.database, logger: parts.logger),
+            PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             CourseRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetLists(parts.database, logger: parts.logger),
         ]

@@ -12,6 +12,7 @@ enum JournalStates {
         .of(CourseSignUpChanged.self) { tx, after, limit in try SignUpStates.page(after: after, limit: limit, in: tx) },
         .of(SchoolHoursChanged.self) { tx, after, limit in try TellSchoolHours.page(after: after, limit: limit, in: tx) },
         .of(SchoolDaysChanged.self) { tx, after, limit in try PublishSchoolDays.page(after: after, limit: limit, in: tx) },
+        .of(AveragesChanged.self) { tx, after, limit in try PublishAverages.page(after: after, limit: limit, in: tx) },
         .of(ClassDayChanged.self) { tx, after, limit in
             try tx.records(
                 """
@@ -49,13 +50,14 @@ enum JournalStates {
         .of(LessonRecorded.self) { tx, after, limit in
             try tx.records(
                 """
-                select id, version, class_id, day, number, subject, topic, homework, group_id from lesson
+                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id from lesson
                 where (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
                 """
             ) { row in
                 try LessonRecorded(
                     lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
-                    subject: row["subject"], topic: row["topic"], homework: row["homework"], groupID: row["group_id"], ended: false)
+                    subject: row["subject"], topic: row["topic"], homework: row["homework"], due: row["due_on"],
+                    groupID: row["group_id"], ended: false)
             }
         },
         .of(HomeworkChanged.self) { tx, after, limit in

@@ -84,6 +84,9 @@ enum WhatIsKept {
         KeptTable("study_application", about: ["person_id"], merely: ["filed_by", "decided_by"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["person_id"], merely: ["set_by"], hides: ["code_word_hash"], isForGuardians: true, .deleted),
         ListTables.kept,
+        KeptTable("pupil_average", about: ["person_id"], .deleted),
+        // After the marks, whose change writes here.
+        KeptTable("stale_average", about: ["person_id"], .deleted),
     ]
 
     /// What a teacher has taken back is read by nobody.

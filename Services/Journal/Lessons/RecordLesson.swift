@@ -91,7 +91,7 @@ struct RecordLesson {
         try outbox.publish(
             LessonRecorded(
                 lessonID: id, version: version, classID: slot.classID, day: slot.day, number: slot.number, subject: subject,
-                topic: topic, homework: homework, groupID: slot.groupID, ended: false), in: transaction)
+                topic: topic, homework: homework, due: due, groupID: slot.groupID, ended: false), in: transaction)
         return true
     }
 

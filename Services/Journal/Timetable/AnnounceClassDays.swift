@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Tells what lessons the classes of a school have this week and in the seven days that come; only what is new.
+/// Tells what lessons the classes of a school have in the last and the next seven days; only what is new.
 struct AnnounceClassDays {
     let school: UUID
 
@@ -25,7 +25,7 @@ struct AnnounceClassDays {
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let timetable = try SchoolTimetable.of(school: school, in: transaction)
         let names = try TeacherNames(of: timetable, in: transaction)
-        let (from, to) = (today.monday, today + 7)
+        let (from, to) = (today - 6, today + 7)
         let stored = try transaction.records(
             """
             select id, version, lessons, term_name, moves from class_day

@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Publishes the changed days of a school's clubs, courses and programmes, for this week and the next seven days.
+/// Publishes the changed days of a school's clubs, courses and programmes, for the last and the next seven days.
 ///
 /// A group's day is a `ClassDayChanged` with the group in place of the class. It names no pupils: consumers know the members.
 struct AnnounceClubDays {
@@ -18,7 +18,7 @@ struct AnnounceClubDays {
         let groups = timetable.groups.filter { !$0.isClosed }.map(\.id)
         guard !groups.isEmpty else { return }
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        let (from, to) = (today.monday, today + 7)
+        let (from, to) = (today - 6, today + 7)
         let rows = try transaction.rows(
             "select id, version, lessons from class_day where class_id = any(\(groups)) and day between \(from) and \(to)",
             as: UUID.self, Int64.self, JSON<[LessonSlot]>.self)
