@@ -165,7 +165,7 @@ let executables: [Target] = [
         "Journal", ["CArgon2", "Files", "Lists", "Spreadsheet", "Tables"],
         functions: ["Family/Statistics/stamp_marks", "Timetable/stamp_timetable"],
         manuals: ["Lessons", "Results", "Supplementary"]),
-    .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Mailing"]),
+    .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Digests", "Mailing"]),
     .executableTarget(
         name: "Contracts", dependencies: ["Kernel", "Events", "Messaging", .argumentParser], path: "Shared/Contracts",
         swiftSettings: .strict),

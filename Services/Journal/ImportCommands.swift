@@ -126,7 +126,7 @@ struct ImportXHSTTCommand: AsyncParsableCommand {
 
 /// What lists say of earlier days; the help of each command that takes some.
 private let history = """
-    What belongs to a day before today is history: it stands in diary and feed at its lesson's time and raises no alert and no letter. \
+    What belongs to a day before today is history: it stands in diary and feed at its lesson's time and raises no alert and no daily letter. \
     Bringing the same list in again changes nothing.
     """
 
@@ -195,7 +195,7 @@ struct ImportResultsCommand: AsyncParsableCommand {
         commandName: "import-results", abstract: "Marks of periods and years: pupil_number,year,grade,part,subject,value,date.",
         discussion: """
             year is when the school year began (2025), part the number of a period, or year, exam, final. value is 5 to 2, н/а, осв, зач or \
-            незач; date, when it was set, may be left out. Earlier results are history: they raise no alert and no letter. Bringing the same \
+            незач; date, when it was set, may be left out. Earlier results are history: they raise no alert and no daily letter. Bringing the same \
             list in again changes nothing.
             """)
     @OptionGroup var list: ListOptions

@@ -29,7 +29,9 @@ struct NotifierRoutes {
             try await LettersPage(for: $0, database)
         }
         book.post("/notifier/letters", .chooseAlerts, about: .oneself, inputs: LetterForm.inputs) { try await letters.choose($0) }
-        book.page("/notifier/letters/next", .chooseAlerts, about: .oneself) { try await LetterPage(nextFor: $0, database, pages.catalogue) }
+        book.page("/notifier/letters/next", .chooseAlerts, about: .oneself, inputs: LetterPage.query) {
+            try await LetterPage(nextFor: $0, database, pages.catalogue)
+        }
         book.page("/notifier/letters/{letter}", .chooseAlerts, about: .oneself) { try await LetterPage(sentTo: $0, database) }
         book.kiosk("/notifier/kiosk") { try await KioskNewsPage(for: $0, $1, database) }
         let again = WriteAgain(database: database)

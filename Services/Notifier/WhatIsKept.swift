@@ -37,6 +37,8 @@ enum WhatIsKept {
         KeptTable("absence_note", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_account", about: ["child_id"], isForGuardians: true, .deleted),
+        // A copy: parents find the averages in Journal's part of the file.
+        KeptTable("child_average", about: ["child_id"], owner: "child_id", .deleted),
         KeptTable("contact", about: ["person_id"], merely: ["applied_by"], owner: "person_id", .deleted),
         KeptTable("information_application", about: ["person_id"], merely: ["recorded_by"], owner: "person_id", .deleted),
         KeptTable("letter_choice", about: ["person_id"], hides: ["unsubscribe_token"], owner: "person_id", .deleted),
@@ -50,6 +52,8 @@ enum WhatIsKept {
         KeptTable("access_letter", about: ["person_id"], hides: ["link", "claimed_by"], owner: "person_id", .deleted),
         // That he had taken a consent back holds on: nothing may be sent by a message that comes late.
         KeptTable("consent", about: ["person_id"], .kept("Which consents were taken back stays, without a name.")),
+        // After the tables whose triggers write here.
+        KeptTable("digest_due", about: ["person_id"], owner: "person_id", .deleted),
     ]
 
     /// What letters to others have told of him, and the copies of his messages that are still on their way.

@@ -83,7 +83,7 @@ def test_from_the_request_to_the_tray(visitor, demo, closing, school_class, size
     # The kitchen's page follows by itself.
     expect(lunches).to_have_text(str(pupils - 1))
     closing("00:00")
-    is_ill(late, re.compile("Отменить не успели"))
+    is_ill(late, re.compile("Кухня уже готовила .*, но платить нужно только за то, что ребёнок съест"))
     expect(lunches).to_have_text(str(pupils - 1))
 
     page = visitor("tutor", size).go(f"/canteen/classes/{school_class.id}/eaten?day={demo.today}&meal=lunch")

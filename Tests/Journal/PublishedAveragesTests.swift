@@ -1,9 +1,11 @@
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Logging
 import Messaging
 import Postgres
+import Service
 import Support
 import Tables
 import Testing

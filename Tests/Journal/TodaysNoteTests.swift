@@ -89,7 +89,7 @@ import Web
             }
             let short = "\(page)-in-short?week=2026-11-18"
             try await hear(1, isSaved: false)
-            #expect(try await mother.get(short).body.contains("отменить не успели"))
+            #expect(try await mother.get(short).body.contains("платить нужно только за то, что ребёнок съест"))
             try await hear(2, isSaved: true)
             try await hear(1, isSaved: false)
             for address in [school.diary, short] {

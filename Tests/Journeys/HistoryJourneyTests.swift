@@ -34,7 +34,7 @@ import Testing
     ]
 
     @Test(
-        "what lists and logs bring for earlier days stands in the feed at its time and in no letter, daily or weekly; what they bring for today is told",
+        "what lists and logs bring for earlier days stands in the feed at its time and in the letter of its week, but in no daily letter",
         arguments: [Rhythm.daily, .weekly])
     func history(rhythm: Rhythm) async throws {
         try await SixServices.with(hears: { $0.hasSuffix(".directory") || $0 == "notifier.feed" }) { six in
@@ -108,7 +108,13 @@ import Testing
             let digests = Digests(pages: parts.pages, publicAddress: "https://school.test", lag: -300)
             let letters = try await notifier.database.transaction { try digests.build(at: now, in: $0) }.letters
             let letter = try #require(letters.first?.text)
-            #expect(letter.contains("Сегодняшняя") && !letter.contains("Вчерашн"), "\(letter)")
+            if rhythm == .daily {
+                #expect(letter.contains("Сегодняшняя") && !letter.contains("Вчерашн"), "\(letter)")
+            } else {
+                // A weekly letter that goes out before the lessons ends with yesterday.
+                #expect(["Вчерашняя", "Вчерашнее замечание", "Рычаг"].allSatisfy(letter.contains), "\(letter)")
+                #expect(!letter.contains("Сегодняшняя"), "\(letter)")
+            }
         }
     }
 }

@@ -25,8 +25,9 @@ extension TopicSecrecyTests {
         let goods = [SoldItem(name: "Купленное", quantity: 1, price: sum, parts: [])]
         let bill = Notice.Bill(tillName: "", items: goods, amount: sum)
         let missed = Notice.Attendance(subject: "Пропущенное", lessonNumber: 3, state: .absent, lessonTopic: "Пройденное")
+        let mark = Notice.Mark(subject: "Оценочное", lessonNumber: 1, value: "5")
         let all: [(Notice?, Notice.Facts)] = [
-            (WhenSomethingHappens.notice(of: MarkChanged.example, version: 1), .mark(Notice.Mark(subject: "Оценочное", value: "5"))),
+            (WhenSomethingHappens.notice(of: MarkChanged.example, version: 1), .mark(mark)),
             (WhenSomethingHappens.notice(of: CommentChanged.example, version: 1), .comment(subject: nil, text: "Похвальное")),
             (WhenSomethingHappens.notice(of: LoanChanged.example, version: 1), .loanReminder(.soon, title: "Читаемое", dueOn: walk.today)),
             (WhenSomethingHappens.notice(of: RemarkChanged.example, version: 1), .remark(subject: nil, text: "Замеченное")),
@@ -52,7 +53,7 @@ extension TopicSecrecyTests {
         }
     }
 
-    @Test("Notifier: pages, alerts and the evening letter", .database(NotifierService.migrations)) func notifier() async throws {
+    @Test("Notifier: pages, alerts and both letters", .database(NotifierService.migrations)) func notifier() async throws {
         let walk = TopicWalk()
         let (world, database, now) = (walk.world, walk.database, Date())
         try await walk.settle()
@@ -94,6 +95,18 @@ extension TopicSecrecyTests {
             TopicWalk.expect(alerts.map { (place: "an alert", text: $0) }, of: topic, Self.marks, shared: Self.shared)
             let evening = letters.filter { $0.personID == adult }.map { (place: "the evening letter", text: $0.text + $0.html) }
             TopicWalk.expect(evening, of: topic, everything, shared: Self.shared)
+        }
+
+        // Tomorrow morning's weekly letter tells of today. It names no gate and no goods, and sums them up instead.
+        let tomorrow = walk.today + 1
+        try await database.execute("update letter_choice set rhythm = 'weekly', weekday = \(tomorrow.weekday)")
+        try await database.execute("delete from digest")
+        let morning = SchoolZone.moscow.start(of: tomorrow)
+        let weekly = try await database.transaction { try digests.build(at: morning, in: $0) }.letters
+        let ofWeek = everything.merging([.attendance: ["Пропущенное", "Сверху вход"], .meals: ["буфет на"]]) { $1 }
+        for (topic, adult) in walk.adults {
+            let own = weekly.filter { $0.personID == adult }.map { (place: "the weekly letter", text: $0.text + $0.html) }
+            TopicWalk.expect(own, of: topic, ofWeek, shared: Self.shared)
         }
     }
 }

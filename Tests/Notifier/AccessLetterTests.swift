@@ -137,12 +137,12 @@ import Web
         while !payload.contains(school.masha.text) { payload = await heard.next() ?? "" }
     }
 
-    @Test("BY-11: the line of the letter carries doors, marks, meals and lessons, in order where it crowds") func line() throws {
+    @Test("BY-11: the line of the letter carries doors, marks and lessons, in order where it crowds") func line() throws {
         func label(_ hour: Int, _ minute: Int, _ width: Int) -> LetterLine.Label {
-            LetterLine.Label(at: TimeOfDay(hour: hour, minute: minute) ?? .midnight, width: width, html: "\(hour):\(minute)")
+            LetterLine.Label(at: TimeOfDay(hour: hour, minute: minute) ?? .midnight, width: width, text: "\(hour):\(minute)")
         }
         let placed = LetterLine.placed([label(10, 5, 5), label(10, 0, 5), label(8, 0, 5), label(18, 58, 5), label(18, 59, 5)])
-        #expect(placed.map(\.label.html) == ["8:0", "10:0", "10:5", "18:58"])
+        #expect(placed.map(\.label.text) == ["8:0", "10:0", "10:5", "18:58"])
         for (one, next) in zip(placed, placed.dropFirst()) { #expect(one.from + one.label.width <= next.from) }
         #expect((placed.last?.from ?? 99) + 5 <= 50)
     }

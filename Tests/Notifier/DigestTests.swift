@@ -134,13 +134,11 @@ import Web
         let written = try await withThrowingTaskGroup(of: Int.self) { group in
             for _ in 0..<3 {
                 group.addTask {
-                    var (count, last) = (0, UUID?.none)
+                    var count = 0
                     while true {
-                        let from = last
-                        let built = try await database.transaction { try digests.build(at: now, after: from, in: $0) }
+                        let built = try await database.transaction { try digests.build(at: now, in: $0) }
                         count += built.letters.count
                         guard built.looked == 100 else { return count }
-                        last = built.last
                     }
                 }
             }
@@ -168,28 +166,6 @@ import Web
         #expect(try await refusing.sendDue { now.addingTimeInterval(59) } == 0)
         _ = try await refusing.sendDue { now.addingTimeInterval(61) }
         #expect(try await state().contains("refused"))
-    }
-
-    @Test("NT-01: the letter of the week shows it day by day: marks, what was missed, and when he was there") func week() throws {
-        let friday = try #require(Day("2026-11-20"))
-        func notice(_ facts: Notice.Facts, _ ago: Int, ended: Bool = false) -> Notice {
-            Notice(
-                id: .v7(), childID: school.masha, schoolID: school.school, day: friday - ago, at: Date(), audience: .family,
-                topic: .diary, facts: facts, version: 1, isEnded: ended)
-        }
-        func mark(_ value: String) -> Notice.Facts { .mark(Notice.Mark(subject: "Алгебра", value: value)) }
-        let missed = Notice.Facts.attendance(Notice.Attendance(subject: "Алгебра", lessonNumber: 1, state: .absent))
-        let told = [
-            notice(mark("1"), 7), notice(mark("5"), 4), notice(mark("2"), 4), notice(mark("3"), 3, ended: true), notice(missed, 2),
-            notice(.entered(place: "Главный вход"), 0),
-        ]
-        let week = LetterWeek(told, until: friday, accent: .sea, language: .russian)
-        // From Saturday to Friday, without the Sunday on which nothing was.
-        #expect(week.days.map(\.day) == [6, 4, 3, 2, 1, 0].map { friday - $0 })
-        #expect(week.days.map(\.marks) == [[], ["5", "2"], [], [], [], []])
-        #expect(week.days.filter(\.isThere).map(\.day) == [friday - 4, friday])
-        #expect(week.days.filter(\.isMissed).map(\.day) == [friday - 2])
-        #expect(week.html.contains("пн 16") && week.html.contains(">н</span>") && !week.html.contains("вс 15"))
     }
 
     @Test("a letter that the relay did not take for a day is replaced by the next, which tells both days") func replaced() async throws {
@@ -291,12 +267,16 @@ import Web
         let zone = try #require(SchoolZone(zone))
         let choice = LetterChoice(rhythm: .daily, sendAt: try #require(TimeOfDay(hour: 2, minute: 30)), weekday: 5)
         let weekly = LetterChoice(rhythm: .weekly, sendAt: choice.sendAt, weekday: 5)
+        let both = LetterChoice(rhythm: .both, sendAt: choice.sendAt, weekday: 5)
         for offset in 0..<730 {
             let day = Day(daysSince1970: 20_454 + offset)
             let noon = zone.date(day, try #require(TimeOfDay(hour: 12, minute: 0)))
-            #expect(choice.dueDay(now: noon, zone: zone) == day)
-            #expect(choice.dueDay(now: zone.start(of: day), zone: zone) == nil)
-            #expect(weekly.dueDay(now: noon, zone: zone) == (day.weekday == 5 ? day : nil))
+            #expect(choice.due(now: noon, zone: zone) == [.daily])
+            #expect(choice.due(now: zone.start(of: day), zone: zone) == [])
+            #expect(weekly.due(now: noon, zone: zone) == (day.weekday == 5 ? [.weekly] : []))
+            #expect(both.due(now: noon, zone: zone) == (day.weekday == 5 ? [.daily, .weekly] : [.daily]))
+            #expect(zone.day(of: choice.nextHour(after: zone.start(of: day), zone: zone)) == day)
+            #expect(zone.day(of: choice.nextHour(after: noon, zone: zone)) == day + 1)
         }
     }
 }

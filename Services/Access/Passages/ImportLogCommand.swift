@@ -12,7 +12,7 @@ struct ImportLogCommand: AsyncParsableCommand {
         discussion: """
             The log goes through the same rules as live readings: repeats dropped, directions told from who is inside. USERS.csv \
             (user,person_number) says who is who. Importing the same log again changes nothing. Passages of the days before today are \
-            history: they stand in the feed at their time and raise no alert and no letter.
+            history: they stand in the feed at their time and raise no alert and no daily letter.
             """)
 
     @OptionGroup var options: ServiceOptions

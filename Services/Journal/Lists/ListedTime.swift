@@ -8,7 +8,7 @@ import Postgres
 /// When what a list brings was, and whether it is news.
 ///
 /// Whatever belongs to a day before the school's today is history: it bears the time of its lesson and is said as history, so that it
-/// stands in the diary and the feed where it happened, and in no alert and no letter. Today's and later things are news of this moment.
+/// stands in the diary and the feed where it happened, and in no alert and no daily letter. Today's and later things are news of this moment.
 struct ListedTime: Sendable {
     let now: Date
     private let today: Day

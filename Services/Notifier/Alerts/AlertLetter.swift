@@ -27,8 +27,7 @@ struct AlertLetter: Sendable {
         for notice in told where !order.contains(notice.childID) { order.append(notice.childID) }
         func name(_ child: UUID) -> String { due.children[child]?.name?.given ?? "" }
         func line(_ notice: Notice) -> String {
-            words.line(notice, isWoman: due.children[notice.childID]?.gender == .female, showsMoney: true)
-                + (notice.mark.map { ": \($0.value)" } ?? "")
+            words.lineWithValue(notice, isWoman: due.children[notice.childID]?.gender == .female)
         }
         kids = order.map { child in
             Kid(

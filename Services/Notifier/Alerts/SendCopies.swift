@@ -104,6 +104,8 @@ private struct SaidLetter: Sendable {
     let from: String
     let title: String
     let text: String
+    /// Outlook keeps no line break of a text.
+    let lines: [String]
     let note: String?
     let button: String
     let address: String
@@ -112,6 +114,7 @@ private struct SaidLetter: Sendable {
     let unsubscribe: String
 
     init(_ said: SendCopies.Said, path: String, site: String, _ token: UUID, _ words: Words) {
+        lines = said.text.textLines
         (subject, from, title, text, note) = (said.title, said.from, said.title, said.text, said.note(words))
         button = said.kind == .message ? words.tr("Answer in the cabinet") : words.tr("Open in the cabinet")
         address = site + path

@@ -117,6 +117,7 @@ extension SubscriptionPage {
             switch letter.rhythm {
             case .daily: visit.tr("every day at %@", letter.sendAt.text)
             case .weekly: visit.tr("once a week at %@", letter.sendAt.text)
+            case .both: visit.tr("every day and once a week at %@", letter.sendAt.text)
             case .never: visit.tr("it does not come")
             }
         self.init(

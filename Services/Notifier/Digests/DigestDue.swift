@@ -1,12 +1,13 @@
+import Events
 import Foundation
 import Kernel
 
 /// How often a guardian wants a letter (NT-01).
 enum Rhythm: String, Sendable, CaseIterable, Codable {
-    case daily, weekly, never
+    case daily, weekly, both, never
 }
 
-/// When a guardian's letter is due, in the time of the school.
+/// When a guardian's letters are due, in the time of the school.
 struct LetterChoice: Sendable, Equatable {
     let rhythm: Rhythm
     let sendAt: TimeOfDay
@@ -16,19 +17,33 @@ struct LetterChoice: Sendable, Equatable {
     /// What everyone gets who has chosen nothing: every evening at seven.
     static let unchosen = LetterChoice(rhythm: .daily, sendAt: TimeOfDay(hour: 19, minute: 0) ?? .midnight, weekday: 5)
 
-    /// The day whose letter should have gone out by now and may still go out; nil when none is due.
+    /// From this hour on a weekly letter tells of its own day too.
+    private static let endOfLessons = 15
+
+    /// The letters that should have gone out by now and may still go out.
     ///
     /// A letter that could not be sent at its hour is sent later the same day; after midnight the next one tells it all.
-    func dueDay(now: Date, zone: SchoolZone) -> Day? {
-        let day = zone.day(of: now)
-        guard zone.timeOfDay(of: now) >= sendAt else { return nil }
+    func due(now: Date, zone: SchoolZone) -> [DigestKind] {
+        guard zone.timeOfDay(of: now) >= sendAt else { return [] }
+        let weekly: [DigestKind] = zone.day(of: now).weekday == weekday ? [.weekly] : []
         switch rhythm {
-        case .never: return nil
-        case .daily: return day
-        case .weekly: return day.weekday == weekday ? day : nil
+        case .never: return []
+        case .daily: return [.daily]
+        case .weekly: return weekly
+        case .both: return [.daily] + weekly
         }
     }
 
-    /// The earliest that a letter tells of when none was sent before: a day or a week.
-    func horizon(now: Date) -> Date { now.addingTimeInterval(rhythm == .weekly ? -7 * 86_400 : -86_400) }
+    /// When the chosen hour strikes next.
+    func nextHour(after now: Date, zone: SchoolZone) -> Date {
+        let next = zone.date(zone.day(of: now) + (zone.timeOfDay(of: now) < sendAt ? 0 : 1), sendAt)
+        // In the night in which the clocks go back, an hour that has struck may come again.
+        return max(next, now.addingTimeInterval(1))
+    }
+
+    /// The seven days of which a weekly letter of this day tells. One that goes out before the lessons are over ends with the day before.
+    func week(sentOn day: Day) -> ClosedRange<Day> {
+        let last = sendAt.hour < Self.endOfLessons ? day - 1 : day
+        return (last - 6)...last
+    }
 }

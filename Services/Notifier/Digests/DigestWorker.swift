@@ -6,7 +6,6 @@ import Mail
 import Messaging
 import Postgres
 import Service
-import Synchronization
 
 /// Builds and sends the letters that are due; several copies share the work.
 ///
@@ -28,28 +27,22 @@ struct DigestWorker: RepeatedWork {
     ///
     /// - Returns: how many letters the server took.
     func sendDue(at clock: @escaping @Sendable () -> Date) async throws -> Int {
-        var count = 0
-        while true {
-            let place = BuildingPlace()
-            let results = try await withThrowingTaskGroup(of: LetterRound.Result.self) { group in
-                for _ in 0..<lanes { group.addTask { try await lane(place, clock) } }
-                return try await group.reduce(into: []) { $0.append($1) }
-            }
-            count += results.map(\.sent).reduce(0, +)
-            // Again from the start until nobody is left: a lane may have passed somebody by.
-            if place.looked == 0 || results.contains(where: \.isShut) { return count }
+        try await withThrowingTaskGroup(of: LetterRound.Result.self) { group in
+            for _ in 0..<lanes { group.addTask { try await lane(clock) } }
+            return try await group.reduce(0) { $0 + $1.sent }
         }
     }
 
-    private func lane(_ place: BuildingPlace, _ clock: @escaping @Sendable () -> Date) async throws -> LetterRound.Result {
+    /// Ends when it finds nobody: whom it has passed by, the lane or copy that held him has served.
+    private func lane(_ clock: @escaping @Sendable () -> Date) async throws -> LetterRound.Result {
         var result = LetterRound.Result()
-        while !place.isDone, !result.isShut {
+        while !result.isShut {
             try Task.checkCancellation()
-            let (now, after, worker, portion) = (clock(), place.last, delivery.worker, portion)
+            let (now, worker, portion) = (clock(), delivery.worker, portion)
             let built = try await delivery.database.transaction { [digests] tx in
-                try digests.build(at: now, after: after, limit: portion, by: worker, in: tx)
+                try digests.build(at: now, limit: portion, by: worker, in: tx)
             }
-            place.pass(built, of: portion)
+            guard built.looked > 0 else { break }
             let round = try await delivery.deliver(built.letters, claimedAt: now, at: clock)
             result = LetterRound.Result(sent: result.sent + round.sent, isShut: round.isShut)
         }
@@ -59,34 +52,11 @@ struct DigestWorker: RepeatedWork {
     }
 }
 
-/// How far the lanes of one round have come.
-private final class BuildingPlace: Sendable {
-    private struct State {
-        var last: UUID?
-        var looked = 0
-        var isDone = false
-    }
-
-    private let state = Mutex(State())
-
-    var last: UUID? { state.withLock(\.last) }
-    var looked: Int { state.withLock(\.looked) }
-    var isDone: Bool { state.withLock(\.isDone) }
-
-    func pass(_ built: Digests.Built, of limit: Int) {
-        state.withLock { state in
-            if let last = built.last, last.uuidString > (state.last?.uuidString ?? "") { state.last = last }
-            state.looked += built.looked
-            if built.looked < limit { state.isDone = true }
-        }
-    }
-}
-
 /// `notifier send-digests`: sends what is due now, or at another moment, and ends.
 struct SendDigestsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "send-digests", abstract: "Send the letters that are due now and end.",
-        discussion: "Sends none twice: a guardian's letter of a day is one, however often this runs.")
+        discussion: "Sends none twice: a guardian's daily or weekly letter of a day is one, however often this runs.")
 
     @OptionGroup var options: ServiceOptions
     @Option(help: "Another moment than now, in ISO 8601: 2026-11-20T16:00:00.000Z.") var now: String?

@@ -17,7 +17,7 @@ struct Digests: Sendable {
     /// How long a letter can be read again in the cabinet.
     static let keptDays = 92
 
-    /// What stands before the @ of the Message-ID: a guardian's letter of a day is one.
+    /// What stands before the @ of the Message-ID: a guardian's letter of one kind and day is one.
     static func name(_ person: UUID, _ rhythm: String, _ day: Day) -> String { "digest.\(day.iso).\(rhythm).\(person.text)" }
 
     /// Writes down which letters the mail server took, and which it never will.
@@ -44,9 +44,18 @@ struct Digests: Sendable {
     ///
     /// - Returns: whose they were, and from when on they told.
     @discardableResult
-    static func withdraw(from people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Date] {
-        let letters = try LetterQueue.withdraw(.digest, from: people, in: tx)
+    static func withdraw(
+        _ kinds: [DigestKind] = DigestKind.allCases, from people: [UUID], in tx: borrowing Transaction
+    ) throws -> [UUID: Date] {
+        let letters = try tx.rows(
+            """
+            select id from letter
+            where person_id = any(\(people)) and kind = \(LetterKind.digest.rawValue) and state = 'waiting' and not may_have_arrived
+                and split_part(name, '.', 3) <> all(\(DigestKind.allCases.filter { !kinds.contains($0) }.map(\.rawValue)))
+            for update
+            """, as: UUID.self)
         guard !letters.isEmpty else { return [:] }
+        try LetterQueue.withdraw(letters, in: tx)
         let withdrawn = try tx.rows(
             "update digest set state = 'refused' where id = any(\(letters)) returning person_id, since", as: UUID.self, Date.self)
         guard withdrawn.count < letters.count else { return Dictionary(withdrawn, uniquingKeysWith: min) }
@@ -54,7 +63,7 @@ struct Digests: Sendable {
         let further = try tx.rows(
             """
             select person_id, max(since) from digest
-            where state = 'sent' and person_id in (
+            where state = 'sent' and rhythm = any(\(kinds.map(\.rawValue))) and person_id in (
                 select l.person_id from letter l where l.id = any(\(letters)) and not exists (select from digest d where d.id = l.id))
             group by person_id
             """, as: UUID.self, Date.self)
@@ -63,6 +72,7 @@ struct Digests: Sendable {
 
     /// Erases the content of letters that are too old to be read again.
     static func sweep(at now: Date, in tx: borrowing Transaction) throws {
+        try DueLetters.sweep(in: tx)
         let today = SchoolZone.moscow.day(of: now)
         // A subject names children, who are found by the content alone when they are forgotten.
         try tx.execute(

@@ -30,11 +30,6 @@ struct LetterAnnouncements: Sendable {
         for (guardian, child) in children { audiences[guardian, default: []].formUnion(Audience.of(.guardians, child)) }
         for (person, roles) in staff { audiences[person, default: []].formUnion(try Audience.ofStaff(person, roles, at: until, in: tx)) }
         self.audiences = audiences
-        let readings = try tx.rows(
-            """
-            select announcement_id, person_id from announcement_reading
-            where announcement_id = any(\(all.map(\.id))) and person_id = any(\(Array(audiences.keys)))
-            """, as: UUID.self, UUID.self)
         // Nor does the evening letter repeat what has gone out by itself.
         var copies: [UUID: Reading] = [:]
         for one in all {
@@ -42,9 +37,13 @@ struct LetterAnnouncements: Sendable {
                 copies[SendCopies.letter(of: one.id, to: person)] = Reading(announcement: one.id, person: person)
             }
         }
-        let sent = try tx.rows("select id from letter where id = any(\(Array(copies.keys))) and state <> 'refused'", as: UUID.self)
-        read = Set(readings.map { announcement, person in Reading(announcement: announcement, person: person) }).union(
-            sent.compactMap { copies[$0] })
+        let seen = try tx.rows(
+            """
+            select announcement_id, person_id from announcement_reading
+            where announcement_id = any(\(all.map(\.id))) and person_id = any(\(Array(audiences.keys)))
+            union all select id, null from letter where id = any(\(Array(copies.keys))) and state <> 'refused'
+            """, as: UUID.self, UUID?.self)
+        read = Set(seen.compactMap { id, person in person.map { Reading(announcement: id, person: $0) } ?? copies[id] })
     }
 
     /// Oldest first.

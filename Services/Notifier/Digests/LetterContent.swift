@@ -42,13 +42,12 @@ struct LetterContent: Sendable, Codable {
         let homework: String
         /// Worksheets and the like; nil in letters from before they were told of.
         let files: [File]?
-        /// The line of the day, or the week day by day, as mail programs can show it; it is not kept.
-        var table = ""
-
-        private enum CodingKeys: CodingKey {
-            case childID, sharing, childName, className, status, accent, balance, balanceNote, isAlarm, groups, homeworkTitle, homework,
-                files
-        }
+        /// The homework subject by subject; nil in weekly letters, and in those from before it was kept.
+        var tasks: [LetterWeek.Item]?
+        /// The picture of a daily letter.
+        var line: LetterLine?
+        /// What a weekly letter shows. The fields above then say the same as a list, for programs.
+        var week: LetterWeek?
     }
 
     /// A file of the homework, by the name that its teacher gave it.
@@ -76,6 +75,8 @@ struct LetterContent: Sendable, Codable {
     var staff: [Line]
     /// Nil in letters from before it was told.
     var announced: [Announced]?
+    /// What the school asks of the reader of a weekly letter; nil in letters from before it was told.
+    var actions: [LetterWeek.Action]?
     let school: String
     /// Why it comes: «the evening letter, 19:00».
     let occasion: String
@@ -89,22 +90,36 @@ struct LetterContent: Sendable, Codable {
         var kids: [Kid] = []
         var count = 0
         for child in children {
-            let changed = material.changed(of: child, since: guardian.since)
-            guard !changed.isEmpty else { continue }
-            let story = ChildDay(child.record, for: child.sharing, at: now, from: material.day)
+            let changed = material.changed(of: child, since: guardian.since, week: guardian.week)
             // Each child's day is told by the clock of its own school.
-            let own = Words(catalogue: words.catalogue, language: words.language, zone: story.zone)
-            kids.append(Kid(story, changed, isWeekly: choice.rhythm == .weekly, own))
+            let own = Words(catalogue: words.catalogue, language: words.language, zone: material.zone(of: child))
+            switch material.days {
+            case .day(let days):
+                guard !changed.isEmpty else { continue }
+                let next = days.days(of: child.record.classID).first { $0.day > day }?.day
+                kids.append(Kid(ChildDay(child.record, for: child.sharing, at: now, from: days), changed, homeworkFor: next, own))
+            case .week(let days):
+                let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
+                guard !week.isEmpty else { continue }
+                kids.append(Kid(week, sentOn: day, own))
+            }
             count += changed.count
         }
-        let comings = material.comings(for: guardian.personID, since: guardian.since).filter { guardian.hears(of: $0.schoolID) }
-        let announced = material.announced(to: guardian.personID, since: guardian.since).filter { guardian.hears(of: $0.schoolID) }
+        let news = guardian.tellsSchoolNews ? guardian.since : .distantFuture
+        let comings = material.comings(for: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
+        let announced = material.announced(to: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
         guard !kids.isEmpty || !comings.isEmpty || !announced.isEmpty else { return nil }
         self.count = count + comings.count + announced.count
-        self.announced = announced.map {
+        let told = announced.map {
             Announced(
                 title: $0.title, time: words.format.moment($0.publishedAt, now: now), text: $0.text,
                 path: Routes.address("/notifier/announcements/{announcement}", $0.id), asksConfirmation: $0.asksConfirmation)
+        }
+        self.announced = told
+        actions = told.filter { $0.asksConfirmation && guardian.kind == .weekly }.map {
+            LetterWeek.Action(
+                text: $0.title, note: words.tr("the school asks you to confirm that you have read it"),
+                link: LetterWeek.Link(title: words.tr("Read it"), path: $0.path))
         }
         self.kids = kids
         staff = comings.map {
@@ -112,47 +127,72 @@ struct LetterContent: Sendable, Codable {
                 time: words.format.date(words.zone.day(of: $0.at)), line: words.line($0, material.staffNames), value: "", note: nil,
                 tone: .plain, childID: $0.childID)
         }
-        let date = words.format.longDate(day)
         let names = kids.map(\.childName)
-        let all = names.isEmpty ? comings.isEmpty ? words.tr("Announcements") : words.tr("Comings and goings") : names.count == 1 ? names[0] : names.dropLast().joined(separator: ", ") + " " + words.tr("and") + " " + names[names.count - 1]
+        let all = names.isEmpty ? comings.isEmpty ? words.tr("Announcements") : words.tr("Comings and goings") : words.list(names)
+        // A Sunday at either end is no part of a school week's name.
+        let week = guardian.week?.filter { $0.weekday != 7 } ?? []
+        let days = week.first.flatMap { first in week.last.map { words.format.days(first, $0) } }
+        heading = days.map { words.tr("The week of %@", $0) } ?? words.format.longDate(day)
         // BY-11: whom it is about stands first, so that it can be read from the list of letters.
-        subject = choice.rhythm == .weekly ? words.tr("%@: the week until %@", all, words.format.date(day)) : "\(all): \(date)"
-        heading = date
-        preview = (announced.map(\.title) + kids.map { "\($0.childName): " + $0.groups.flatMap(\.lines).prefix(3).map { [$0.line, $0.value].filter { !$0.isEmpty }.joined(separator: " ") }.joined(separator: "; ") } + staff.suffix(2).map(\.line))
-            .joined(separator: ". ")
+        subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
+        preview = (announced.map(\.title) + kids.map { "\($0.childName): \($0.preview)" } + staff.suffix(2).map(\.line)).joined(separator: ". ")
         school = material.schools(of: children, and: comings)
-        let isWeekly = choice.rhythm == .weekly
-        occasion = isWeekly ? words.tr("the letter of the week, %@", choice.sendAt.text) : words.tr("the evening letter, %@", choice.sendAt.text)
+        let hour = choice.sendAt.text
+        occasion = guardian.kind == .weekly ? words.tr("the letter of the week, %@", hour) : words.tr("the evening letter, %@", hour)
+    }
+}
+
+extension LetterContent.File {
+    init(_ file: HomeworkFile, of task: UUID, for child: UUID) {
+        self.init(name: file.name, path: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", child, task, file.id))
     }
 }
 
 extension LetterContent.Kid {
-    fileprivate init(_ story: ChildDay, _ changed: [Notice], isWeekly: Bool, _ words: Words) {
+    /// - Parameter next: the next school day. The child's next lesson is still today's while lessons last.
+    fileprivate init(_ story: ChildDay, _ changed: [Notice], homeworkFor next: Day?, _ words: Words) {
         childID = story.child.id
         sharing = story.sharing
         childName = story.name
         className = story.child.className?.text
         status = words.status(of: story)
         accent = story.child.accent
-        table =
-            isWeekly
-            ? LetterWeek(changed, until: story.day, accent: accent, language: words.language).html
-            : LetterLine(story.line, accent: accent, format: words.format).html
+        line = LetterLine(story.line, accent: story.child.accent, words)
         let account = words.account(of: story)
         balance = account.map { $0.whole + $0.rest }
         balanceNote = account?.note ?? ""
         isAlarm = account?.isAlarm ?? false
-        groups = LetterGroups(changed, in: story, words).all
-        if let next = story.next, !story.homework.isEmpty {
-            homeworkTitle = next.day == story.day + 1 ? words.tr("For tomorrow") : words.tr("For %@", words.format.date(next.day))
-        } else {
-            homeworkTitle = story.homework.isEmpty ? nil : words.tr("Homework")
-        }
+        let works = story.works.map { ChildWeek.Coming(day: $0.day, subject: $0.lesson.subject, text: $0.lesson.work ?? "", isWork: true) }
+        groups = LetterGroups(changed, works: works, on: story.day, isWoman: story.isWoman, words).all
+        let title = next.map { $0 == story.day + 1 ? words.tr("Homework for tomorrow") : words.tr("Homework for %@", words.format.date($0)) }
+        homeworkTitle = story.homework.isEmpty ? nil : title
         homework = story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". ")
-        files = story.homeworkFiles.map { task, file in
-            LetterContent.File(
-                name: file.name,
-                path: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", story.child.id, task, file.id))
-        }
+        let files = story.homeworkFiles.map { task, file in LetterContent.File(file, of: task, for: story.child.id) }
+        self.files = files
+        var tasks = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
+        if !files.isEmpty { tasks.append(LetterWeek.Item(text: words.tr("Files:"), files: files)) }
+        self.tasks = tasks
+    }
+
+    fileprivate init(_ story: ChildWeek, sentOn day: Day, _ words: Words) {
+        let told = WeekWords(story, sentOn: day, words)
+        let week = told.letter
+        self.week = week
+        (childID, sharing, accent) = (story.child.id, story.sharing, story.child.accent)
+        (childName, className) = (story.child.name?.given ?? story.child.accountNumber, story.child.className?.text)
+        status = told.status
+        (balance, balanceNote, isAlarm) = (week.purse?.balance, week.purse?.outlook ?? "", week.purse?.isAlarm ?? false)
+        groups = LetterGroups(story.notices, works: story.coming.filter(\.isWork), on: day, isWoman: story.isWoman, words).all
+        let given = story.coming.filter { !$0.isWork }
+        let next = given.filter { $0.day == given.first?.day }
+        homeworkTitle = next.first.map { words.tr("Homework for %@", words.format.date($0.day)) }
+        homework = next.map { "\($0.subject): \($0.text)" }.joined(separator: ". ")
+        files = next.flatMap(\.files).map { task, file in LetterContent.File(file, of: task, for: story.child.id) }
+    }
+
+    /// What a list of letters shows of the child beside the subject.
+    fileprivate var preview: String {
+        if let week, let summary = week.summary { return (week.actions.prefix(1).map(\.text) + [summary]).joined(separator: "; ") }
+        return groups.flatMap(\.lines).prefix(3).map { [$0.line, $0.value].filter { !$0.isEmpty }.joined(separator: " ") }.joined(separator: "; ")
     }
 }

@@ -18,14 +18,9 @@ struct LetterForm: Sendable {
     let database: Database
 
     static func choice(of person: UUID, in tx: borrowing Transaction) throws -> LetterChoice {
-        guard
-            let (rhythm, at, weekday) = try tx.first(
-                "select rhythm, send_at::text, weekday from letter_choice where person_id = \(person)", as: String.self, String.self,
-                Int.self)
-        else { return .unchosen }
-        return LetterChoice(
-            rhythm: Rhythm(rawValue: rhythm) ?? .daily, sendAt: TimeOfDay(String(at.prefix(5))) ?? LetterChoice.unchosen.sendAt,
-            weekday: weekday)
+        try tx.record(
+            "select rhythm, with_weekly, send_at::text as send_at, weekday from letter_choice where person_id = \(person)"
+        ) { try LetterChoice(row: $0) } ?? .unchosen
     }
 
     func choose(_ visit: Visit) async throws -> Answer {
@@ -39,9 +34,9 @@ struct LetterForm: Sendable {
         try await database.transaction { tx in
             _ = try tx.execute(
                 """
-                insert into letter_choice (person_id, rhythm, send_at, weekday, unsubscribe_token)
-                values (\(person), \(rhythm.rawValue), \(at.iso)::time, \(weekday), \(UUID()))
-                on conflict (person_id) do update set rhythm = excluded.rhythm, send_at = excluded.send_at,
+                insert into letter_choice (person_id, rhythm, with_weekly, send_at, weekday, unsubscribe_token)
+                values (\(person), \((rhythm == .both ? .daily : rhythm).rawValue), \(rhythm == .both), \(at.iso)::time, \(weekday), \(UUID()))
+                on conflict (person_id) do update set rhythm = excluded.rhythm, with_weekly = excluded.with_weekly, send_at = excluded.send_at,
                     weekday = excluded.weekday, changed_at = now()
                 """)
             if rhythm == .never { try Digests.withdraw(from: [person], in: tx) }

@@ -8,15 +8,17 @@ struct LetterGroups {
     let all: [LetterContent.Group]
 
     /// - Parameter changed: oldest first.
-    init(_ changed: [Notice], in story: ChildDay, _ words: Words) {
-        let maker = Maker(story: story, words: words)
+    init(_ changed: [Notice], works: [ChildWeek.Coming], on day: Day, isWoman: Bool, _ words: Words) {
+        let maker = Maker(today: day, isWoman: isWoman, words: words)
         let marks = changed.filter { $0.kind == .mark && !$0.isEnded && $0.mark?.previousValue == nil }
         let corrected = changed.filter { $0.isEnded || $0.mark?.previousValue != nil }
         let others = changed.filter { !$0.isEnded && $0.kind != .mark }
         all = [
-            (words.tr("Needs you"), others.filter(Self.needsParents).map(maker.line)), (words.tr("Marks"), maker.bySubject(marks)),
+            (words.tr("Needs you"), others.filter(Self.needsParents).map(maker.line)),
+            (words.tr("Marks"), maker.bySubject(marks.filter { $0.mark?.lessonNumber != nil })),
+            (words.tr("Final marks"), marks.filter { $0.mark?.lessonNumber == nil }.map(maker.line)),
             (words.tr("Corrected"), corrected.map(maker.line)),
-            (words.tr("Control works ahead"), story.works.map { maker.planned($0.lesson, on: $0.day) }),
+            (words.tr("Control works ahead"), works.map(maker.planned)),
             (words.tr("How the day went"), others.filter { !Self.needsParents($0) }.map(maker.line)),
         ].filter { _, lines in !lines.isEmpty }.map(LetterContent.Group.init)
     }
@@ -32,11 +34,12 @@ struct LetterGroups {
 }
 
 private struct Maker {
-    let story: ChildDay
+    let today: Day
+    let isWoman: Bool
     let words: Words
 
     func line(_ notice: Notice) -> LetterContent.Line {
-        let text = words.line(notice, isWoman: story.isWoman, showsMoney: true)
+        let text = words.line(notice, isWoman: isWoman, showsMoney: true)
         let money = notice.listedAmount.map { notice.kind == .topUp ? words.format.signed($0) : words.format.money(-$0) }
         let value = notice.mark?.value ?? money ?? ""
         return LetterContent.Line(
@@ -46,17 +49,17 @@ private struct Maker {
     }
 
     /// A control work that is still to come.
-    func planned(_ lesson: LessonSlot, on day: Day) -> LetterContent.Line {
+    func planned(_ work: ChildWeek.Coming) -> LetterContent.Line {
         LetterContent.Line(
-            time: words.format.date(day), line: "\(lesson.subject), \(words.format.weekday(day))", value: "", note: lesson.work,
+            time: words.format.date(work.day), line: "\(work.subject), \(words.format.weekday(work.day))", value: "", note: work.text,
             tone: .plain)
     }
 
     /// One line for a subject: «Algebra, control work — 5, 4».
     func bySubject(_ marks: [Notice]) -> [LetterContent.Line] {
-        once(marks.compactMap(\.mark?.subject)).map { subject in
+        marks.compactMap(\.mark?.subject).withoutRepeats.map { subject in
             let own = marks.filter { $0.mark?.subject == subject }
-            let works = once(own.compactMap(\.mark?.work))
+            let works = own.compactMap(\.mark?.work).withoutRepeats
             let values = own.compactMap(\.mark?.value)
             let comments = own.compactMap(\.mark?.comment)
             return LetterContent.Line(
@@ -67,12 +70,10 @@ private struct Maker {
         }
     }
 
-    private func once(_ words: [String]) -> [String] { words.reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
-
     private func tone(_ mark: String) -> LetterContent.Line.Tone { MarkValue.hasFailing(mark) ? .alarm : .plain }
 
     /// Nothing for the letter's own day: it stands above.
-    private func day(_ notice: Notice) -> String? { notice.day == story.day ? nil : words.format.date(notice.day) }
+    private func day(_ notice: Notice) -> String? { notice.day == today ? nil : words.format.date(notice.day) }
 
     private func time(_ notice: Notice) -> String {
         [day(notice), words.format.time(notice.at)].compactMap(\.self).joined(separator: ", ")

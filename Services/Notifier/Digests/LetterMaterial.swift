@@ -11,16 +11,23 @@ struct LetterMaterial: Sendable {
         let sharing: Sharing
     }
 
-    let day: DayMaterial
+    /// What a letter shows beside the notices.
+    enum Days: Sendable {
+        case day(DayMaterial)
+        case week(WeekMaterial)
+    }
+
+    let days: Days
     private let families: [UUID: [Child]]
     private let changes: [UUID: [(notice: Notice, changedAt: Date)]]
-    private let schoolNames: [UUID: String]
+    private let schools: [UUID: SchoolRecord]
     private let staffRoles: [UUID: [RoleHeld]]
     private let staffChanges: [(notice: StaffNotice, changedAt: Date)]
     let staffNames: StaffNames
     private let announcements: LetterAnnouncements
 
-    init(of guardians: [DueGuardian], on day: Day, until: Date, in tx: borrowing Transaction) throws {
+    /// - Parameter week: the days of which weekly letters tell; nil for daily ones.
+    init(of guardians: [DueGuardian], on day: Day, week: ClosedRange<Day>?, until: Date, in tx: borrowing Transaction) throws {
         let all = try Directory.grants(of: guardians.map(\.personID), on: day, in: tx)
         // ID-38: no letter tells of a child without the consent that it stands on.
         let consents = try LetterConsents(of: Array(Set(all.flatMap { [$0.guardianID, $0.childID] })), in: tx)
@@ -41,9 +48,15 @@ struct LetterMaterial: Sendable {
             }
         }
         let since = guardians.map(\.since).min() ?? until
-        changes = Dictionary(
-            grouping: try Notice.changes(of: children.map(\.id), after: since, upTo: until, in: tx), by: \.notice.childID)
-        self.day = try DayMaterial(of: children, on: day, in: tx)
+        if let week {
+            changes = Dictionary(
+                grouping: try Notice.of(children.map(\.id), within: week, orChangedAfter: since, in: tx), by: \.notice.childID)
+            days = .week(try WeekMaterial(of: children, week: week, sentOn: day, to: guardians.map(\.personID), in: tx))
+        } else {
+            changes = Dictionary(
+                grouping: try Notice.changes(of: children.map(\.id), after: since, upTo: until, in: tx), by: \.notice.childID)
+            days = .day(try DayMaterial(of: children, on: day, in: tx))
+        }
         staffRoles = try Directory.roles(of: Set(guardians.map(\.personID)), in: tx).filter { !$0.value.isEmpty }
         let staffSchools = Array(Set(staffRoles.values.joined().map(\.schoolID)))
         let moves = staffSchools.isEmpty ? [] : try StaffNotice.changes(at: staffSchools, after: since, upTo: until, in: tx)
@@ -53,17 +66,24 @@ struct LetterMaterial: Sendable {
         announcements = try LetterAnnouncements(
             for: grants.filter { $0.topics.contains(.messages) }.compactMap { grant in known[grant.childID].map { (grant.guardianID, $0) } },
             staffRoles, after: since, upTo: until, on: day, in: tx)
-        schoolNames = Dictionary(
-            try Directory.schools(Array(Set(children.map(\.schoolID) + staffSchools)), in: tx).map { ($0.id, $0.name) },
+        schools = Dictionary(
+            try Directory.schools(Array(Set(children.map(\.schoolID) + staffSchools)), in: tx).map { ($0.id, $0) },
             uniquingKeysWith: { first, _ in first })
     }
 
     func children(of guardian: UUID) -> [Child] { families[guardian] ?? [] }
 
-    /// What changed about a child since a letter, oldest first, as far as its reader may know it.
-    func changed(of child: Child, since: Date) -> [Notice] {
-        let modules = day.modules(of: child.record.schoolID)
-        return (changes[child.record.id] ?? []).filter { $0.changedAt > since }.map(\.notice).filter {
+    func modules(of child: Child) -> ConnectedModules { ConnectedModules(schools[child.record.schoolID]?.modules ?? []) }
+
+    func zone(of child: Child) -> SchoolZone { schools[child.record.schoolID]?.zone ?? .moscow }
+
+    /// What changed about a child since a letter, oldest first, as far as its reader may know it. A week is told whole, whenever
+    /// and however its notices came.
+    func changed(of child: Child, since: Date, week: ClosedRange<Day>?) -> [Notice] {
+        let modules = modules(of: child)
+        return (changes[child.record.id] ?? []).filter { notice, changedAt in
+            changedAt > since || !notice.isEnded && week?.contains(notice.day) == true
+        }.map(\.notice).filter {
             // What came and was taken back between two letters was never told of.
             child.sharing.shows($0) && modules.tells($0) && (!$0.isEnded || $0.at <= since)
         }.map(child.sharing.told)
@@ -79,6 +99,6 @@ struct LetterMaterial: Sendable {
     func announced(to person: UUID, since: Date) -> [Announcement] { announcements.told(person).filter { $0.publishedAt > since } }
 
     func schools(of children: [Child], and notices: [StaffNotice]) -> String {
-        Set(children.map(\.record.schoolID) + notices.map(\.schoolID)).compactMap { schoolNames[$0] }.sorted().joined(separator: ", ")
+        Set(children.map(\.record.schoolID) + notices.map(\.schoolID)).compactMap { schools[$0]?.name }.sorted().joined(separator: ", ")
     }
 }

@@ -5,9 +5,12 @@ import Kernel
 import Postgres
 import Web
 
-/// A letter in the cabinet: the next one as it stands now, or one that was sent.
+/// A letter in the cabinet: the next one as it stands now, or one that was sent. The page shows `letter`, by the mail's own
+/// template; the other fields say the same to programs.
 struct LetterPage: Page {
     static let template = "letters/show"
+    /// Which of the two letters; without it the one that comes next by the reader's choice.
+    static let query = Input.choice("rhythm", of: DigestKind.allCases).optional
 
     struct Line: Encodable, Sendable {
         let time: String?
@@ -59,33 +62,34 @@ struct LetterPage: Page {
     let staff: [Line]
     let hasStaff: Bool
     let announced: [LetterContent.Announced]
+    let letter: LetterSheet?
     let empty: StateBlock?
 }
 
 extension LetterPage {
-    private init(title: String, occasion: String, _ content: LetterContent?, empty: StateBlock?) {
+    private init(title: String, occasion: String, _ content: LetterContent?, _ language: Language, empty: StateBlock?) {
         self.init(
             title: title, occasion: occasion, kids: content?.kids.map(Kid.init) ?? [], staff: content?.staff.map(Line.init) ?? [],
-            hasStaff: content?.staff.isEmpty == false, announced: content?.announced ?? [], empty: empty)
+            hasStaff: content?.staff.isEmpty == false, announced: content?.announced ?? [],
+            letter: empty == nil ? content.map { LetterSheet(content: $0, language: language, site: "", unsubscribe: nil) } : nil,
+            empty: empty)
     }
 
     /// What the next letter would tell if it were written now.
     init(nextFor visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
-        let (reader, now) = (visit.viewer.personID, max(visit.now, Date()))
+        let (now, asked) = (max(visit.now, Date()), visit.query(Self.query))
         let content = try await database.read { tx -> LetterContent? in
-            guard try !LetterConsents(of: [reader], in: tx).stop(lettersTo: reader) else { return nil }
-            let zone = try Directory.zones(of: [reader], in: tx)[reader] ?? visit.zone
-            let choice = try LetterForm.choice(of: reader, in: tx)
-            let told = try tx.first(
-                "select max(until) from digest where person_id = \(reader) and state <> 'refused'", as: Date?.self)
-            let guardian = DueGuardian(
-                personID: reader, email: "", language: visit.language, choice: choice, day: zone.day(of: visit.now), zone: zone,
-                since: Digests.since(told ?? nil, choice, at: now), token: nil)
-            let material = try LetterMaterial(of: [guardian], on: guardian.day, until: now, in: tx)
+            let found = try DigestReader.of([visit.viewer.personID], at: now, grantsOn: visit.today, in: tx).first
+            guard let reader = found, !reader.lacksConsent else { return nil }
+            let zone = reader.zone ?? visit.zone
+            let kind = asked ?? (reader.choice.rhythm == .weekly ? .weekly : .daily)
+            let guardian = reader.letter(kind, on: zone.day(of: visit.now), in: zone, at: now)
+            let material = try LetterMaterial(of: [guardian], on: guardian.day, week: guardian.week, until: now, in: tx)
             return LetterContent(for: guardian, from: material, now: visit.now, visit.words(catalogue, zone: zone))
         }
         self.init(
             title: content?.subject ?? visit.tr("The next letter"), occasion: visit.tr("So it would stand if it were sent now"), content,
+            visit.language,
             empty: content == nil ? .empty(visit.tr("Nothing to tell yet"), visit.tr("Without news no letter comes.")) : nil)
     }
 
@@ -105,7 +109,7 @@ extension LetterPage {
         let isClosed = content.kids.isEmpty && content.staff.isEmpty && content.announced?.isEmpty != false
         self.init(
             title: content.heading,
-            occasion: sentAt.map { visit.tr("Sent %@", visit.format.moment($0, now: visit.now)) } ?? "", content,
+            occasion: sentAt.map { visit.tr("Sent %@", visit.format.moment($0, now: visit.now)) } ?? "", content, visit.language,
             empty: isClosed ? .notEntitled(visit) : nil)
     }
 }

@@ -1,102 +1,146 @@
 import Events
 import Web
 
-/// A letter as the mail templates print it: what it tells, and the ways to change or end it.
-struct LetterSheet: Sendable {
-    struct Line: Sendable {
+/// A letter as its templates print it, for the mail and in the cabinet alike: what it tells, and the ways to change or end it.
+struct LetterSheet: Encodable, Sendable {
+    struct Line: Encodable, Sendable {
         let time: String?
         let line: String
         let value: String
         let note: String?
-        /// The class of the value, and its style for programs that know no classes.
+        /// The class of the value.
         let tone: String
-        let toneStyle: String
-        let isAlarm: Bool
-        let isGood: Bool
     }
 
-    struct Group: Sendable {
+    struct Group: Encodable, Sendable {
         let title: String
         let lines: [Line]
     }
 
-    struct Kid: Sendable {
+    /// A child in the daily letter.
+    struct DayPart: Encodable, Sendable {
+        let picture: LetterLine?
+        let purse: LetterWeek.Purse?
+        let groups: [Group]
+        let homeworkTitle: String?
+        let tasks: [LetterWeek.Item]
+    }
+
+    /// A bar's colour is the child's, so a column is given its classes here.
+    struct Column: Encodable, Sendable {
+        let column: LetterWeek.Column
+        let looks: [String]
+    }
+
+    struct Kid: Encodable, Sendable {
         let childName: String
         let className: String?
         let status: String
         let accent: String
-        let ink: String
-        let table: String
-        let balance: String?
-        let balanceNote: String
-        let isAlarm: Bool
-        let groups: [Group]
-        let homeworkTitle: String?
-        let homework: String
-        let files: [LetterContent.File]
+        let daily: DayPart?
+        let weekly: LetterWeek?
+        let picture: [Column]
+        /// Nil for a reader without the diary.
+        let diaryPath: String?
+    }
+
+    /// A line above the children.
+    struct Lead: Encodable, Sendable {
+        let childName: String?
+        let accent: String
+        let text: String
+        var note: String?
+        var link: LetterWeek.Link?
+        /// The first link is a button.
+        var isFirst = false
+    }
+
+    struct Announced: Encodable, Sendable {
+        let title: String
+        let time: String
+        /// Outlook keeps no line break of a text.
+        let lines: [String]
+        let path: String
+        let asksConfirmation: Bool
     }
 
     let subject: String
     let heading: String
     let preview: String
+    /// Each child's week in a sentence.
+    let summaries: [Lead]
+    /// What waits for the reader.
+    let actions: [Lead]
     let kids: [Kid]
     let staff: [Line]
-    let hasStaff: Bool
     /// Before the children: it is for all of them.
-    let announced: [LetterContent.Announced]
-    /// Before the paths in the letter.
+    let announced: [Announced]
+    /// Before the paths in the letter; empty in the cabinet.
     let site: String
-    let settings: String
-    let unsubscribe: String
+    /// Nil in the cabinet.
+    let unsubscribe: String?
     let school: String
     /// For programs that read it aloud.
     let lang: String
     let occasion: String
 
-    init(content: LetterContent, language: Language, site: String, unsubscribe: String) {
-        subject = content.subject
-        heading = content.heading
-        preview = content.preview
+    init(content: LetterContent, language: Language, site: String, unsubscribe: String?) {
+        (subject, heading, preview) = (content.subject, content.heading, content.preview)
+        summaries = content.kids.compactMap { kid in
+            kid.week?.summary.map { Lead(childName: kid.childName, accent: kid.accent.rawValue, text: $0) }
+        }
+        var actions = content.kids.flatMap { kid in
+            (kid.week?.actions ?? []).map {
+                Lead(childName: kid.childName, accent: kid.accent.rawValue, text: $0.text, note: $0.note, link: $0.link)
+            }
+        }
+        actions += (content.actions ?? []).map { Lead(childName: nil, accent: "", text: $0.text, note: $0.note, link: $0.link) }
+        if let first = actions.firstIndex(where: { $0.link != nil }) { actions[first].isFirst = true }
+        self.actions = actions
         kids = content.kids.map(Kid.init)
         staff = content.staff.map(Line.init)
-        hasStaff = !content.staff.isEmpty
-        announced = content.announced ?? []
-        self.site = site
-        settings = site + "/notifier/letters"
-        self.unsubscribe = unsubscribe
-        school = content.school
-        lang = language.rawValue
-        occasion = content.occasion
+        announced = (content.announced ?? []).map {
+            Announced(title: $0.title, time: $0.time, lines: $0.text.textLines, path: $0.path, asksConfirmation: $0.asksConfirmation)
+        }
+        (self.site, self.unsubscribe) = (site, unsubscribe)
+        (school, lang, occasion) = (content.school, language.rawValue, content.occasion)
     }
 }
 
 extension LetterSheet.Kid {
     fileprivate init(_ kid: LetterContent.Kid) {
-        childName = kid.childName
-        className = kid.className
-        status = kid.status
-        accent = kid.accent.rawValue
-        ink = LetterLine.ink(of: kid.accent)
-        table = kid.table
-        balance = kid.balance
-        balanceNote = kid.balanceNote
-        isAlarm = kid.isAlarm
+        (childName, className, status, accent, weekly) = (kid.childName, kid.className, kid.status, kid.accent.rawValue, kid.week)
+        daily = kid.week == nil ? LetterSheet.DayPart(kid) : nil
+        picture = (kid.week?.columns ?? []).map { column in
+            let looks = column.bars.map { ["there", "club"].contains($0) ? "z-\($0)-\(kid.accent.rawValue)" : "z-\($0)" }
+            return LetterSheet.Column(column: column, looks: looks)
+        }
+        diaryPath = kid.sharing.diary ? Routes.address("/journal/diary", query: ["child": kid.childID]) : nil
+    }
+}
+
+extension LetterSheet.DayPart {
+    fileprivate init(_ kid: LetterContent.Kid) {
+        picture = kid.line
+        purse = kid.balance.map {
+            LetterWeek.Purse(
+                balance: $0, isAlarm: kid.isAlarm, outlook: kid.balanceNote.isEmpty ? nil : kid.balanceNote, spent: nil,
+                topUpPath: kid.isAlarm ? KidView.topUpPath(of: kid.childID) : nil)
+        }
         groups = kid.groups.map { LetterSheet.Group(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init)) }
         homeworkTitle = kid.homeworkTitle
-        homework = kid.homework
-        files = kid.files ?? []
+        tasks = kid.tasks ?? [LetterWeek.Item(text: kid.homework, files: kid.files ?? [])]
     }
 }
 
 extension LetterSheet.Line {
     fileprivate init(_ said: LetterContent.Line) {
-        time = said.time
-        line = said.line
-        value = said.value
-        note = said.note
-        isAlarm = said.tone == .alarm
-        isGood = said.tone == .good
-        tone = isAlarm ? "z-alarm" : isGood ? "z-good" : ""
-        toneStyle = isAlarm ? "color:#a02c1a" : isGood ? "color:#2a6338" : ""
+        (time, line, value, note) = (said.time, said.line, said.value, said.note)
+        tone = said.tone == .alarm ? "z-alarm" : said.tone == .good ? "z-good" : "z-1"
     }
+}
+
+extension String {
+    /// With the empty ones.
+    var textLines: [String] { split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map(String.init) }
 }

@@ -57,7 +57,10 @@ extension LettersPage {
         let email = contact.flatMap(\.0)
         let waiting = contact.flatMap { $0.2 ?? $0.1 }
         let note = waiting.map { visit.tr(email == nil ? "%@ is not confirmed yet: letters begin when it is." : "%@ is not confirmed yet; letters go there when it is.", $0) }
-        let words = [Rhythm.daily: visit.tr("Every day"), .weekly: visit.tr("Once a week"), .never: visit.tr("Never")]
+        let words = [
+            Rhythm.daily: visit.tr("Every day"), .weekly: visit.tr("Once a week"), .never: visit.tr("Never"),
+            .both: visit.tr("Every day and once a week"),
+        ]
         self.init(
             title: visit.tr("Letters"),
             rhythms: Rhythm.allCases.map { Choice(value: $0.rawValue, label: words[$0] ?? "", isChosen: $0 == choice.rhythm) },

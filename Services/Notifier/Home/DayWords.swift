@@ -65,26 +65,33 @@ extension Words {
         !day.isToday || zone.timeOfDay(of: day.now) >= first.startsAt
     }
 
-    /// What is on the account and how far it goes; nil where the reader sees no money.
-    func account(of day: ChildDay) -> AccountWords? {
-        guard let account = day.account else { return nil }
+    /// How far an account goes, and whether that is too little.
+    func outlook(of account: ChildDay.Account, mealsOfDay: Money?) -> (notes: [String], isAlarm: Bool) {
         var notes: [String] = []
         if account.held > .zero {
             notes.append(tr("%@ can be spent, %@ is held", format.money(account.free), format.money(account.held)))
         }
         var isAlarm = account.free < .zero
-        if let meals = day.mealsOfDay, meals > .zero {
+        if let meals = mealsOfDay, meals > .zero {
             isAlarm = account.free < meals
             notes.append(
                 isAlarm
                     ? tr("not enough for the next school day: %@ more is needed", format.money(meals - account.free))
                     : trn(Int(account.free.kopecks / meals.kopecks), "enough for one day of meals", "enough for %d days of meals"))
         }
+        return (notes, isAlarm)
+    }
+
+    /// What is on the account and how far it goes; nil where the reader sees no money.
+    func account(of day: ChildDay) -> AccountWords? {
+        guard let account = day.account else { return nil }
+        let outlook = outlook(of: account, mealsOfDay: day.mealsOfDay)
+        var notes = outlook.notes
         if let limit = account.limit {
             // No limit leaves more than the account has.
             notes.append(tr("%@ left today for personal purchases", format.money(max(.zero, min(limit - account.spent, account.free)))))
         }
         let (whole, rest) = format.parts(account.balance)
-        return AccountWords(whole: whole, rest: rest, isAlarm: isAlarm, note: notes.joined(separator: "; "))
+        return AccountWords(whole: whole, rest: rest, isAlarm: outlook.isAlarm, note: notes.joined(separator: "; "))
     }
 }

@@ -83,6 +83,7 @@ struct StaffNotice: Sendable, Equatable {
                 on conflict do nothing
                 """)
         }
+        try DueLetters.lookAgain(atStaffOf: notices.map(\.schoolID), in: transaction)
     }
 
     private static let columns: SQL = """

@@ -162,6 +162,19 @@ struct Notice: Sendable, Equatable {
         ).map(\.notice)
     }
 
+    /// Children's notices of some days, and those of earlier days that changed after a moment; oldest first, ended notices too.
+    static func of(
+        _ children: [UUID], within days: ClosedRange<Day>, orChangedAfter since: Date, in transaction: borrowing Transaction
+    ) throws -> [(notice: Notice, changedAt: Date)] {
+        try found(
+            """
+            \(columns) where child_id = any(\(children)) and day between \(days.lowerBound) and \(days.upperBound)
+            union all
+            \(columns) where child_id = any(\(children)) and changed_at > \(since) and day + 0 < \(days.lowerBound)
+            order by happened_at, id
+            """, in: transaction)
+    }
+
     /// What changed for children after one moment and up to another, and when; oldest first, ended notices too.
     static func changes(
         of children: [UUID], after since: Date, upTo until: Date, in transaction: borrowing Transaction

@@ -8,8 +8,12 @@ import Postgres
 /// What Notifier listens to: everything that happens to a child, and who is who.
 enum NotifierHearings {
     static func all(_ access: AccessLetters) -> [Hearing] {
-        [DirectoryParts.hearing(queue: "notifier.directory", groups: true), feed, letters(access), WhatIsKept.hearing]
+        [directory, feed, letters(access), WhatIsKept.hearing]
     }
+
+    private static let directory = DirectoryParts.hearing(
+        queue: "notifier.directory", groups: true, placed: { placed, tx, _ in try DueLetters.lookAgain(atGuardiansOf: placed.pupils, in: tx) },
+        rightsChanged: { people, tx in try DueLetters.lookAgain(at: people, in: tx) })
 
     /// Copies compete: a letter is one by its identifier, whoever takes the command.
     private static func letters(_ access: AccessLetters) -> Hearing {
@@ -76,6 +80,7 @@ enum NotifierHearings {
             },
             .batch(ClassDayChanged.self) { received, tx, _ in try remember(days: received, in: tx) },
             .batch(LessonRecorded.self) { received, tx, _ in try remember(lessons: received, in: tx) },
+            .batch(AveragesChanged.self) { received, tx, _ in try remember(averages: received, in: tx) },
             .batch(HomeworkChanged.self) { received, tx, _ in try remember(tasks: received, in: tx) },
             .batch(ContactChanged.self) { received, tx, _ in try remember(contacts: received, in: tx) },
             .batch(MenuPublished.self) { received, tx, _ in try WhatSchoolsTell.remember(menus: received, at: Date(), in: tx) },
@@ -162,16 +167,30 @@ enum NotifierHearings {
         let events = newest.map(\.value.0)
         try tx.execute(
             """
-            insert into lesson_record as known (lesson_id, class_id, day, number, subject, topic, homework, version, group_id)
+            insert into lesson_record as known (lesson_id, class_id, day, number, subject, topic, homework, version, group_id, due_on)
             select * from unnest(\(events.map(\.lessonID)), \(events.map(\.classID)), \(events.map(\.day)),
                 \(events.map(\.number)), \(events.map(\.subject)), \(events.map { $0.ended ? nil : $0.topic }),
-                \(events.map { $0.ended ? nil : $0.homework }), \(newest.map(\.version)), \(events.map(\.groupID)))
+                \(events.map { $0.ended ? nil : $0.homework }), \(newest.map(\.version)), \(events.map(\.groupID)),
+                \(events.map(\.due)))
             on conflict (lesson_id) do update set class_id = excluded.class_id, day = excluded.day,
                 number = excluded.number, subject = excluded.subject, topic = excluded.topic,
-                homework = excluded.homework, version = excluded.version, group_id = excluded.group_id, changed_at = clock_timestamp()
+                homework = excluded.homework, version = excluded.version, group_id = excluded.group_id, due_on = excluded.due_on,
+                changed_at = clock_timestamp()
             where excluded.version > known.version
             """)
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)
+    }
+
+    static func remember(averages: [Received<AveragesChanged>], in tx: borrowing Transaction) throws {
+        let newest = newest(averages.map { ($0.event.personID, $0.version, $0.event.ended ? [] : $0.event.averages) })
+        guard !newest.isEmpty else { return }
+        try tx.execute(
+            """
+            insert into child_average as known (child_id, averages, version)
+            select * from unnest(\(newest.map(\.key)), \(newest.map { JSON($0.value) }), \(newest.map(\.version)))
+            on conflict (child_id) do update set averages = excluded.averages, version = excluded.version
+            where excluded.version > known.version
+            """)
     }
 
     static func remember(tasks: [Received<HomeworkChanged>], in tx: borrowing Transaction) throws {

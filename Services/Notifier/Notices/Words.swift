@@ -82,6 +82,12 @@ struct Words: Sendable {
         }
     }
 
+    /// The same with the mark or the sum that a list shows beside it: for an alert, which has no such place.
+    func lineWithValue(_ notice: Notice, isWoman: Bool) -> String {
+        let sum = notice.listedAmount.map { notice.kind == .topUp ? format.signed($0) : format.money($0) }
+        return line(notice, isWoman: isWoman, showsMoney: true) + ((notice.mark?.value ?? sum).map { ": \($0)" } ?? "")
+    }
+
     /// What an organisation of supplementary education has decided.
     private func enrolment(_ state: EnrolmentState, _ programme: String, objectionUntil: Day?) -> String {
         let last = objectionUntil.map { format.date($0) } ?? ""
@@ -145,7 +151,7 @@ struct Words: Sendable {
         }
         return [
             saved.isEmpty ? nil : tr("Meals cancelled, %@ stay on the account (%@)", format.money(saved.map(\.price).total), list(saved)),
-            late.isEmpty ? nil : tr("Too late to cancel, the kitchen cooked already (%@)", list(late)),
+            late.isEmpty ? nil : tr("The kitchen cooked already (%@), but you pay only for what the child eats", list(late)),
         ].compactMap(\.self).joined(separator: ". ")
     }
 

@@ -43,7 +43,7 @@ struct NoteMeals: Sendable {
         let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && cutOffs.contains { $0.day == note.term.from }
         return [
             listed(note.mealsCookedOn, where: isAway).map {
-                visit.tr("Too late to cancel the meals of %@: the kitchen was cooking already.", $0)
+                visit.tr("The kitchen was cooking for %@ already, but you pay only for what the child eats.", $0)
             },
             listed(note.mealsCancelledOn, where: isAway).map { visit.tr("The meals of %@ are cancelled and not charged.", $0) },
             lost.map { visit.tr("The meals of %@ stay cancelled: ordering has closed.", $0) },

@@ -70,7 +70,7 @@ struct SetResults {
     let isCorrection: Bool
     let by: UUID?
     let byName: String
-    /// Imported results of earlier days: they raise no alert and no letter.
+    /// Imported results of earlier days: they raise no alert and no daily letter.
     var isHistory = false
 
     /// - Returns: how many were changed.

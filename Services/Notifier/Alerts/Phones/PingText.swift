@@ -34,8 +34,7 @@ struct PingText: Sendable, Equatable {
         case .remark, .comment: words.tr("A teacher has written to you: read it in the cabinet")
         case .answer: words.tr("The canteen has answered you: read it in the cabinet")
         case .entered, .left: "\(words.line(notice, isWoman: isWoman, showsMoney: true)), \(words.format.time(notice.at))"
-        case .mark: words.line(notice, isWoman: isWoman, showsMoney: true) + (notice.mark.map { ": \($0.value)" } ?? "")
-        default: words.line(notice, isWoman: isWoman, showsMoney: true)
+        default: words.lineWithValue(notice, isWoman: isWoman)
         }
     }
 

@@ -1,0 +1,172 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+
+/// Everything that is known of a child's week and may be shown to one reader: facts, without words.
+struct ChildWeek: Sendable {
+    /// A day at school.
+    struct OneDay: Sendable {
+        enum Lesson: Sendable, Equatable {
+            case there, missed, club
+            /// It had not begun when the letter was written.
+            case ahead
+        }
+
+        let day: Day
+        let entered: Date?
+        let left: Date?
+        let isLate: Bool
+        let lessons: [Lesson]
+    }
+
+    /// The marks of a subject, with Journal's average.
+    struct Subject: Sendable {
+        let name: String
+        let marks: [Notice]
+        /// In hundredths; nil while Journal has told none.
+        let average: Int?
+        /// Without the week's lessons; nil when nothing counted before, or nothing of the week counts.
+        let before: Int?
+        let period: String?
+    }
+
+    /// Homework or a control work, under the day for which it is.
+    struct Coming: Sendable {
+        let day: Day
+        let subject: String
+        let text: String
+        var isWork = false
+        var files: [(task: UUID, file: HomeworkFile)] = []
+    }
+
+    let child: ChildRecord
+    let sharing: Sharing
+    let week: ClosedRange<Day>
+    /// Those of the week, and those of earlier days that no weekly letter has told; oldest first.
+    let notices: [Notice]
+    /// Empty without the topic of attendance; a Sunday only when something was on it.
+    let days: [OneDay]
+    let subjects: [Subject]
+    /// The week's lessons; empty without the diary.
+    let taught: [WeekMaterial.Record]
+    let coming: [Coming]
+    let notes: [WeekMaterial.Note]
+    let account: ChildDay.Account?
+    /// Whether the reader may send a note of absence.
+    let tellsAbsence: Bool
+
+    var isWoman: Bool { child.gender == .female }
+    /// Whether no letter need tell of it: a timetable and a balance are no news.
+    var isEmpty: Bool { notices.isEmpty && taught.isEmpty && coming.isEmpty }
+    var standing: [Notice] { notices.filter { !$0.isEnded } }
+
+    /// - Parameter notices: as far as the reader may know them.
+    init(
+        _ child: LetterMaterial.Child, _ notices: [Notice], for reader: UUID, _ modules: ConnectedModules, at now: Date,
+        in zone: SchoolZone,
+        from material: WeekMaterial
+    ) {
+        let (record, sharing, week, own) = (child.record, child.sharing, material.week, material.own(of: child.record))
+        (self.child, self.sharing, self.week) = (record, sharing, week)
+        // Passages and purchases belong to their days and sums, and those of an earlier week are in no other.
+        let notices = notices.filter { week.contains($0.day) || ![.entered, .left, .purchase].contains($0.kind) }
+        self.notices = notices
+        let standing = notices.filter { !$0.isEnded }
+        let records = material.records(of: record)
+        taught = sharing.diary ? records.filter { week.contains($0.day) && ($0.topic != nil || $0.homework != nil) } : []
+        let days = week.map { day in
+            let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
+            return Self.day(day, lessons, records.filter { $0.day == day }, standing.filter { $0.day == day }, at: now, in: zone)
+        }
+        self.days = sharing.attendance ? days.filter { $0.day.weekday != 7 || !$0.lessons.isEmpty || $0.entered != nil } : []
+        subjects = Self.subjects(standing, own.averages, week: week)
+        coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material) : []
+        notes = sharing.attendance ? own.notes : []
+        account = sharing.money && modules.has(.wallet) ? own.account : nil
+        tellsAbsence = sharing.attendance && own.representatives.contains(reader)
+    }
+
+    /// The lessons of the timetable, and those that are known only from what was written down: a list may bring days that no timetable has.
+    private static func day(
+        _ day: Day, _ slots: [LessonSlot], _ records: [WeekMaterial.Record], _ notices: [Notice], at now: Date, in zone: SchoolZone
+    ) -> OneDay {
+        let entries = notices.compactMap(\.attendance)
+        let missed = Set(entries.filter { $0.state != .late }.map(\.lessonNumber))
+        let written = Set(records.filter { $0.topic != nil || $0.homework != nil }.map(\.number))
+            .union(entries.map(\.lessonNumber)).union(notices.compactMap(\.mark?.lessonNumber))
+        let lessons = slots.filter { !$0.isClub }
+        let ahead = Set(lessons.filter { zone.date(day, $0.startsAt) > now }.map(\.number))
+        let held = written.filter(lessonNumbers.contains).union(lessons.map(\.number)).sorted().map { number -> OneDay.Lesson in
+            missed.contains(number) ? .missed : ahead.contains(number) ? .ahead : .there
+        }
+        let doors = notices.filter { $0.kind == .entered || $0.kind == .left }
+        return OneDay(
+            day: day, entered: doors.first { $0.kind == .entered }?.at, left: doors.last.flatMap { $0.kind == .left ? $0.at : nil },
+            isLate: held.first == .missed || entries.contains { $0.state == .late && $0.lessonNumber == lessons.first?.number },
+            lessons: held + slots.filter(\.isClub).map { _ in .club })
+    }
+
+    /// Journal records the meetings of clubs under a number beyond these.
+    private static let lessonNumbers = 0...14
+
+    /// Those whose average rose first, those where it fell last.
+    private static func subjects(_ notices: [Notice], _ averages: [SubjectAverage], week: ClosedRange<Day>) -> [Subject] {
+        let marks = notices.filter { $0.mark?.lessonNumber != nil }.sorted {
+            ($0.day, $0.mark?.lessonNumber ?? 0, $0.at) < ($1.day, $1.mark?.lessonNumber ?? 0, $1.at)
+        }
+        let subjects = Dictionary(grouping: marks) { $0.mark?.subject ?? "" }.map { name, marks -> Subject in
+            let last = marks.last?.day ?? week.upperBound
+            let known = averages.first { $0.subject == name && $0.from <= last && last <= $0.until }
+            let steps = known?.steps.filter { $0.day <= week.upperBound } ?? []
+            let hasMoved = steps.last.map { week.contains($0.day) } ?? false
+            return Subject(
+                name: name, marks: marks, average: steps.last?.hundredths,
+                before: hasMoved ? steps.last { $0.day < week.lowerBound }?.hundredths : nil, period: known?.period)
+        }
+        return subjects.sorted { (-$0.movement, $0.name) < (-$1.movement, $1.name) }
+    }
+
+    /// Homework is for the day that its teacher named, or else for the next lesson of its subject.
+    private static func coming(
+        of child: ChildRecord, _ records: [WeekMaterial.Record], _ tasks: [WeekMaterial.Task], _ material: WeekMaterial
+    ) -> [Coming] {
+        let planned = ((material.week.lowerBound - 7)...material.ahead.upperBound).flatMap { day in
+            material.lessons(of: child, on: day).map { (day: day, number: $0.number, subject: $0.subject, work: $0.work) }
+        }
+        // A lesson that is written down was held, whatever the timetable says.
+        let held = planned + records.filter { $0.day <= material.week.upperBound }.map { ($0.day, $0.number, $0.subject, nil) }
+        let homework = records.compactMap { record -> Coming? in
+            guard let text = record.homework, !text.isEmpty else { return nil }
+            let later = held.filter { $0.subject == record.subject && ($0.day, $0.number) > (record.day, record.number) }
+            return (record.due ?? later.map(\.day).min()).map { Coming(day: $0, subject: record.subject, text: text) }
+        }
+        let works = planned.compactMap { lesson in
+            lesson.work.map { Coming(day: lesson.day, subject: lesson.subject, text: $0, isWork: true) }
+        }
+        let extra = tasks.map { task in
+            Coming(day: task.due, subject: task.subject, text: task.text, files: task.files.map { (task.id, $0) })
+        }
+        // The sort is stable: a day begins with its control works.
+        return (works + homework + extra).filter { material.ahead.contains($0.day) }.sorted { $0.day < $1.day }
+    }
+
+    /// Missed lessons that have neither a reason from the school nor a note from the family.
+    var unexplained: [Notice] {
+        standing.filter { notice in
+            guard let entry = notice.attendance, entry.state == .absent else { return false }
+            return !notes.contains { $0.covers(entry.lessonNumber, on: notice.day) }
+        }
+    }
+
+    /// What the meals with the class cost on the week's last day that had any.
+    var mealsOfDay: Money? {
+        let meals = standing.filter { if case .purchase(_, .collective, _) = $0.facts { true } else { false } }
+        return meals.map(\.day).max().map { last in meals.filter { $0.day == last }.compactMap(\.listedAmount).total }
+    }
+}
+
+extension ChildWeek.Subject {
+    /// 1 when the average rose, -1 when it fell.
+    var movement: Int { average.flatMap { now in before.map { (now - $0).signum() } } ?? 0 }
+}

@@ -1,0 +1,153 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// What several children's weeks are told from, beside their notices: four statements, however many children there are.
+struct WeekMaterial: Sendable {
+    /// What was taught and set in a lesson.
+    struct Record: Sendable {
+        let day: Day
+        let number: Int
+        let subject: String
+        let topic: String?
+        let homework: String?
+        let due: Day?
+    }
+
+    /// Homework that was set beside that of a lesson.
+    struct Task: Sendable, Codable {
+        let id: UUID
+        let subject: String
+        let text: String
+        let due: Day
+        let files: [HomeworkFile]
+    }
+
+    /// A note of absence.
+    struct Note: Sendable, Codable {
+        let from: Day
+        let until: Day
+        let first: Int?
+        let last: Int?
+
+        func covers(_ number: Int, on day: Day) -> Bool {
+            from <= day && day <= until && WhenAbsenceIsTold.Lessons(first: first, last: last).contains(number)
+        }
+    }
+
+    /// What is kept of one child.
+    struct Own: Sendable {
+        var account: ChildDay.Account?
+        var averages: [SubjectAverage] = []
+        var notes: [Note] = []
+        var tasks: [Task] = []
+        /// Those of the readers who may send a note of absence.
+        var representatives: [UUID] = []
+    }
+
+    let week: ClosedRange<Day>
+    /// The days whose homework and control works are listed.
+    let ahead: ClosedRange<Day>
+    /// The groups of each child beside his class, with what is learned there.
+    private let groups: [UUID: [UUID: String]]
+    /// By class or club, and day.
+    private let lessons: [UUID: [Day: [LessonSlot]]]
+    /// By group; a whole class is one.
+    private let records: [UUID: [Record]]
+    private let own: [UUID: Own]
+
+    /// How long before the week a lesson may lie whose homework is for a named day ahead.
+    private static let longestHomework = 60
+
+    init(of children: [ChildRecord], week: ClosedRange<Day>, sentOn day: Day, to readers: [UUID], in tx: borrowing Transaction) throws {
+        self.week = week
+        let (first, from, until) = (week.lowerBound, week.upperBound + 1, day + 7)
+        ahead = from...until
+        let groups = try Directory.groups(beside: children.map(\.id), on: week.upperBound, in: tx)
+        self.groups = groups
+        let (classes, groupIDs) = (Array(Set(children.compactMap(\.classID))), Array(Set(groups.values.flatMap(\.keys))))
+        // The week before too: its homework may be for a lesson that is still to come.
+        lessons = try tx.rows(
+            """
+            select class_id, day, lessons from class_day where class_id = any(\(classes + groupIDs)) and day between \(first - 7) and \(until)
+            """, as: UUID.self, Day.self, JSON<[LessonSlot]>.self
+        ).reduce(into: [:]) { found, row in
+            let (place, day, slots) = row
+            found[place, default: [:]][day] = slots.value.filter { !$0.isCancelled }
+        }
+        let written = try tx.records(
+            """
+            select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on from lesson_record
+            where (class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))
+                and day between \(first - Self.longestHomework) and \(until) and (day >= \(first - 7) or due_on >= \(from))
+            """
+        ) { row -> (place: UUID, record: Record) in
+            let record = try Record(
+                day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], homework: row["homework"],
+                due: row["due_on"])
+            return (try row["place"], record)
+        }
+        records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
+        own = try Self.own(of: children, groups, week: week, ahead: from...until, readers: readers, in: tx)
+    }
+
+    private static func own(
+        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], week: ClosedRange<Day>, ahead: ClosedRange<Day>, readers: [UUID],
+        in tx: borrowing Transaction
+    ) throws -> [UUID: Own] {
+        let places = children.flatMap { child in (groups[child.id] ?? [:]).keys.map { (child: child.id, group: $0) } }
+        let rows = try tx.records(
+            """
+            with legal as materialized (select * from \(Directory.representatives) r where r.guardian_id = any(\(readers)))
+            select c.id, a.balance_kopecks, a.held_kopecks, (select averages from child_average where child_id = c.id) as averages,
+                (select jsonb_agg(jsonb_build_object('from', from_on, 'until', until_on, 'first', first_lesson, 'last', last_lesson))
+                from absence_note where child_id = c.id and not ended and until_on >= \(week.lowerBound - 7)) as notes,
+                (select jsonb_agg(
+                    jsonb_build_object('id', t.id, 'subject', t.subject, 'text', t.body, 'due', t.due_on, 'files', t.files)
+                    order by t.id)
+                from (
+                    select h.* from homework_task h where h.class_id = c.class_id and h.group_id is null and h.is_for_all
+                    union all
+                    select h.* from homework_task h where h.is_for_all and h.group_id = any(array(
+                        select place from unnest(\(places.map(\.child)), \(places.map(\.group))) as g (child, place) where child = c.id))
+                    union all
+                    select h.* from homework_task h
+                    where not h.is_for_all and h.id = any(array(select task_id from homework_task_pupil where person_id = c.id))) t
+                where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
+                array(select guardian_id from legal where child_id = c.id) as representatives
+            from unnest(\(children.map(\.id)), \(children.map(\.classID))) as c (id, class_id)
+            left join lateral (select * from child_account where child_id = c.id offset 0) a on true
+            """
+        ) { row -> (UUID, Own) in
+            let held = try row["held_kopecks", as: Money?.self] ?? .zero
+            let own = try Own(
+                account: row["balance_kopecks", as: Money?.self].map {
+                    ChildDay.Account(balance: $0, held: held, limit: nil, spent: .zero)
+                },
+                averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
+                notes: row["notes", as: JSON<[Note]>?.self]?.value ?? [], tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],
+                representatives: row["representatives"])
+            return (try row["id"], own)
+        }
+        return Dictionary(rows) { $1 }
+    }
+
+    func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
+
+    /// What a child has on a day, in its order: of a divided class the lessons of his group, and of all groups where he is in none yet.
+    func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+        let own = groups[child.id] ?? [:]
+        let ofClass = (child.classID.flatMap { lessons[$0]?[day] } ?? []).filter { lesson in
+            lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
+        }
+        return (ofClass + own.keys.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
+    }
+
+    /// What is written of the lessons of his class and groups, in their order.
+    func records(of child: ChildRecord) -> [Record] {
+        let places = [child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        return places.flatMap { records[$0] ?? [] }.sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }
+    }
+}

@@ -1,0 +1,92 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Hummingbird
+import JWTKit
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Notifier
+
+@Suite("Which letters are due", .database(NotifierService.migrations)) struct DueLetterTests {
+    private let school = SchoolOfTests()
+
+    /// The kinds of the letters that were due, with or without news, and the statements of the search.
+    private func due(days: Int = 0, _ hour: Int) async throws -> (kinds: [String], statements: Int) {
+        let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
+        let (now, log) = (school.at(hour) + Double(days) * 86_400, StatementLog())
+        let known = try await school.database.rows("select id from digest", as: UUID.self)
+        _ = try await log.noting { try await school.database.transaction { try digests.build(at: now, in: $0).looked } }
+        let kinds = try await school.database.rows("select rhythm from digest where id <> all(\(known)) order by 1", as: String.self)
+        return (kinds, log.statements.count)
+    }
+
+    private func choose(_ rhythm: Rhythm, hour: Int) async throws {
+        let keys = await JWTKeyCollection().add(ecdsa: school.key, kid: JWKIdentifier(string: school.keyID.text))
+        let token = SessionToken(
+            person: school.mother, session: .v7(), rights: 1, name: "Ольга", kids: [.init(id: school.masha, name: "Маша", accent: "sea")])
+        let cookie = try await keys.sign(token, kid: JWKIdentifier(string: school.keyID.text))
+        try await school.withClient { client in
+            let mother = Browser(client: client, token: cookie)
+            let saved = try await mother.post("/notifier/letters", [("rhythm", rhythm.rawValue), ("hour", "\(hour)"), ("weekday", "5")])
+            #expect(saved.status == .seeOther)
+            #expect(try await mother.get("/notifier/letters").body.contains("value=\"\(rhythm.rawValue)\" selected"))
+        }
+    }
+
+    @Test("NT-01: a parent may have both letters; whatever makes one due is seen at once, and a look ahead loses none") func search()
+        async throws
+    {
+        try await school.open()
+        #expect(try await due(17).kinds == [])
+        #expect(try await due(18) == ([], 2))
+        try await choose(.both, hour: 18)
+        #expect(try await due(18).kinds == ["daily", "weekly"])
+        #expect(try await due(23) == ([], 2))
+        // The version before reads this row as the daily letter.
+        #expect(try await school.database.rows("select rhythm from letter_choice", as: String.self) == ["daily"])
+
+        // `send-digests --now` with the next Friday, and then the days between.
+        #expect(try await due(days: 7, 18).kinds == ["daily", "weekly"])
+        #expect(try await due(days: 1, 17).kinds == [])
+        #expect(try await due(days: 1, 18).kinds == ["daily"])
+
+        // An address that is confirmed, and a child that comes, after the hour has struck.
+        let (father, child) = (UUID.v7(), Guardianship(childID: school.masha, topics: [.diary], isPrimary: false, until: nil))
+        func contact(_ person: UUID, isConfirmed: Bool) async throws {
+            let contact = ContactChanged(
+                personID: person, version: isConfirmed ? 2 : 1, email: "a@example.org", emailConfirmed: isConfirmed, language: "ru")
+            try await school.database.transaction { try NotifierHearings.remember(contacts: [Received(contact)], in: $0) }
+        }
+        try await contact(school.aunt, isConfirmed: false)
+        try await contact(father, isConfirmed: true)
+        #expect(try await due(days: 1, 20).kinds == [])
+        try await contact(school.aunt, isConfirmed: true)
+        #expect(try await due(days: 1, 20).kinds == ["daily"])
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(RightsChanged(personID: father, version: 1, roles: [], children: [child]))], in: tx)
+            // Also for somebody without a contact, and more than once.
+            try DueLetters.lookAgain(at: [father, father, .v7()], in: tx)
+            try DueLetters.sweep(in: tx)
+        }
+        #expect(try await due(days: 1, 20).kinds == ["daily"])
+        #expect(try await school.database.rows("select count(*) from digest_due", as: Int.self) == [3])
+    }
+
+    @Test("a daily letter takes back no weekly one that waits for the mail server") func waiting() async throws {
+        try await school.open()
+        try await choose(.both, hour: 18)
+        try await school.tell(school.mark("5"))
+        try await school.database.execute("update notice set changed_at = happened_at")
+        #expect(try await due(18).kinds == ["daily", "weekly"])
+        #expect(try await due(days: 1, 18).kinds == ["daily"])
+        let states = try await school.database.rows("select rhythm || ' ' || state from digest order by day, rhythm", as: String.self)
+        #expect(states == ["daily refused", "weekly queued", "daily queued"])
+    }
+}

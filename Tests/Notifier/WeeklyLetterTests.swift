@@ -1,0 +1,158 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Notifier
+
+@Suite("The weekly letter", .database(NotifierService.migrations)) struct WeeklyLetterTests {
+    private let school: SchoolOfTests
+    private let week: WeekOfTests
+
+    init() {
+        school = SchoolOfTests()
+        week = WeekOfTests(school: school)
+    }
+
+    private func text(to reader: UUID? = nil, on day: Int = 4, hour: Int = 19) async throws -> String {
+        try #require(try await week.letter(.weekly, to: reader ?? school.mother, on: day, hour: hour)).text.unbound
+    }
+
+    @Test("NT-02, JR-11: an imported week is told whole, as a played one is, and on whichever day") func whole() async throws {
+        try await week.tell(isImported: true)
+        let letter = try #require(try await week.letter(.weekly, to: school.mother))
+        try letter.html.write(toFile: "/tmp/letters-week.html", atomically: true, encoding: .utf8)  // PICTURE
+        try letter.text.write(toFile: "/tmp/letters-week.txt", atomically: true, encoding: .utf8)  // PICTURE
+        #expect(letter.subject.unbound == "Егор и Маша: неделя 14–20 ноября")
+        let imported = letter.text.unbound
+        let masha = "https://school.test/journal/children/\(school.masha.text)"
+        let ofWeek = [
+            "Маша: 5 оценок, из них 2 пятёрки и 1 неудовлетворительная; средний балл вырос по 1 предмету и снизился по 1 предмету;",
+            "- Егор: не хватает 90 ₽ (на питание в следующий учебный день)\n  Пополнить: https://school.test/ledger/",
+            "- Маша: пропуск 18 ноября (записки нет, причина школе неизвестна)\n  Написать: \(masha)/absence",
+            "была на 24 уроках из 26", "ср, 18: 6 уроков, из них пропущено 2, вход 10:12, выход 14:25",
+            "пт, 20: 5 уроков, кружок, вход 8:14",
+            "- Алгебра: 4 5 (средний балл, 2 четверть: 4,33, ▲ был 4,00)\n  Линейные уравнения; Текстовые задачи; 5 — контрольная работа",
+            "- Физика: 4 (средний балл, 2 четверть: 4,00, прежний)\n  Плотность; 4 — исправлено с 3 на 4",
+            "- Русский язык: 2 (средний балл, 2 четверть: 3,75, ▼ был 4,33)", "- Литература: 5 (средний балл, 2 четверть: 5,00)",
+            "Итоговые оценки\n- Алгебра, 1 четверть: 5", "- История: Реформация",
+            "- Алгебра: Текстовые задачи; задано: № 220–223\n- Биология: Строение стебля; задано: § 12\n- Записки пока нет",
+            "- Русский язык: урок 5\n- Записка в школе есть", "«Задание 6 решено <необычно>» (Алгебра, к оценке 5, пятница)",
+            "Замечание. Забыл сменную обувь (Физика, четверг;", "«Хорошо объяснил, почему лёд плавает»",
+            "вт, 24\n- Физика, контрольная: Плотность\n- Биология: Рабочий лист\n  Стебель.pdf: \(masha)/extra-homework/",
+            "ср, 25\n- Литература: Сдать сочинение\n- История: § 9",
+            "На счёте 412,50 ₽, хватит на 3 дня питания.\nЗа неделю: 5 обедов на 640 ₽, буфет на 45 ₽, пополнения на 500 ₽.",
+            "Открыть кабинет: https://school.test/\n",
+        ]
+        let forMonday = "пн, 23\n- Алгебра: № 240, 242\n- Русский язык: упр. 201"
+        for words in ofWeek + [forMonday] { #expect(imported.contains(words), "\(words)") }
+        #expect(!imported.contains("№ 201") && !imported.contains("Егор: пропуск") && imported.ranges(of: "Рабочий лист").count == 1)
+        #expect(letter.html.contains("решено &lt;необычно&gt;") && !letter.html.contains("[[") && !letter.text.contains("\n\n\n"))
+
+        // On Saturday and Sunday, and on Monday before the lessons.
+        for (day, hour) in [(5, 18), (6, 9), (7, 7)] {
+            let later = try await text(on: day, hour: hour)
+            for words in ofWeek + [forMonday] { #expect(later.contains(words), "day \(day): \(words)") }
+        }
+        // On Wednesday the week before is told to its end, and the days to come from Thursday on.
+        let wednesday = try await text(on: 9)
+        #expect(wednesday.contains("Неделя 19–25 ноября") && wednesday.contains("- Алгебра: 5 (") && !wednesday.contains("№ 240"))
+
+        try await week.play()
+        #expect(try await text().split(separator: "Отписаться")[0] == imported.split(separator: "Отписаться")[0])
+
+        // A mark that came after Friday's letter for a lesson before it is the next letter's.
+        try await school.database.execute("update notice set changed_at = \(week.at(5, 12)) where facts ->> 'value' = '2'")
+        let next = try await text(on: 11)
+        #expect(next.contains("- Русский язык: 2 (средний балл, 2 четверть: 3,75)\n  2 — за урок 17 ноября") && !next.contains("Физика: 4"))
+    }
+
+    @Test("SC-03, JR-15: an adult is told of his topics alone, and nobody of a module that the school has not") func closed() async throws {
+        try await week.tell(isImported: true)
+        let guest = Guardianship(childID: school.masha, topics: [.attendance], isPrimary: false, until: nil, isLegal: false)
+        let rights = RightsChanged(personID: school.aunt, version: 2, roles: [], children: [guest])
+        try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+        let aunts = try await text(to: school.aunt)
+        #expect(aunts.contains("была на 24 уроках из 26") && aunts.contains("- Биология: урок 2") && aunts.contains("пропуск 18 ноября"))
+        for words in ["Егор", "стебля", "§", "оцен", "средний", "₽", "амечани", "кружок", "онтрольная", "дневник", "/absence"] {
+            #expect(!aunts.contains(words), "\(words)")
+        }
+        #expect(try await week.letter(.weekly, to: school.masha) == nil)
+
+        let bare = SchoolChanged(
+            schoolID: school.school, version: 2, name: "Набережная", timeZone: "Europe/Moscow", modules: ["diary"], contacts: [])
+        try await school.database.transaction { try Directory.apply([Told(bare)], in: $0) }
+        let mothers = try await text()
+        #expect(mothers.contains("4,33") && !mothers.contains("₽") && !mothers.contains("вход"))
+    }
+
+    @Test("NT-01, BY-11: the daily letter labels what it shows, and a preview is the letter") func dailyAndPreview() async throws {
+        try await week.tell(isImported: false)
+        try await week.play()
+        let letter = try #require(try await week.letter(.daily, to: school.mother))
+        try letter.html.write(toFile: "/tmp/letters-day.html", atomically: true, encoding: .utf8)  // PICTURE
+        try letter.text.write(toFile: "/tmp/letters-day.txt", atomically: true, encoding: .utf8)  // PICTURE
+        let text = letter.text.unbound
+        for words in [
+            "Оценки\n- Алгебра, контрольная работа: 5 (", "Итоговые оценки\n- 15:00  Алгебра, 1 четверть: 5", "На счёте 412,50 ₽",
+            "Задано на 23 ноября\n- Алгебра: № 240, 242\n", "Открыть кабинет: https://school.test/\n",
+        ] {
+            #expect(text.contains(words), "\(words)")
+        }
+        #expect(letter.html.contains("<b>вход 8:14</b>") && letter.html.contains("<b>выход 17:25</b>") && !letter.html.contains("[8:14"))
+
+        func words(_ html: Substring) -> String {
+            html.replacing(/<[^>]*>/, with: " ").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        }
+        let weekly = try #require(try await week.letter(.weekly, to: school.mother))
+        try await school.database.execute("update digest set state = 'sent', until = \(week.at(-3, 19))")
+        try await school.database.execute("update notice set changed_at = clock_timestamp() where facts ->> 'value' = '2'")
+        let (pages, counts) = try await school.withClient { [school] client in
+            var (pages, counts) = ([String](), [Int]())
+            _ = try await school.get(client, "/notifier/letters", school.mother)
+            for query in ["/next", "/\(weekly.id.text)", "/next?rhythm=daily", ""] {
+                let log = StatementLog()
+                pages.append(try await log.noting { try await school.get(client, "/notifier/letters" + query, school.mother).1 })
+                counts.append(log.statements.count)
+            }
+            return (pages, counts)
+        }
+        let ofWeek = pages[0]
+        try ofWeek.write(toFile: "/tmp/letters-page.html", atomically: true, encoding: .utf8)  // PICTURE
+        try "\(counts)".write(toFile: "/tmp/letters-counts.txt", atomically: true, encoding: .utf8)  // PICTURE
+        #expect(counts.allSatisfy { (1...15).contains($0) }, "\(counts)")
+        let mailed = try #require(weekly.html.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)
+        for page in pages.prefix(2) {
+            #expect(words(try #require(page.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)) == words(mailed))
+            #expect(!page.contains(" style=") && !page.contains("unsubscribe"))
+        }
+        #expect(pages[2].unbound.contains("Задано на 23 ноября"))
+    }
+
+    @Test("while lessons last, homework is dated by the next school day") func homeworkAtNoon() async throws {
+        try await week.tell(isImported: false)
+        try await week.play()
+        let text = try #require(try await week.letter(.daily, to: school.mother, hour: 10)).text.unbound
+        #expect(text.contains("Задано на 23 ноября") && !text.contains("на 20 ноября"))
+    }
+
+    @Test("an alert names the sum of a top-up and of a purchase") func sums() async throws {
+        let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let bill = Notice.Bill(tillName: "Столовая", items: [], amount: Money(roubles: 45))
+        let facts: [Notice.Facts] = [.topUp(amount: Money(roubles: 500), method: .bankCard), .purchase(bill, kind: .personal, meal: nil)]
+        let lines = facts.map { facts in
+            let notice = Notice(
+                id: .v7(), childID: school.masha, schoolID: nil, day: school.day, at: Date(), audience: .guardians, topic: .money,
+                facts: facts,
+                version: 1)
+            return PingText.line(notice, isWoman: true, words).unbound
+        }
+        #expect(lines[0].hasSuffix(": +500 ₽") && lines[1].hasSuffix(": 45 ₽"), "\(lines)")
+    }
+}
