@@ -34,18 +34,19 @@ enum InvitationProgress {
             as: UUID.self)
         let classes = try transaction.records(
             """
-            select c.school_id, s.name as school_name, c.id, c.grade, c.letter,
-                (select count(*) from pupil u where u.class_id = c.id and not u.ended)
-                + (select count(*) from pupil u join guardianship g on g.child_id = u.person_id
-                   where u.class_id = c.id and not u.ended and not g.ended and g.source <> 'family') as people,
-                (select count(*) from pupil u join login l on l.person_id = u.person_id
-                 where u.class_id = c.id and not u.ended)
-                + (select count(*) from pupil u join guardianship g on g.child_id = u.person_id
-                   join login l on l.person_id = g.guardian_id where u.class_id = c.id and not u.ended and not g.ended
-                     and g.source <> 'family') as registered
-            from class c join school s on s.id = c.school_id
+            select c.school_id, (select name from school where id = c.school_id) as school_name, c.id, c.grade, c.letter,
+                invited.people, invited.registered
+            from class c
+            cross join lateral (select array(select person_id from pupil where class_id = c.id and not ended) as ids offset 0) pupils
+            cross join lateral (
+                select count(*) as people, count((select true from login where person_id = one.id)) as registered
+                from (
+                    select unnest(pupils.ids) as id
+                    union all
+                    select guardian_id from guardianship where child_id = any(pupils.ids) and not ended and source <> 'family') one
+            ) invited
             where not c.ended and (c.school_id = any(\(whole)) or c.id = any(\(own)))
-            order by s.name, s.id
+            order by school_name, c.school_id
             """
         ) { row in
             try SchoolClass(
