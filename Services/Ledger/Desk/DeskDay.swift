@@ -71,7 +71,7 @@ extension Transaction {
                 count(*) as count, -sum(e.amount)::bigint as amount, t.kind = 'return' as is_return
             from transfer t
             join entry e on e.transfer_id = t.id and e.position is null
-            join account a on a.id = e.account_id and a.school_id = \(schoolID)
+            join account a on a.id = e.account_id and a.school_id = \(schoolID) and a.person_id is null
             left join desk_keeper k on k.desk_id = a.id and k.person_id = t.by_id
             where t.kind in ('topUp', 'return', 'payout') and t.business_on = \(day) and a.kind <> 'payouts'
             group by 1, 2, 3, 4, 7 order by 1, 2, 7, 4, 3

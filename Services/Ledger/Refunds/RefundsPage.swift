@@ -160,13 +160,21 @@ extension Transaction {
     ///
     /// The cashier's page also sells in a school that has registered no till; such a sale has no device.
     fileprivate func salesToRefund(of schools: [UUID], at now: Date) throws -> [SaleToRefund] {
-        try records(
+        let since = now - 2 * 86_400
+        return try records(
             """
             select k.id, k.person_id, coalesce(k.sold_at, k.decided_at) as charged_at, m.number, m.pupil_code, k.what,
                 k.amount - k.refunded as refundable
-            from meals_account m
-            join charge k on k.account_id = m.id
-            where m.school_id = any(\(schools)) and k.state = 'posted' and k.decided_at >= \(now - 2 * 86_400)
+            from meals_account m cross join lateral (
+                -- Account by account: by their time alone, every school's charges would be read.
+                select * from charge
+                where account_id = m.id and payee_id is not null and position = any(array(
+                    select position from charge where account_id = m.id and payee_id is not null and decided_at >= \(since)))
+                union all
+                select * from charge where account_id = m.id and payee_id is null and decided_at >= \(since)
+                offset 0
+            ) k
+            where m.school_id = any(\(schools)) and k.state = 'posted'
                 and k.amount > k.refunded and (k.device_id is not null or k.purchase = 'personal')
             order by 3 desc, k.id limit 300
             """
