@@ -14,12 +14,12 @@ struct KnownDishes: Sendable {
     let names: [String]
 
     init(of school: UUID, _ cycle: CyclicMenu, before day: Day, in transaction: borrowing Transaction) throws {
+        let recent = MenuOfDay.dishes(of: [school], from: day - Self.remembered, until: day)
         let served = try transaction.records(
             """
             select distinct on (dish.name) dish.name, yield_grams, kilocalories, protein_grams, fat_grams, carbohydrate_grams, recipe,
                 allergens
-            from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
-            where school_id = \(school) and day between \(day - Self.remembered) and \(day)
+            from \(recent)
             order by dish.name, day desc, meal.position
             """
         ) { row in
@@ -39,8 +39,7 @@ struct KnownDishes: Sendable {
         let named = try transaction.rows(
             """
             select distinct on (meal.meal, dish.name) meal.meal, dish.name, section
-            from menu join meal on meal.menu_id = menu.id join dish on dish.meal_id = meal.id
-            where school_id = \(school) and day between \(day - Self.remembered) and \(day) and section <> ''
+            from \(recent) where section <> ''
             order by meal.meal, dish.name, day desc, meal.position
             """, as: String.self, String.self, String.self)
         for (meal, name, section) in named { sections[[meal, Ban.key(name)]] = section }

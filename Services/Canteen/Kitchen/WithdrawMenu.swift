@@ -44,10 +44,11 @@ struct WithdrawMenu {
 
     /// Whether a meal of the day is paid or being paid, at a till or with a class.
     static func isSold(at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
+        // Counted: asked whether one exists, the planner hopes for an early hit among all schools' sales.
         let isSold = try transaction.first(
             """
-            select exists (
-                select from sale where school_id = \(school) and day = \(day) and meal <> 'buffet' and state in ('pending', 'completed'))
+            select count(*) > 0 from sale
+            where school_id = \(school) and day = \(day) and meal <> 'buffet' and state in ('pending', 'completed')
             """, as: Bool.self)
         return isSold ?? false
     }

@@ -25,11 +25,16 @@ enum MenuOfDay {
     }
 
     /// The meals of some schools and days, as `menu` and `meal`. Each is found from its menu: joined plainly, all schools' are read.
-    private static func meals(of schools: [UUID], from first: Day, until last: Day) -> SQL {
+    static func meals(of schools: [UUID], from first: Day, until last: Day) -> SQL {
         """
         (select * from menu where school_id = any(\(schools)) and day between \(first) and \(last)) menu
         cross join lateral (select * from meal where menu_id = menu.id offset 0) meal
         """
+    }
+
+    /// The same with each meal's `dish`.
+    static func dishes(of schools: [UUID], from first: Day, until last: Day) -> SQL {
+        "\(meals(of: schools, from: first, until: last)) cross join lateral (select * from dish where meal_id = meal.id offset 0) dish"
     }
 
     /// The menus of several schools and days, by school and day.
@@ -40,8 +45,7 @@ enum MenuOfDay {
             """
             select school_id, day, meal.id, meal.meal, ration, shift, dish.name, yield_grams, kilocalories, protein_grams,
                 fat_grams, carbohydrate_grams, recipe, price_kopecks, allergens, section
-            from \(meals(of: schools, from: first, until: last))
-            cross join lateral (select * from dish where meal_id = meal.id offset 0) dish
+            from \(dishes(of: schools, from: first, until: last))
             order by day, meal.position, dish.position
             """
         ) { row in
@@ -52,12 +56,12 @@ enum MenuOfDay {
                 allergens: row["allergens"], section: row["section"])
             return try DishOfMeal(dish, row: row)
         }
-        var dishes: [UUID: [ImportMenu.Dish]] = [:]
-        for row in rows { dishes[row.mealID, default: []].append(row.dish) }
+        var dishesOf: [UUID: [ImportMenu.Dish]] = [:]
+        for row in rows { dishesOf[row.mealID, default: []].append(row.dish) }
         var served: [UUID: [Day: [Served]]] = [:]
         for row in rows {
             // The first row of a meal brings all its dishes.
-            guard let own = dishes.removeValue(forKey: row.mealID) else { continue }
+            guard let own = dishesOf.removeValue(forKey: row.mealID) else { continue }
             served[row.schoolID, default: [:]][row.day, default: []].append(row.served(own))
         }
         return served

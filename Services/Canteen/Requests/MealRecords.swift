@@ -27,8 +27,8 @@ struct MealRecords: Sendable {
             select s.person_id, s.school_id, s.meal, s.id, s.class_id, s.state, s.reason, s.amount_kopecks,
                 s.undone_because is not null as is_taken_back, \(Serving.isRefunded) as is_refunded,
                 (select paid.charged_on from attempt paid where paid.sale_id = s.id and paid.state = 'accepted') as charged_on
-            from sale s
-            where s.school_id = any(\(schools)) and s.day = \(day) and s.class_id is not null and s.person_id = any(\(children))
+            from \(Serving.sales(of: children, on: day))
+            where s.school_id = any(\(schools)) and s.class_id is not null
             order by s.state <> 'undone', s.received_at
             """
         ) { row in

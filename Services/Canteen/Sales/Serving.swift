@@ -25,10 +25,11 @@ struct Serving: Sendable, Equatable {
     /// Each child's servings of a day, oldest first. A sale counts while it is paid or may still be: not once it is refused, given up,
     /// taken back or refunded in full.
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [Serving]] {
-        let sales = try transaction.records(
+        let found = try transaction.records(
             """
-            select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till from sale s
-            where s.person_id = any(\(children)) and s.day = \(day) and s.meal <> 'buffet' and s.undone_because is null
+            select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till
+            from \(sales(of: children, on: day))
+            where s.meal <> 'buffet' and s.undone_because is null
                 and (s.state = 'completed'
                     or s.state = 'pending' and exists (select from attempt a where a.sale_id = s.id and a.state = 'asked'))
                 and not \(isRefunded)
@@ -42,7 +43,15 @@ struct Serving: Sendable, Equatable {
             let kinds = MealKind.allCases.filter { $0 == first || inBasket.contains($0) }
             return try (row["person_id", as: UUID.self], kinds.map { Serving(sale: sale, meal: $0, till: till, soldAt: soldAt) })
         }
-        return Dictionary(sales, uniquingKeysWith: +)
+        return Dictionary(found, uniquingKeysWith: +)
+    }
+
+    /// These children's sales of a day, as `s`. Child by child: for a long list the planner would read all schools' sales.
+    static func sales(of children: [UUID], on day: Day) -> SQL {
+        """
+        unnest(\(Set(children).sorted())) as child (id)
+        cross join lateral (select * from sale where person_id = child.id and day = \(day) offset 0) s
+        """
     }
 
     /// The condition that all of the sale `s` has been refunded.
