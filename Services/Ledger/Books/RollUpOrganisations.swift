@@ -43,7 +43,7 @@ struct RollUpOrganisations: RepeatedWork {
                 select account_id, amount from appended
                 union all
                 select payee_id, amount from charge
-                where number > \(rolledBefore) and number <= \(rolledNow) and payee_id is not null
+                where \(rolledNow > rolledBefore) and number > \(rolledBefore) and number <= \(rolledNow) and payee_id is not null
             )
             insert into organisation_balance as b (account_id, balance, rolled_at)
             select account_id, sum(amount)::bigint, \(now) from written group by account_id
