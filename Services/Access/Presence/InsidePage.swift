@@ -47,9 +47,11 @@ extension InsideList {
                 pupils: try Directory.pupils(ofSchool: school, in: tx),
                 unknown: try tx.rows(
                     """
-                    select reading.received_at, coalesce(reading.card, ''), device.place from reading join device on device.id = device_id
-                    where outcome = 'unknownCard' and device.school_id = \(school) and reading.received_at > \(visit.now.addingTimeInterval(-3600))
-                    order by reading.received_at desc limit 10
+                    select r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
+                        select received_at, card from reading
+                        where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
+                        offset 0) r
+                    where device.school_id = \(school) order by r.received_at desc limit 10
                     """, as: Date.self, String.self, String.self),
                 odd: try tx.rows(
                     """
