@@ -65,6 +65,7 @@ import Testing
         let world = World(&dice)
         try await store(world)
         let groups = world.groups.filter { !$0.ended }
+        let isPast = try World.today < #require(SchoolZone("Asia/Omsk")).day(of: Date())
         try await database.read { tx in
             let members = try Directory.members(ofGroups: groups.map(\.groupID), on: World.today, in: tx)
             let teachers = try Directory.teachers(ofPlaces: world.allClasses, on: World.today, in: tx)
@@ -81,7 +82,10 @@ import Testing
             }
             for group in groups {
                 let learners = world.learners[group.groupID]
-                #expect(Set(members[group.groupID]?.map(\.id) ?? []) == learners, "seed \(seed), \(group.kind)")
+                // A membership that has ended counts for its days wherever the pupil is by now.
+                let past = group.members.filter { isPast && $0.until == World.today && ($0.from ?? World.today) <= World.today }
+                let expected = learners?.union(past.map(\.personID))
+                #expect(Set(members[group.groupID]?.map(\.id) ?? []) == expected, "seed \(seed), \(group.kind)")
                 guard group.kind != .wholeClass else { continue }
                 #expect(Set(beside.filter { $0.value[group.groupID] != nil }.keys) == learners, "seed \(seed), \(group.kind)")
             }
