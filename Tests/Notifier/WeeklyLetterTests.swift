@@ -135,11 +135,16 @@ import Web
         #expect(pages[2].unbound.contains("Задано на 23 ноября"))
     }
 
-    @Test("while lessons last, homework is dated by the next school day") func homeworkAtNoon() async throws {
+    @Test("while lessons last, homework is dated by the next school day; one for a named day waits for it") func homeworkAtNoon()
+        async throws
+    {
         try await week.tell(isImported: false)
         try await week.play()
         let text = try #require(try await week.letter(.daily, to: school.mother, hour: 10)).text.unbound
-        #expect(text.contains("Задано на 23 ноября") && !text.contains("на 20 ноября"))
+        #expect(text.contains("Задано на 23 ноября") && !text.contains("на 20 ноября") && !text.contains("сочинение"))
+        try await school.database.execute("update notice set changed_at = \(week.at(8, 9))")
+        let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 8)).text.unbound
+        #expect(tuesday.contains("Задано на завтра") && tuesday.contains("- Литература: Сдать сочинение"))
     }
 
     @Test("an alert names the sum of a top-up and of a purchase") func sums() async throws {

@@ -58,9 +58,6 @@ struct WeekMaterial: Sendable {
     private let records: [UUID: [Record]]
     private let own: [UUID: Own]
 
-    /// How long before the week a lesson may lie whose homework is for a named day ahead.
-    private static let longestHomework = 60
-
     init(of children: [ChildRecord], week: ClosedRange<Day>, sentOn day: Day, to readers: [UUID], in tx: borrowing Transaction) throws {
         self.week = week
         let (first, from, until) = (week.lowerBound, week.upperBound + 1, day + 7)
@@ -77,11 +74,14 @@ struct WeekMaterial: Sendable {
             let (place, day, slots) = row
             found[place, default: [:]][day] = slots.value.filter { !$0.isCancelled }
         }
+        let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))"
         let written = try tx.records(
             """
             select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on from lesson_record
-            where (class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))
-                and day between \(first - Self.longestHomework) and \(until) and (day >= \(first - 7) or due_on >= \(from))
+            where \(isTheirs) and day between \(first - 7) and \(until)
+            union
+            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on from lesson_record
+            where \(isTheirs) and due_on between \(from) and \(until)
             """
         ) { row -> (place: UUID, record: Record) in
             let record = try Record(

@@ -188,11 +188,13 @@ struct ChildDay: Sendable {
         var homework: [(subject: String, text: String)] = []
         var files: [(task: UUID, file: HomeworkFile)] = []
         if sharing.diary {
-            for lesson in coming {
-                guard !homework.contains(where: { $0.subject == lesson.subject }) else { continue }
-                let tasks = later.map { material.tasks(in: lesson.subject, of: child, on: $0.day) } ?? []
-                let texts = ([material.homework(in: lesson.subject, of: child) ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
-                if !texts.isEmpty { homework.append((lesson.subject, texts.joined(separator: "; "))) }
+            let due = later.map { material.tasks(of: child, on: $0.day) } ?? []
+            // A teacher may name a day on which his subject is not taught.
+            for subject in (coming.map(\.subject) + due.map(\.subject)).withoutRepeats {
+                let tasks = due.filter { $0.subject == subject }
+                let last = coming.contains { $0.subject == subject } ? material.homework(in: subject, of: child) : nil
+                let texts = ([last ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
+                if !texts.isEmpty { homework.append((subject, texts.joined(separator: "; "))) }
                 files += tasks.flatMap { task in task.files.map { (task: task.id, file: $0) } }
             }
         }

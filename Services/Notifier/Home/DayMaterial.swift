@@ -75,7 +75,8 @@ struct DayMaterial: Sendable {
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
         for (group, subject, given, text) in try tx.rows(
             """
-            select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id), subject, day, homework from lesson_record
+            select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id), subject, day,
+                case when due_on is null then homework end from lesson_record
             where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
             order by coalesce(group_id, class_id), subject, day desc, number desc
             """, as: UUID.self, String.self, Day.self, String?.self)
@@ -83,7 +84,9 @@ struct DayMaterial: Sendable {
             homework[group, default: [:]][subject] = (given, text)
         }
         self.homework = homework
-        let isComing: SQL = "not ended and due_on > \(day) and due_on < \(day.adding(days: 15))"
+        let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
+        let isComing: SQL = "not ended and \(isDue)"
+        // A lesson's homework for a named day is a task like those beside it.
         tasks = try tx.records(
             """
             select id, coalesce(group_id, class_id) as group_or_class, subject, body, due_on, is_for_all,
@@ -93,6 +96,9 @@ struct DayMaterial: Sendable {
                 select id from homework_task where is_for_all and \(isTheirs) and \(isComing)
                 union all
                 select task_id from homework_task_pupil where person_id = any(\(ids))))
+            union all
+            select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]' from lesson_record
+            where \(isTheirs) and \(isDue) and homework is not null
             order by id
             """
         ) { row in
@@ -180,12 +186,10 @@ struct DayMaterial: Sendable {
         return places.compactMap { homework[$0]?[subject] }.max { $0.day < $1.day }?.text
     }
 
-    /// What was set beside that in a subject for a day: to everybody who learns with him, or to him.
-    func tasks(in subject: String, of child: ChildRecord, on due: Day) -> [Task] {
+    /// What was set beside that for a day: to everybody who learns with him, or to him.
+    func tasks(of child: ChildRecord, on due: Day) -> [Task] {
         let places = [child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys
-        return tasks.filter { task in
-            task.subject == subject && task.due == due && (task.isForAll ? places.contains(task.group) : task.pupils.contains(child.id))
-        }
+        return tasks.filter { task in task.due == due && (task.isForAll ? places.contains(task.group) : task.pupils.contains(child.id)) }
     }
 
     func account(of child: UUID) -> Account? { standings[child]?.account }
