@@ -12,6 +12,8 @@ struct Debt: Sendable, Equatable {
 
     static let attempts = 1...2
     private static let failing = ["2", "1", "н/а", "незач"]
+    /// In the statement's text, because a kept plan can use the index `result_not_passed` only then.
+    private static let failingList: SQL = "(\(unescaped: failing.map { "'\($0)'" }.joined(separator: ", ")))"
 
     /// Of the year's result.
     let id: UUID
@@ -40,7 +42,7 @@ struct Debt: Sendable, Equatable {
             """
             select id, person_id, grade, year, subject, value from result
             where person_id = any(\(people)) and part = 'year' and year >= \(year) and not ended and subject <> \(Behaviour.subject)
-                and (value = any(\(failing)) or id = any(\(Array(attempts.keys))))
+                and (value in \(failingList) or id = any(\(Array(attempts.keys))))
             order by year, subject, id
             """
         ) { row in
