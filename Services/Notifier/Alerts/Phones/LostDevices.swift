@@ -72,8 +72,8 @@ struct LostDevices: Sendable {
         let id = Self.letter(about: device.address, to: person)
         let letter = QueuedLetter(
             id: id, personID: person, kind: .alert, email: email, subject: words.tr("Notifications on your telephone have stopped"),
-            text: pages.render(content, template: "subscription/lost-text", language: words.language) ?? "",
-            html: pages.render(content, template: "subscription/lost-html", language: words.language) ?? "",
+            text: pages.render(content, template: "device/text", language: words.language) ?? "",
+            html: pages.render(content, template: "device/html", language: words.language) ?? "",
             name: "device.\(id.text)", expiresAt: now.addingTimeInterval(7 * 86_400),
             notBefore: hours.next(after: now.addingTimeInterval(Self.grace), in: zone))
         try LetterQueue.add([letter], at: now, in: tx)
