@@ -195,7 +195,7 @@ extension HomePage {
         let days: [ChildDay]
         let news: [HomeNews]
         var missing: [MissingConsent] = []
-        var stopped: ReturnedAddresses.Stopped?
+        var unreached = Unreached()
         /// What the guardians wanted to be told of, where the account has fallen below it.
         var low: [UUID: Money] = [:]
         var work: [WaitsForReader] = []
@@ -223,16 +223,18 @@ extension HomePage {
             }
             return Read(
                 days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
-                stopped: try ReturnedAddresses.stopped([reader.personID], in: tx)[reader.personID],
+                unreached: try Unreached.of(reader.personID, in: tx),
                 low: try Notice.lowBalances(of: children.map(\.id), since: visit.today - 14, in: tx),
-                work: try LostDevices.waiting(for: visit, in: tx) + WaitsAtWork.all(for: visit, catalogue, in: tx))
+                work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
         }
         let days = read.days
         let kids = days.map { KidView($0, visit.words(catalogue, zone: $0.zone)) }
         let words = visit.words(catalogue, zone: days.first?.zone)
         let day = days.first?.day ?? visit.today
         let menu = visit.menuSections
-        let waits = WaitsForReader.all(of: zip(days, kids), low: read.low, read.stopped, visit) + read.work
+        let waits =
+            WaitsForReader.all(of: zip(days, kids), low: read.low, read.unreached.address, visit) + read.unreached.linesOfDevices(visit)
+            + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty,

@@ -19,18 +19,6 @@ struct LostDevices: Sendable {
     let pages: Pages
     let publicAddress: String
 
-    /// A line of the home page for each of the reader's devices that is gone.
-    static func waiting(for visit: Visit, in tx: borrowing Transaction) throws -> [WaitsForReader] {
-        let names = try tx.rows(
-            "select distinct name from push_device where person_id = \(visit.viewer.personID) and gone_at is not null order by name",
-            as: String.self)
-        return names.map { name in
-            WaitsForReader(
-                text: visit.tr("Notifications no longer reach one of your devices: %@.", name.isEmpty ? visit.tr("A browser") : name),
-                action: visit.tr("Look what to do"), address: "/notifier/subscription")
-        }
-    }
-
     /// Marks a device as gone. Of one that its owner has already switched on anew nothing is said.
     ///
     /// - Returns: false when the browser has brought a new address meanwhile, so that the device is not gone.

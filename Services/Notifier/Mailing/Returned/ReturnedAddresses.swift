@@ -93,19 +93,23 @@ enum ReturnedAddresses {
     ///
     /// - Parameter schools: whose office asks; it learns nothing of applications to others.
     static func stopped(_ people: [UUID], at schools: [UUID]? = nil, in tx: borrowing Transaction) throws -> [UUID: Stopped] {
-        // The offset keeps the planner from reading everybody's contact: few addresses are stopped.
-        let rows = try tx.rows(
-            """
-            select r.person_id, e.address, r.reason, r.stopped_at from returned_address r
-            cross join lateral (
-                select e.* from contact c cross join lateral \(ContactAddress.emails) e where c.person_id = r.person_id offset 0) e
-            where r.person_id = any(\(people)) and r.stopped_at is not null and r.address = lower(e.address)
-                and (\(schools)::uuid[] is null or e.school_id is null or e.school_id = any(\(schools)))
-            order by r.stopped_at
-            """, as: UUID.self, String.self, String.self, Date.self)
+        let rows = try tx.rows(stoppedRows(of: people, at: schools), as: UUID.self, String.self, String.self, Date.self)
         return Dictionary(
             rows.map { person, address, reason, since in (person, Stopped(address: address, reason: reason, since: since)) },
             uniquingKeysWith: { $1 })
+    }
+
+    /// The statement of ``stopped(_:at:in:)``: `person_id`, `address`, `reason` and `stopped_at`, the oldest first.
+    static func stoppedRows(of people: [UUID], at schools: [UUID]? = nil) -> SQL {
+        // The offset keeps the planner from reading everybody's contact: few addresses are stopped.
+        """
+        select r.person_id, e.address, r.reason, r.stopped_at from returned_address r
+        cross join lateral (
+            select e.* from contact c cross join lateral \(ContactAddress.emails) e where c.person_id = r.person_id offset 0) e
+        where r.person_id = any(\(people)) and r.stopped_at is not null and r.address = lower(e.address)
+            and (\(schools)::uuid[] is null or e.school_id is null or e.school_id = any(\(schools)))
+        order by r.stopped_at
+        """
     }
 
     /// Somebody says that his mailbox takes letters again.
