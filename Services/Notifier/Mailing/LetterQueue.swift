@@ -31,6 +31,8 @@ enum LetterQueue {
     }
 
     /// Takes letters to send, the urgent first; other copies pass them by.
+    ///
+    /// Within a kind the least tried go first: only their refusal shows that a block still holds.
     static func claim(
         _ kinds: [LetterKind] = LetterKind.allCases, at now: Date, by worker: UUID, limit: Int = 100, in tx: borrowing Transaction
     ) throws -> [QueuedLetter] {
@@ -57,7 +59,7 @@ enum LetterQueue {
                 id: row["id"], personID: row["person_id"], kind: kind, email: row["email"], subject: row["subject"], text: row["body_text"],
                 html: row["body_html"], name: row["name"], unsubscribeToken: row["unsubscribe_token"], expiresAt: row["expires_at"],
                 attempts: row["attempts"], returnToken: row["return_token", as: UUID?.self] ?? UUID())
-        }.compactMap(\.self).sorted { ($0.kind.urgency, $0.id.uuidString) < ($1.kind.urgency, $1.id.uuidString) }
+        }.compactMap(\.self).sorted { ($0.kind.urgency, $0.attempts, $0.id.uuidString) < ($1.kind.urgency, $1.attempts, $1.id.uuidString) }
     }
 
     /// Whether a letter of these kinds may be waiting to be claimed.
