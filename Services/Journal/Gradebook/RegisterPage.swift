@@ -154,7 +154,7 @@ extension RegisterPage {
             averages = marks.mapValues { Average($0, by: rules) }
             let part = period.part
             results = Dictionary(
-                try SubjectResult.of(people, years: [period.year], subject: subject, in: tx).filter { $0.part == part }
+                try SubjectResult.of(people, years: [period.year], part: part, subject: subject, in: tx)
                     // Whoever left before the end got his result elsewhere, unless it was set while he was here.
                     .filter { !roll.hasGone($0.personID, by: min(end, visit.zone.day(of: $0.at))) }
                     .map { ($0.personID, $0.value) }, uniquingKeysWith: { first, _ in first })

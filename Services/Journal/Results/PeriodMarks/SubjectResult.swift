@@ -29,14 +29,18 @@ struct SubjectResult: Sendable, Equatable {
     ///
     /// - Parameters:
     ///   - years: in which they were set; nil for all.
+    ///   - part: one of them; nil for all.
     ///   - subject: one of them; nil for all.
     static func of(
-        _ people: [UUID], years: [Int]? = nil, subject: String? = nil, in transaction: borrowing Transaction
+        _ people: [UUID], years: [Int]? = nil, part: ResultPart? = nil, subject: String? = nil, in transaction: borrowing Transaction
     ) throws -> [SubjectResult] {
-        try transaction.records(
+        // In the text only where they are asked for, so that a kept plan finds them by the index.
+        let inYears: SQL = years.map { "and year = any(\($0))" } ?? ""
+        let inPart: SQL = part.map { "and part = \($0.key)" } ?? ""
+        return try transaction.records(
             """
             select person_id, grade, year, part, subject, value, proposal, reason, previous, set_by_name, set_at from result
-            where person_id = any(\(people)) and not ended and (\(years as [Int]?) is null or year = any(\(years as [Int]?)))
+            where person_id = any(\(people)) and not ended \(inYears) \(inPart)
                 and (\(subject)::text is null or subject = \(subject))
             order by year, subject, part
             """

@@ -54,8 +54,8 @@ struct ClassReport: Sendable {
         atStart = roll.pupils(from: days.firstDay, to: days.firstDay).count
         (arrived, left) = roll.movement(after: days.firstDay, through: end)
         let results = Dictionary(
-            grouping: try SubjectResult.of(pupils.map(\.id), years: [chosenYear], in: tx).filter {
-                $0.part == part && $0.subject != Behaviour.subject
+            grouping: try SubjectResult.of(pupils.map(\.id), years: [chosenYear], part: part, in: tx).filter {
+                $0.subject != Behaviour.subject
             },
             by: \.personID)
         subjects = Set(results.values.joined().map(\.subject)).sorted()

@@ -39,13 +39,14 @@ struct TeacherReport: Sendable {
             shown = shown ?? (periods, period)
             if try AssessmentRules.of(school: school, in: tx).givesOnes { givesOnes = true }
             let isHead = try Directory.decide(visit.viewer, .closePeriods, about: .school(school), on: visit.today, in: tx) == .allowed
-            let classes = try Directory.classes(ofSchool: school, in: tx)
+            let open = try Directory.classes(ofSchool: school, in: tx).map { schoolClass in
+                let plan = ClassPlan(schoolClass, timetable, today: visit.today)
+                return (plan: plan, subjects: plan.subjects.filter(MayWrite(powers, schoolClass.id).allows(subject:)))
+            }.filter { !$0.subjects.isEmpty }
             // A class teacher may write in all her class's subjects, but does not report on a colleague's.
-            let others = try isHead ? [:] : Self.subjectsOfOthers(in: classes.map(\.id), visit, in: tx)
-            let taught = classes.map { schoolClass in
-                let (may, plan) = (MayWrite(powers, schoolClass.id), ClassPlan(schoolClass, timetable, today: visit.today))
-                let subjects = plan.subjects.filter { may.allows(subject: $0) && others[schoolClass.id]?.contains($0) != true }
-                return (plan: plan, subjects: subjects)
+            let others = try isHead ? [:] : Self.subjectsOfOthers(in: open.map(\.plan.record.id), visit, in: tx)
+            let taught = open.map { plan, subjects in
+                (plan: plan, subjects: subjects.filter { others[plan.record.id]?.contains($0) != true })
             }
             rows += try Self.rows(taught.filter { !$0.subjects.isEmpty }, period, visit, in: tx)
         }
