@@ -17,11 +17,13 @@ import Web
         let school = School()
         let chess = UUID.v7()
         try await school.story { client in
-            let group = GroupChanged(
-                groupID: chess, schoolID: school.school, version: 1, kind: .club, title: "Шахматы", subject: "Шахматы", classIDs: [],
-                members: [GroupMember(personID: school.masha), GroupMember(personID: school.egor)],
-                teachers: [GroupTeacher(personID: school.stranger, subject: "Шахматы")])
-            try await school.database.transaction { tx in try Directory.apply([Told(group)], in: tx) }
+            let since = try #require(Day("2026-09-01"))
+            try await school.database.transaction { tx in
+                _ = try StudyGroups.found(chess, .club, "Шахматы", "Шахматы", classes: [], school: school.school, in: tx)
+                _ = try GroupPeople.appoint(school.stranger, chess, teaching: "Шахматы", from: nil, in: tx)
+                for pupil in [school.masha, school.egor] { _ = try GroupPeople.join(pupil, chess, from: since, in: tx) }
+                try GroupStates.changed([chess], in: tx)
+            }
             let teacher = try await school.reader(school.stranger, client)
             let page = "/journal/groups/\(chess.text)/journal"
             #expect(try await teacher.get("/journal/gradebook").body.contains(page), "it stands among his gradebooks")
