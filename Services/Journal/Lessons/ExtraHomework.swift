@@ -44,15 +44,12 @@ struct ExtraHomework: Sendable, Equatable {
         try found("lesson_id = \(lesson.lessonID)", in: transaction)
     }
 
-    /// What a pupil of a class may have to do on some days.
-    static func of(
-        _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction
-    ) throws -> [ExtraHomework] {
-        try found(
-            """
-            day between \(from - farthest) and \(to) and \(WrittenLesson.isOf(schoolClass))
-                and (is_for_all or exists (select from homework_task_pupil where task_id = id and person_id = \(pupil)))
-            """, in: transaction)
+    /// The condition on `homework_task` that a pupil of a class may have to do it on some days.
+    static func mayBeDue(for pupil: UUID, in schoolClass: UUID, from: Day, to: Day) -> SQL {
+        """
+        day between \(from - farthest) and \(to) and \(WrittenLesson.isOf(schoolClass))
+            and (is_for_all or exists (select from homework_task_pupil where task_id = id and person_id = \(pupil)))
+        """
     }
 
     /// For whom tasks are that are not for all.

@@ -30,7 +30,7 @@ struct DueHomework: Sendable {
     private struct Given {
         let lesson: LessonKey
         let due: Day?
-        let task: Task
+        var task: Task
     }
 
     /// A subject as a class, or one of its groups, has it.
@@ -80,8 +80,13 @@ struct DueHomework: Sendable {
                 taught.insert(Taught(journal: part.classIDs.first ?? schoolClass, group: part.id, subject: slot.subject))
             }
         }
-        let held = try lessons(pupil, in: schoolClass, from: from, to: to, Array(taught), timetable, in: transaction)
-        let extra = try special(pupil, in: schoolClass, from: from, to: to, in: transaction, link: link)
+        let (held, tasks) = try read(pupil, in: schoolClass, from: from, to: to, Array(taught), timetable, in: transaction)
+        let files = link == nil ? [:] : try AttachedFile.on(tasks.map(\.id), in: transaction)
+        let extra = tasks.map { id, given in
+            var given = given
+            given.task.files = (files[id] ?? []).compactMap { link?(id, $0) }
+            return given
+        }
         return spans.map { span in
             let days = (span.lowerBound - ExtraHomework.farthest)...span.upperBound
             let all = given(in: held, for: span) + extra.filter { days.contains($0.lesson.day) }
@@ -145,19 +150,22 @@ struct DueHomework: Sendable {
     }
 
     /// The lessons from the first day on, earlier ones whose homework names one of the days, and those of each subject's last day
-    /// before them.
+    /// before them. Beside them the tasks with files, or for some pupils alone (`ExtraHomework`).
     ///
     /// `offset 0` makes the server find named days by their index, instead of among all earlier lessons.
-    private static func lessons(
+    private static func read(
         _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, _ taught: [Taught], _ timetable: SchoolTimetable,
         in transaction: borrowing Transaction
-    ) throws -> [Held] {
+    ) throws -> (held: [Held], extra: [(id: UUID, given: Given)]) {
         let isOwn: SQL = "(class_id = \(schoolClass) or group_id = any(\(timetable.partIDs(of: schoolClass))))"
         let columns: SQL = "select id, day, number, subject, homework, due_on, group_id from lesson"
-        return try transaction.records(
+        var held: [Held] = []
+        var extra: [(id: UUID, given: Given)] = []
+        _ = try transaction.records(
             """
             select id, day, number, subject, homework, due_on, group_id, coalesce(homework = (
-                select done.homework from homework_done as done where done.person_id = \(pupil) and done.lesson_id = given.id), false) as is_done
+                select done.homework from homework_done as done where done.person_id = \(pupil) and done.lesson_id = given.id), false) as is_done,
+                null::boolean as is_for_all, null::timestamptz as set_at
             from (
                 \(columns) where \(isOwn) and day >= \(from) and day < \(to)
                 union all
@@ -169,32 +177,27 @@ struct DueHomework: Sendable {
                         and day between \(from - SchoolTimetable.farthest) and \(from - 1)
                     order by day desc fetch first row with ties) latest
                 where due_on is null or due_on not between \(from) and \(to)
-            ) given order by day, number, id
+            ) given
+            union all
+            select id, day, number, subject, body, due_on, group_id, false, is_for_all, set_at from homework_task
+            where \(ExtraHomework.mayBeDue(for: pupil, in: schoolClass, from: from, to: to))
+            order by day, number, set_at, id
             """
         ) { row in
             let key = try LessonKey(classID: schoolClass, day: row["day"], number: row["number"], groupID: row["group_id"])
             let subject = try row["subject", as: String.self]
+            if let isForAll = try row["is_for_all", as: Bool?.self] {
+                let task = try Task(subject: subject, text: row["homework"], given: key.day, isOwn: !isForAll)
+                extra.append(try (row["id"], Given(lesson: key, due: row["due_on"], task: task)))
+                return
+            }
             let given = try row["homework", as: String?.self].map { text in
                 let task = try Task(subject: subject, text: text, given: key.day, lesson: row["id"], isDone: row["is_done"])
                 return try Given(lesson: key, due: row["due_on"], task: task)
             }
-            return Held(key: key, subject: subject, given: given)
+            held.append(Held(key: key, subject: subject, given: given))
         }
-    }
-
-    /// What was given beside that: with files, or to some alone.
-    private static func special(
-        _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction,
-        link: ((_ task: UUID, AttachedFile) -> AttachedLink)?
-    ) throws -> [Given] {
-        let found = try ExtraHomework.of(pupil, in: schoolClass, from: from, to: to, in: transaction)
-        let files = link == nil ? [:] : try AttachedFile.on(found.map(\.id), in: transaction)
-        return found.map { one in
-            let links = (files[one.id] ?? []).compactMap { file in link.map { $0(one.id, file) } }
-            return Given(
-                lesson: LessonKey(classID: schoolClass, day: one.day, number: one.number, groupID: one.groupID), due: one.due,
-                task: Task(subject: one.subject, text: one.text, given: one.day, files: links, isOwn: !one.isForAll))
-        }
+        return (held, extra)
     }
 
     /// What is due for a lesson; one that was moved may be held at the hour of another.

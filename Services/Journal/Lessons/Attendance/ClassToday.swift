@@ -61,7 +61,8 @@ struct ClassToday: Sendable {
             let ids = children.values.joined().map(\.id)
             written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
             notes = try AbsenceNote.standing(of: ids, from: day, to: day + ClassToday.ahead, in: transaction)
-            groups = try OwnGroups.of(ids, in: transaction)
+            let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
+            groups = OwnGroups(try GroupPeople.learners(of: parts.sorted(), in: transaction))
             releases = try Releases(of: ids, from: day, to: day, in: transaction)
             // The latest day is one step in the index; asked for any passage of this day, the server searches the table from its start.
             gatesInUse = Set(
