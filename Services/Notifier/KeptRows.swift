@@ -8,7 +8,8 @@ enum KeptRows {
     static func notices(_ reading: KeptReading, in tx: borrowing Transaction) throws -> SQL {
         let isHis: SQL = "child_id = \(reading.person)"
         let shown = try readable(where: isHis, reading, in: tx)
-        return "select * from notice where \(isHis) and id in (select unnest(\(shown)))"
+        // «is true» keeps the list a filter: as a join it would look each notice up by itself.
+        return "select * from notice where \(isHis) and (id in (select unnest(\(shown)))) is true"
     }
 
     /// The reader's own; that there was an alert says that something had happened.

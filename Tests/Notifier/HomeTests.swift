@@ -201,6 +201,24 @@ import Web
         }
     }
 
+    @Test("NT-07: a low balance of an earlier day names the sum, and is not among the day's notices") func lowEarlier() async throws {
+        try await school.open()
+        let school = school
+        let told = [(20, 100), (5, 200), (3, 300)].map { (daysAgo: Int, below: Int64) in
+            Notice(
+                id: .v7(), childID: school.masha, schoolID: school.school, day: school.day - daysAgo,
+                at: school.at(11) - Double(daysAgo) * 86_400, audience: .guardians, topic: .money,
+                facts: .lowBalance(available: Money(roubles: 20), threshold: Money(roubles: below)), version: 1)
+        }
+        try await school.database.transaction { try Notice.tell(told, in: $0) }
+        for (daysAgo, expected) in [(14, Money(roubles: 300)), (2, nil)] as [(Int, Money?)] {
+            let found = try await school.database.read {
+                try Notice.of([school.masha], on: school.day, lowSince: school.day - daysAgo, in: $0)
+            }
+            #expect(found.ofDay.isEmpty && found.thresholds[school.masha] == expected)
+        }
+    }
+
     @Test("money that does not reach stands above with the way to top up") func money() async throws {
         try await school.open()
         let school = school

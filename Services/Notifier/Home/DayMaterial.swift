@@ -38,6 +38,8 @@ struct DayMaterial: Sendable {
     }
 
     let day: Day
+    /// By child, what his guardians wanted to be told of, where the account has fallen below it.
+    let thresholds: [UUID: Money]
     /// Newest first.
     private let notices: [UUID: [Notice]]
     /// By class: the day itself, then the next one with lessons.
@@ -56,11 +58,14 @@ struct DayMaterial: Sendable {
     private let zones: [UUID: SchoolZone]
     private let modules: [UUID: ConnectedModules]
 
-    init(of children: [ChildRecord], on day: Day, in tx: borrowing Transaction) throws {
+    /// - Parameter lowSince: from which day on a low balance counts for `thresholds`; from the day itself unless one is named.
+    init(of children: [ChildRecord], on day: Day, lowSince: Day? = nil, in tx: borrowing Transaction) throws {
         let ids = Array(Set(children.map(\.id)))
         let classes = Array(Set(children.compactMap(\.classID)))
         self.day = day
-        notices = Dictionary(grouping: try Notice.of(ids, on: day, in: tx), by: \.childID)
+        let told = try Notice.of(ids, on: day, lowSince: lowSince ?? day, in: tx)
+        notices = Dictionary(grouping: told.ofDay, by: \.childID)
+        thresholds = told.thresholds
         standings = try Self.standings(of: ids, on: day, in: tx)
         groups = try Directory.groups(beside: ids, on: day, in: tx)
         let groupIDs = Set(groups.values.flatMap(\.keys))

@@ -213,7 +213,7 @@ extension HomePage {
                 let powers = try Directory.powers(of: visit.viewer, about: Set(children.map(\.id)), at: visit.now, on: today, in: tx)
                 let sharing = Sharing(of: visit.viewer, for: child.id, by: powers)
                 // Children of one family mostly live in one zone: one reading for all of them.
-                let material = try materials[day] ?? DayMaterial(of: children, on: day, in: tx)
+                let material = try materials[day] ?? DayMaterial(of: children, on: day, lowSince: visit.today - 14, in: tx)
                 materials[day] = material
                 return ChildDay(child, for: sharing, at: visit.now, from: material)
             }
@@ -223,8 +223,7 @@ extension HomePage {
             }
             return Read(
                 days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
-                unreached: try Unreached.of(reader.personID, in: tx),
-                low: try Notice.lowBalances(of: children.map(\.id), since: visit.today - 14, in: tx),
+                unreached: try Unreached.of(reader.personID, in: tx), low: materials.values.first?.thresholds ?? [:],
                 work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
         }
         let days = read.days

@@ -43,7 +43,7 @@ enum WaitsAtWork {
         let classes = try Directory.classes(Array(own), in: tx).filter { !$0.hasEnded }.sorted { $0.name < $1.name }
         let counts = try WhenAbsenceIsTold.waiting(inClasses: classes.map(\.id), on: visit.today, in: tx)
         return classes.compactMap { one -> WaitsForReader? in
-            guard let count = counts[one.id] else { return nil }
+            guard let count = counts[one.id], count > 0 else { return nil }
             let text = visit.trn(count, "%d note of absence waits for your consent", "%d notes of absence wait for your consent")
             return WaitsForReader(
                 text: classes.count == 1 ? text : "\(one.name.text): \(text)", action: visit.tr("Read and confirm"),

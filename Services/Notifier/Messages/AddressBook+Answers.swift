@@ -40,7 +40,7 @@ extension AddressBook {
 
     private func reaches(_ person: UUID, on today: Day, in tx: borrowing Transaction) throws -> Bool {
         let adults = Set(entries.map(\.audience).filter { $0.people != .pupils })
-        let members = try AudienceMembers(of: adults, on: today, in: tx)
+        let members = try AudienceMembers(of: adults, at: places(in: tx), on: today, in: tx)
         return adults.contains { members.of($0).contains { $0.personID == person } }
     }
 

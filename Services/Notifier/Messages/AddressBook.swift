@@ -22,6 +22,8 @@ struct AddressBook: Sendable {
     private(set) var schools: Set<UUID> = []
     /// For whom a guardian answers; of everybody else nobody.
     private let family: Set<UUID>
+    /// The writer, where he is a pupil.
+    private let pupil: UUID?
 
     /// Who speaks to every family of the school.
     private static let ofEverybody: Set<Role> = [
@@ -33,6 +35,7 @@ struct AddressBook: Sendable {
     init(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws {
         let children = try Self.children(of: writer, at: now, in: tx)
         family = writer.isPupil ? [] : Set(children.map(\.id))
+        pupil = writer.isPupil ? writer.personID : nil
         let present = children.filter { !$0.hasLeft }
         let further = try Self.furtherGroups(of: present, at: now, in: tx)
         for child in present { add(familyOf: child, further[child.id] ?? [], isPupil: writer.isPupil) }
@@ -52,6 +55,11 @@ struct AddressBook: Sendable {
             }
         }
         for school in Set(roles.map(\.schoolID)).sorted() { add([.colleagues], school, isWhole: true) }
+    }
+
+    /// What the places of its entries are.
+    func places(in tx: borrowing Transaction) throws -> AudiencePlaces {
+        try AudiencePlaces(of: Set(entries.map(\.audience)), pupil: pupil, in: tx)
     }
 
     /// Whether somebody's address book is empty, without reading it: he works and learns nowhere, and has no child at a school.

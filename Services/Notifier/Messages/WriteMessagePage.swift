@@ -101,7 +101,7 @@ extension WriteMessagePage {
                 return !entry.isWhole || book.entries.count <= maximumExpanded || opened == key
                     || ticked.contains { $0.hasPrefix(key + " ") }
             }
-            let places = try AudiencePlaces(of: Set(book.entries.map(\.audience)), in: tx)
+            let places = try book.places(in: tx)
             let schoolIDs = Set(book.entries.compactMap { places.school(of: $0.audience) })
             // Their zones come along, which the members of each organisation's groups are asked by.
             let schools = try schoolIDs.count > 1 ? Directory.schools(schoolIDs.sorted(), in: tx) : []

@@ -122,18 +122,24 @@ struct Notice: Sendable, Equatable {
 
     // The next three write their kind out, for a plan that is kept can use `notice_waiting` only so.
 
-    /// The sum below which each child's account was last said to have fallen, as his guardians have named it.
-    static func lowBalances(of children: [UUID], since day: Day, in transaction: borrowing Transaction) throws -> [UUID: Money] {
-        let told = try found(
+    /// The notices of one day, and the sum below which each child's account was last said to have fallen since another.
+    static func of(
+        _ children: [UUID], on day: Day, lowSince since: Day, in transaction: borrowing Transaction
+    ) throws -> (ofDay: [Notice], thresholds: [UUID: Money]) {
+        let theirs: SQL = "\(columns) where child_id = any(\(children)) and not ended"
+        let all = try found(
             """
-            \(columns) where child_id = any(\(children)) and day >= \(day) and kind = 'lowBalance' and not ended
-            order by happened_at, id
-            """, in: transaction)
+            \(theirs) and day = \(day)
+            union all
+            \(theirs) and kind = 'lowBalance' and day >= \(since) and day <> \(day)
+            order by happened_at desc, id
+            """, in: transaction
+        ).map(\.notice)
         var thresholds: [UUID: Money] = [:]
-        for (notice, _) in told {
+        for notice in all.filter({ $0.kind == .lowBalance && $0.day >= since }).sorted(by: { ($0.at, $0.id) < ($1.at, $1.id) }) {
             if case .lowBalance(_, let threshold) = notice.facts { thresholds[notice.childID] = threshold }
         }
-        return thresholds
+        return (all.filter { $0.day == day }, thresholds)
     }
 
     /// What people were reminded of by the library and has not been taken back, the oldest first.

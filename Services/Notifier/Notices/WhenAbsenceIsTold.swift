@@ -49,10 +49,11 @@ enum WhenAbsenceIsTold {
     static func waiting(inClasses classes: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: Int] {
         let rows = try tx.rows(
             """
-            select p.class_id, count(*) from \(Directory.pupilsInClasses) p join absence_note note on note.child_id = p.person_id
-            where p.class_id = any(\(classes)) and not note.ended and not note.is_confirmed and note.until_on >= \(day)
-                and note.from_on <= \(day + ahead)
-            group by 1
+            select wanted.id, (
+                select count(*) from absence_note
+                where child_id = any(array(select p.person_id from \(Directory.pupilsInClasses) p where p.class_id = wanted.id))
+                    and not ended and not is_confirmed and until_on >= \(day) and from_on <= \(day + ahead))
+            from unnest(\(classes)) as wanted (id)
             """, as: UUID.self, Int.self)
         return Dictionary(rows, uniquingKeysWith: { $1 })
     }

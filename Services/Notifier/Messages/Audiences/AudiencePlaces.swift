@@ -13,10 +13,11 @@ struct AudiencePlaces: Sendable {
     /// People who are always those of a whole school, so that nobody has to ask what their place is.
     private static let ofSchools: Set<Audience.People> = [.administration, .specialists, .colleagues]
 
-    init(of audiences: Set<Audience>, in tx: borrowing Transaction) throws {
+    /// - Parameter pupil: who is known to be a pupil, so that he is not looked for among groups.
+    init(of audiences: Set<Audience>, pupil: UUID? = nil, in tx: borrowing Transaction) throws {
         let known = Set(audiences.filter { Self.ofSchools.contains($0.people) }.map(\.place))
         let asked = Set(audiences.filter { !Self.ofSchools.contains($0.people) }.map(\.place)).sorted()
-        let groups = try Directory.groups(asked, in: tx)
+        let groups = try Directory.groups(asked.filter { $0 != pupil }, in: tx)
         let children = Dictionary(try Directory.children(asked.filter { groups[$0] == nil }, in: tx).map { ($0.id, $0) }) { $1 }
         let others = asked.filter { groups[$0] == nil && children[$0] == nil }
         (self.groups, self.children) = (groups, children)
