@@ -59,6 +59,7 @@ import Web
 
         // An address that is confirmed, and a child that comes, after the hour has struck.
         let (father, child) = (UUID.v7(), Guardianship(childID: school.masha, topics: [.diary], isPrimary: false, until: nil))
+        let stranger = UUID.v7()
         func contact(_ person: UUID, isConfirmed: Bool) async throws {
             let contact = ContactChanged(
                 personID: person, version: isConfirmed ? 2 : 1, email: "a@example.org", emailConfirmed: isConfirmed, language: "ru")
@@ -71,11 +72,13 @@ import Web
         #expect(try await due(days: 1, 20).kinds == ["daily"])
         try await school.database.transaction { tx in
             try Directory.apply([Told(RightsChanged(personID: father, version: 1, roles: [], children: [child]))], in: tx)
-            // Also for somebody without a contact, and more than once.
-            try DueLetters.lookAgain(at: [father, father, .v7()], in: tx)
+            // More than once, and also for somebody without a contact.
+            try Directory.apply([Told(RightsChanged(personID: stranger, version: 1, roles: [], children: [child]))], in: tx)
+            for _ in 1...2 { try DueLetters.lookAgain(at: [father, stranger], in: tx) }
             try DueLetters.sweep(in: tx)
         }
         #expect(try await due(days: 1, 20).kinds == ["daily"])
+        #expect(try await due(days: 1, 21).kinds == [])
         #expect(try await school.database.rows("select count(*) from digest_due", as: Int.self) == [3])
     }
 

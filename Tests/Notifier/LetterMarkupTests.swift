@@ -28,7 +28,7 @@ import Web
     ]
     /// Some ignore these, and the letter reads as well: square corners, a value on two lines, the preview's line above the letter.
     private static let optional: Set<Substring> = [
-        "border-radius", "white-space", "table-layout", "mso-line-height-rule", "display", "max-height", "overflow",
+        "border-radius", "white-space", "word-break", "table-layout", "mso-line-height-rule", "display", "max-height", "overflow",
     ]
 
     @Test("both letters keep to what the four mail programs know, and within what Gmail shows uncut") func markup() async throws {

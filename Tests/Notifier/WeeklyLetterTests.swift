@@ -29,17 +29,18 @@ import Web
         let letter = try #require(try await week.letter(.weekly, to: school.mother))
         try letter.html.write(toFile: "/tmp/letters-week.html", atomically: true, encoding: .utf8)  // PICTURE
         try letter.text.write(toFile: "/tmp/letters-week.txt", atomically: true, encoding: .utf8)  // PICTURE
-        #expect(letter.subject.unbound == "Егор и Маша: неделя 14–20 ноября")
+        #expect(letter.subject.unbound == "Егор и Маша: неделя 16–20 ноября")
         let imported = letter.text.unbound
         let masha = "https://school.test/journal/children/\(school.masha.text)"
         let ofWeek = [
-            "Маша: 5 оценок, из них 2 пятёрки и 1 неудовлетворительная; средний балл вырос по 1 предмету и снизился по 1 предмету;",
+            "Маша: 5 оценок, из них 2 пятёрки и 1 двойка;",
+            "средний балл вырос по предмету «Алгебра» и снизился по предмету «Русский язык»;",
             "- Егор: не хватает 90 ₽ (на питание в следующий учебный день)\n  Пополнить: https://school.test/ledger/",
             "- Маша: пропуск 18 ноября (записки нет, причина школе неизвестна)\n  Написать: \(masha)/absence",
             "была на 24 уроках из 26", "ср, 18: 6 уроков, из них пропущено 2, вход 10:12, выход 14:25",
             "пт, 20: 5 уроков, кружок, вход 8:14",
             "- Алгебра: 4 5 (средний балл, 2 четверть: 4,33, ▲ был 4,00)\n  Линейные уравнения; Текстовые задачи; 5 — контрольная работа",
-            "- Физика: 4 (средний балл, 2 четверть: 4,00, прежний)\n  Плотность; 4 — исправлено с 3 на 4",
+            "- Физика: 4 (средний балл, 2 четверть: 4,00, прежний)\n  Плотность; исправлено с 3 на 4",
             "- Русский язык: 2 (средний балл, 2 четверть: 3,75, ▼ был 4,33)", "- Литература: 5 (средний балл, 2 четверть: 5,00)",
             "Итоговые оценки\n- Алгебра, 1 четверть: 5", "- История: Реформация",
             "- Алгебра: Текстовые задачи; задано: № 220–223\n- Биология: Строение стебля; задано: § 12\n- Записки пока нет",
@@ -113,6 +114,12 @@ import Web
         let weekly = try #require(try await week.letter(.weekly, to: school.mother))
         try await school.database.execute("update digest set state = 'sent', until = \(week.at(-3, 19))")
         try await school.database.execute("update notice set changed_at = clock_timestamp() where facts ->> 'value' = '2'")
+        try await school.database.execute(
+            """
+            insert into announcement (id, school_id, written_by, title, body, audiences, asks_confirmation, published_at, last_on)
+            values (\(UUID.v7()), \(school.school), \(school.mother), 'Её собственное', '', \([Audience(.guardians, school.school).key]), false,
+                now(), current_date + 400)
+            """)
         let (pages, counts) = try await school.withClient { [school] client in
             var (pages, counts) = ([String](), [Int]())
             _ = try await school.get(client, "/notifier/letters", school.mother)

@@ -38,8 +38,9 @@ struct PublishAverages: RepeatedWork {
 
     /// Notes pupils who have changed class or school, and with that perhaps periods and rules.
     static func recount(_ pupils: [UUID], in tx: borrowing Transaction) throws {
-        guard !pupils.isEmpty else { return }
-        try tx.execute("insert into stale_average (person_id) select unnest(\(pupils))")
+        let present = try Directory.children(pupils, in: tx).filter { !$0.hasLeft }.map(\.id)
+        guard !present.isEmpty else { return }
+        try tx.execute("insert into stale_average (person_id) select unnest(\(present))")
     }
 
     /// For `republish`.

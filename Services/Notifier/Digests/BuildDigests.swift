@@ -16,6 +16,7 @@ struct DueGuardian: Sendable {
     /// What changed after this moment is told.
     var since: Date
     let token: UUID?
+    let hasRoles: Bool
     /// Of which schools the letter tells, where its address is from applications; nil for all.
     var schools: Set<UUID>?
 

@@ -45,8 +45,10 @@ struct ChildWeek: Sendable {
     let week: ClosedRange<Day>
     /// Those of the week, and those of earlier days that no weekly letter has told; oldest first.
     let notices: [Notice]
-    /// Empty without the topic of attendance; a Sunday only when something was on it.
+    /// Empty without the topic of attendance; a Saturday or Sunday only when he had school.
     let days: [OneDay]
+    /// The days with lessons or clubs.
+    let schoolDays: Set<Day>
     let subjects: [Subject]
     /// The week's lessons; empty without the diary.
     let taught: [WeekMaterial.Record]
@@ -79,7 +81,8 @@ struct ChildWeek: Sendable {
             let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
             return Self.day(day, lessons, records.filter { $0.day == day }, standing.filter { $0.day == day }, at: now, in: zone)
         }
-        self.days = sharing.attendance ? days.filter { $0.day.weekday != 7 || !$0.lessons.isEmpty || $0.entered != nil } : []
+        schoolDays = Set(days.filter { !$0.lessons.isEmpty }.map(\.day))
+        self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || !$0.lessons.isEmpty || $0.entered != nil } : []
         subjects = Self.subjects(standing, own.averages, week: week)
         coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material) : []
         notes = sharing.attendance ? own.notes : []

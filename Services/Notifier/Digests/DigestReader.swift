@@ -17,6 +17,7 @@ struct DigestReader: Sendable {
     let zone: SchoolZone?
     /// Whether his own consent is missing (ID-38).
     let lacksConsent: Bool
+    let hasRoles: Bool
     /// Up to when his last letter told, and the last of each kind.
     private let told: (any: Date?, daily: Date?, weekly: Date?)
     /// His letters around today, as `daily 2026-11-20`.
@@ -40,6 +41,7 @@ struct DigestReader: Sendable {
                     where d.person_id = p.person_id and d.rhythm in ('daily', 'weekly') and d.day between \(today - 1) and \(today + 1)
                 ) as written,
                 exists (select from consent k where k.person_id = p.person_id and k.kind = 'personalData' and not k.holds) as lacks_consent,
+                exists (select from \(Directory.rolesHeld) held where held.person_id = p.person_id) as has_roles,
                 coalesce((
                     select g.time_zone from \(Directory.childrenOfGuardians) g
                     where g.guardian_id = p.person_id and (g.until_on is null or g.until_on >= \(day))
@@ -62,7 +64,8 @@ struct DigestReader: Sendable {
                 personID: row["person_id"], email: row["email"],
                 language: row["language", as: String?.self].flatMap(Language.init(rawValue:)) ?? .russian, choice: LetterChoice(row: row),
                 token: row["unsubscribe_token"], zone: row["time_zone", as: String?.self].flatMap { SchoolZone($0) },
-                lacksConsent: row["lacks_consent"], told: (row["told_until"], row["told_daily"], row["told_weekly"]),
+                lacksConsent: row["lacks_consent"], hasRoles: row["has_roles"],
+                told: (row["told_until"], row["told_daily"], row["told_weekly"]),
                 written: row["written"])
         }
     }
@@ -81,7 +84,7 @@ struct DigestReader: Sendable {
         let first = now.addingTimeInterval(kind == .weekly ? -7 * 86_400 : -86_400)
         return DueGuardian(
             personID: personID, email: email ?? "", language: language, choice: choice, kind: kind, day: day, zone: zone,
-            since: max(told(by: kind) ?? first, now.addingTimeInterval(-Digests.remembered)), token: token)
+            since: max(told(by: kind) ?? first, now.addingTimeInterval(-Digests.remembered)), token: token, hasRoles: hasRoles)
     }
 
     /// Whoever gets both letters misses nothing in one because the other has told it.

@@ -27,9 +27,16 @@ struct DigestWorker: RepeatedWork {
     ///
     /// - Returns: how many letters the server took.
     func sendDue(at clock: @escaping @Sendable () -> Date) async throws -> Int {
+        let new = try await inLanes { try await lane(clock) }
+        guard !new.isShut else { return new.sent }
+        // Only now: a letter that waits may have been replaced by a new one.
+        return new.sent + (try await inLanes { try await delivery.sendWaiting(portion: portion, at: clock) }).sent
+    }
+
+    private func inLanes(_ work: @escaping @Sendable () async throws -> LetterRound.Result) async throws -> LetterRound.Result {
         try await withThrowingTaskGroup(of: LetterRound.Result.self) { group in
-            for _ in 0..<lanes { group.addTask { try await lane(clock) } }
-            return try await group.reduce(0) { $0 + $1.sent }
+            for _ in 0..<lanes { group.addTask { try await work() } }
+            return try await group.reduce(LetterRound.Result()) { LetterRound.Result(sent: $0.sent + $1.sent, isShut: $0.isShut || $1.isShut) }
         }
     }
 
@@ -46,9 +53,7 @@ struct DigestWorker: RepeatedWork {
             let round = try await delivery.deliver(built.letters, claimedAt: now, at: clock)
             result = LetterRound.Result(sent: result.sent + round.sent, isShut: round.isShut)
         }
-        guard !result.isShut else { return result }
-        let waiting = try await delivery.sendWaiting(portion: portion, at: clock)
-        return LetterRound.Result(sent: result.sent + waiting.sent, isShut: waiting.isShut)
+        return result
     }
 }
 

@@ -5,7 +5,7 @@ import Postgres
 
 /// The search for letters that are due. It reads `digest_due` by its indexes, so with nothing due it reads next to nothing.
 ///
-/// Everybody is looked at when his hour strikes, and when something happens that can make a letter due before that. Triggers say so for
+/// A reader is looked at when his hour strikes, and when something happens that can make a letter due before that. Triggers say so for
 /// Notifier's own tables, ``lookAgain(at:in:)`` for rights and places. A school's new time zone holds from each reader's next look on.
 enum DueLetters {
     /// Takes due letters until there are `limit` of them; fewer only when there are no more. Readers that another copy is at are passed by.
@@ -31,7 +31,8 @@ enum DueLetters {
         // The rows go before anything is read: a change that commits later leaves its own.
         try tx.execute("delete from digest_due where person_id = any(\(people))")
         let earliest = try Directory.zones(in: tx).map { $0.day(of: now) }.min() ?? SchoolZone.moscow.day(of: now)
-        let readers = try DigestReader.of(people, at: now, grantsOn: earliest, in: tx)
+        // Somebody without an open address is looked at again when he gets one.
+        let readers = try DigestReader.of(people, at: now, grantsOn: earliest, in: tx).filter { $0.email != nil }
         let quiet = readers.map { reader -> (from: Date, until: Date) in
             let zone = reader.zone ?? .moscow
             return (min(now, zone.start(of: zone.day(of: now))), reader.choice.nextHour(after: now, zone: zone))
@@ -67,7 +68,12 @@ enum DueLetters {
     /// For people who have got a child or a role, and for the guardians of pupils who have moved.
     static func lookAgain(at people: [UUID], in tx: borrowing Transaction) throws {
         guard !people.isEmpty else { return }
-        try tx.execute("insert into digest_due (person_id) select unnest(\(people))")
+        try tx.execute(
+            """
+            insert into digest_due (person_id)
+            select guardian_id from \(Directory.childrenOfGuardians) g where guardian_id = any(\(people))
+            union select person_id from \(Directory.rolesHeld) held where person_id = any(\(people))
+            """)
     }
 
     static func lookAgain(atGuardiansOf pupils: [UUID], in tx: borrowing Transaction) throws {

@@ -89,11 +89,13 @@ struct LetterContent: Sendable, Codable {
         let children = material.children(of: guardian.personID).filter { guardian.hears(of: $0.record.schoolID) }
         var kids: [Kid] = []
         var count = 0
+        var schoolDays: Set<Day> = []
         for child in children {
             let changed = material.changed(of: child, since: guardian.since, week: guardian.week)
             // Each child's day is told by the clock of its own school.
             let own = Words(catalogue: words.catalogue, language: words.language, zone: material.zone(of: child))
             switch material.days {
+            case nil: continue
             case .day(let days):
                 guard !changed.isEmpty else { continue }
                 let next = days.days(of: child.record.classID).first { $0.day > day }?.day
@@ -102,6 +104,7 @@ struct LetterContent: Sendable, Codable {
                 let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
                 guard !week.isEmpty else { continue }
                 kids.append(Kid(week, sentOn: day, own))
+                schoolDays.formUnion(week.schoolDays)
             }
             count += changed.count
         }
@@ -129,8 +132,8 @@ struct LetterContent: Sendable, Codable {
         }
         let names = kids.map(\.childName)
         let all = names.isEmpty ? comings.isEmpty ? words.tr("Announcements") : words.tr("Comings and goings") : words.list(names)
-        // A Sunday at either end is no part of a school week's name.
-        let week = guardian.week?.filter { $0.weekday != 7 } ?? []
+        // A free weekend at either end is no part of a school week's name.
+        let week = guardian.week?.filter { $0.weekday <= 5 || schoolDays.contains($0) } ?? []
         let days = week.first.flatMap { first in week.last.map { words.format.days(first, $0) } }
         heading = days.map { words.tr("The week of %@", $0) } ?? words.format.longDate(day)
         // BY-11: whom it is about stands first, so that it can be read from the list of letters.

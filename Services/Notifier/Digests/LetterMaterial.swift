@@ -17,7 +17,8 @@ struct LetterMaterial: Sendable {
         case week(WeekMaterial)
     }
 
-    let days: Days
+    /// Nil when the readers have no children.
+    let days: Days?
     private let families: [UUID: [Child]]
     private let changes: [UUID: [(notice: Notice, changedAt: Date)]]
     private let schools: [UUID: SchoolRecord]
@@ -48,7 +49,9 @@ struct LetterMaterial: Sendable {
             }
         }
         let since = guardians.map(\.since).min() ?? until
-        if let week {
+        if children.isEmpty {
+            (changes, days) = ([:], nil)
+        } else if let week {
             changes = Dictionary(
                 grouping: try Notice.of(children.map(\.id), within: week, orChangedAfter: since, in: tx), by: \.notice.childID)
             days = .week(try WeekMaterial(of: children, week: week, sentOn: day, to: guardians.map(\.personID), in: tx))
@@ -57,7 +60,7 @@ struct LetterMaterial: Sendable {
                 grouping: try Notice.changes(of: children.map(\.id), after: since, upTo: until, in: tx), by: \.notice.childID)
             days = .day(try DayMaterial(of: children, on: day, in: tx))
         }
-        staffRoles = try Directory.roles(of: Set(guardians.map(\.personID)), in: tx).filter { !$0.value.isEmpty }
+        staffRoles = try Directory.roles(of: Set(guardians.filter(\.hasRoles).map(\.personID)), in: tx).filter { !$0.value.isEmpty }
         let staffSchools = Array(Set(staffRoles.values.joined().map(\.schoolID)))
         let moves = staffSchools.isEmpty ? [] : try StaffNotice.changes(at: staffSchools, after: since, upTo: until, in: tx)
         let unnamed = try LetterConsents.takenBack(among: moves.map(\.notice.childID), in: tx)

@@ -45,17 +45,16 @@ struct WeekWords {
 
     private var summary: String? {
         let marks = week.subjects.flatMap(\.marks).compactMap(\.mark?.value)
-        let (fives, failing) = (marks.count { MarkValue.plain($0) == "5" }, marks.count(where: MarkValue.hasFailing))
-        let (rose, fell) = (week.subjects.count { $0.movement > 0 }, week.subjects.count { $0.movement < 0 })
+        let (fives, twos) = (marks.count { MarkValue.plain($0) == "5" }, marks.count { MarkValue.plain($0) == "2" })
+        let (rose, fell) = (week.subjects.filter { $0.movement > 0 }, week.subjects.filter { $0.movement < 0 })
         let (missed, remarks) = (count(.missed), notices.count { $0.kind == .remark })
         let among = [
             fives > 0 ? words.trn(fives, "%d five", "%d fives") : nil,
-            failing > 0 ? words.trn(failing, "%d failing", "%d failing ones") : nil,
+            twos > 0 ? words.trn(twos, "%d two", "%d twos") : nil,
         ].compactMap(\.self)
         let given = words.trn(marks.count, "%d mark", "%d marks")
         let movement = [
-            rose > 0 ? words.trn(rose, "rose in %d subject", "rose in %d subjects") : nil,
-            fell > 0 ? words.trn(fell, "fell in %d subject", "fell in %d subjects") : nil,
+            rose.isEmpty ? nil : words.tr("rose in %@", named(rose)), fell.isEmpty ? nil : words.tr("fell in %@", named(fell)),
         ].compactMap(\.self)
         let clauses = [
             marks.isEmpty ? nil : among.isEmpty ? given : words.tr("%@, among them %@", given, words.list(among)),
@@ -65,6 +64,11 @@ struct WeekWords {
             remarks > 0 ? words.trn(remarks, "%d remark", "%d remarks") : nil,
         ].compactMap(\.self)
         return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
+    }
+
+    /// After «по», without declining a subject's name.
+    private func named(_ subjects: [ChildWeek.Subject]) -> String {
+        subjects.count == 1 ? words.tr("the subject «%@»", subjects[0].name) : words.trn(subjects.count, "%d subject", "%d subjects")
     }
 
     // MARK: - What waits for the reader
@@ -170,7 +174,9 @@ struct WeekWords {
             mark.work, mark.previousValue.map { words.tr("corrected from %@ to %@", $0, mark.value) },
             week.week.contains(notice.day) ? nil : words.tr("for the lesson of %@", format.date(notice.day)),
         ].compactMap(\.self).filter { !$0.isEmpty }
-        return parts.isEmpty ? nil : "\(mark.value)\u{A0}— " + parts.joined(separator: ", ")
+        // A correction names the mark itself.
+        let value = mark.previousValue == nil ? "\(mark.value)\u{A0}— " : ""
+        return parts.isEmpty ? nil : value + parts.joined(separator: ", ")
     }
 
     private func average(_ hundredths: Int) -> String {
