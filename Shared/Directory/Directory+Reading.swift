@@ -59,7 +59,7 @@ extension Directory {
     static let childJoins: SQL = """
         left join directory_class c on c.id = p.class_id
         left join directory_person n on n.id = p.id
-        \(joinZone(of: "p.school_id"))
+        left join directory_school s on s.id = p.school_id
         """
 
     private static let childColumns: SQL = "select \(childFields) from directory_pupil p \(childJoins)"
@@ -172,9 +172,19 @@ extension Directory {
 
     /// The pupils of a school who have not left, by class and surname.
     public static func pupils(ofSchool school: UUID, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        // The school's names are read together; only a name that is filed under another school is looked up by itself.
         try childRows(
             """
-            \(childColumns) where p.school_id = \(school) and not p.ended
+            select \(childFields) from directory_pupil p
+            left join directory_class c on c.id = p.class_id
+            left join directory_school s on s.id = p.school_id
+            left join directory_person own on own.id = p.id and own.school_id = \(school)
+            left join lateral (
+                select own.surname, own.given_name, own.patronymic, own.gender, own.accent where own.id is not null
+                union all
+                (select surname, given_name, patronymic, gender, accent from directory_person where id = p.id and own.id is null limit 1)
+            ) n on true
+            where p.school_id = \(school) and not p.ended
             order by c.grade, c.letter, n.surname, n.given_name, n.patronymic, p.account_number
             """, in: tx)
     }

@@ -88,11 +88,6 @@ extension Directory {
         return [school.record]
     }
 
-    /// Adds `s.time_zone` to rows that name a school. The limit makes the planner look the school up, where it would read them all.
-    static func joinZone(of school: SQL) -> SQL {
-        "left join lateral (select time_zone from directory_school where id = \(school) limit 1) s on true"
-    }
-
     /// The time zones in which there are schools.
     public static func zones(in tx: borrowing Transaction) throws -> [SchoolZone] {
         try tx.rows("select distinct time_zone from directory_school where not ended order by 1", as: String.self)

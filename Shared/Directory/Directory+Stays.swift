@@ -44,7 +44,7 @@ extension Directory {
                 from directory_pupil where not ended and class_id is not null
                 union all
                 select person_id, school_id, class_id, from_at, until_at from directory_past_class
-            ) t \(joinZone(of: "t.school_id"))
+            ) t left join directory_school s on s.id = t.school_id
             where \(condition) order by t.until_at nulls last, t.person_id
             """
         ) { row in

@@ -124,6 +124,24 @@ import Testing
         #expect(log.statements.count == 3, "\(log.statements.map(\.text))")
     }
 
+    @Test("a school's pupils have their names, under whichever school a name is filed") func namesOfSchool() async throws {
+        let school = UUID.v7()
+        let filed: [(surname: String?, school: UUID?)] = [("Азов", .v7()), ("Белов", school), ("Ветров", nil), (nil, nil)]
+        try await database.transaction { tx in
+            for one in filed.reversed() {
+                let pupil = PupilChanged(personID: .v7(), version: 1, schoolID: school, classID: nil, accountNumber: "1", pupilCode: "И")
+                try Directory.apply([Told(pupil)], in: tx)
+                guard let surname = one.surname else { continue }
+                let person = PersonChanged(
+                    personID: pupil.personID, version: 1, name: PersonName(surname: surname, given: "Пётр", patronymic: nil), gender: .male,
+                    accent: .moss, schoolID: one.school, classID: nil, isPupil: true)
+                try Directory.apply([Told(person)], in: tx)
+            }
+        }
+        let pupils = try await database.read { try Directory.pupils(ofSchool: school, in: $0) }
+        #expect(pupils.map { $0.name?.surname } == filed.map { $0.surname })
+    }
+
     @Test("the table of roles is what the rights say, whoever wrote them, and after its migration") func roles() async throws {
         var dice = SeededGenerator(seed: 7500)
         let history = History(&dice)
