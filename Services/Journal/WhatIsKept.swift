@@ -85,7 +85,6 @@ enum WhatIsKept {
         KeptTable("child_certificate", about: ["person_id"], merely: ["set_by"], hides: ["code_word_hash"], isForGuardians: true, .deleted),
         ListTables.kept,
         KeptTable("pupil_average", about: ["person_id"], .deleted),
-        // After the marks, whose change writes here.
         KeptTable("stale_average", about: ["person_id"], .deleted),
     ]
 

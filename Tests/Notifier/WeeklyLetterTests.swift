@@ -27,8 +27,6 @@ import Web
     @Test("NT-02, JR-11: an imported week is told whole, as a played one is, and on whichever day") func whole() async throws {
         try await week.tell(isImported: true)
         let letter = try #require(try await week.letter(.weekly, to: school.mother))
-        try letter.html.write(toFile: "/tmp/letters-week.html", atomically: true, encoding: .utf8)  // PICTURE
-        try letter.text.write(toFile: "/tmp/letters-week.txt", atomically: true, encoding: .utf8)  // PICTURE
         #expect(letter.subject.unbound == "Егор и Маша: неделя 16–20 ноября")
         let imported = letter.text.unbound
         let masha = "https://school.test/journal/children/\(school.masha.text)"
@@ -97,8 +95,6 @@ import Web
         try await week.tell(isImported: false)
         try await week.play()
         let letter = try #require(try await week.letter(.daily, to: school.mother))
-        try letter.html.write(toFile: "/tmp/letters-day.html", atomically: true, encoding: .utf8)  // PICTURE
-        try letter.text.write(toFile: "/tmp/letters-day.txt", atomically: true, encoding: .utf8)  // PICTURE
         let text = letter.text.unbound
         for words in [
             "Оценки\n- Алгебра, контрольная работа: 5 (", "Итоговые оценки\n- 15:00  Алгебра, 1 четверть: 5", "На счёте 412,50 ₽",
@@ -130,9 +126,6 @@ import Web
             }
             return (pages, counts)
         }
-        let ofWeek = pages[0]
-        try ofWeek.write(toFile: "/tmp/letters-page.html", atomically: true, encoding: .utf8)  // PICTURE
-        try "\(counts)".write(toFile: "/tmp/letters-counts.txt", atomically: true, encoding: .utf8)  // PICTURE
         #expect(counts.allSatisfy { (1...15).contains($0) }, "\(counts)")
         let mailed = try #require(weekly.html.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)
         for page in pages.prefix(2) {
