@@ -84,6 +84,8 @@ import Web
             #expect(tables.map { $0.meals.map(\.state) } == [["Не заказано.", "Заказано вами."], ["Не заказано."]])
             let budgets = ["/canteen/meals?day=\(tomorrow)": 15, "\(child)/menu": 15, "\(child)/diet": 15, "\(child)/today": 6]
             for (path, budget) in budgets {
+                // The first request about a child also reads his school's zone, which the service then remembers.
+                _ = try await mother.get(path)
                 let log = StatementLog()
                 #expect(try await log.noting { try await mother.get(path) }.status == .ok)
                 #expect((2...budget).contains(log.statements.count), "\(path): \(log.statements.count)")
