@@ -77,7 +77,12 @@ struct Places: Sendable {
         for stay in try Directory.stays(inClasses: classes.map(\.id), in: tx) where stay.includes(day) {
             classOf[stay.personID] = records[stay.classID]
         }
-        let byClass = Dictionary(grouping: try Directory.childrenBySurname(Array(classOf.keys), in: tx)) { classOf[$0.id]?.id }
+        // A school's pupils are read together far cheaper than one by one. That serves each class which has the same pupils today.
+        let today = Dictionary(grouping: try classes.count > 1 ? Directory.pupils(ofSchool: school, in: tx) : [], by: \.classID)
+        let then: [UUID?: [UUID]] = Dictionary(grouping: classOf.keys) { classOf[$0]?.id }
+        let unchanged = today.filter { id, pupils in Set(pupils.map(\.id)) == Set(then[id] ?? []) }
+        let rest = try Directory.childrenBySurname(then.filter { unchanged[$0.key] == nil }.flatMap(\.value), in: tx)
+        let byClass = unchanged.merging(Dictionary(grouping: rest) { classOf[$0.id]?.id }) { $1 }
         let children = classes.flatMap { byClass[$0.id] ?? [] } + others.filter { classOf[$0.id] == nil }
         try self.init(of: children, classes: classOf, school: school, on: day, in: tx)
     }

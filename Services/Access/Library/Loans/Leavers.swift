@@ -38,7 +38,8 @@ enum Leavers {
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [Reader] {
         let going: Set<UUID> = Set(
             try tx.rows("select person_id from library_leaver where school_id = \(school) and is_open", as: UUID.self))
-        return try Reader.these(try Loan.readers(at: school, in: tx), at: school, in: tx).values
+        let staying = Set(try Directory.pupils(ofSchool: school, in: tx).map(\.id)).subtracting(going)
+        return try Reader.these(try Loan.readers(at: school, in: tx).filter { !staying.contains($0) }, at: school, in: tx).values
             .filter { $0.hasLeft || going.contains($0.id) }
             .sorted { ($0.name?.listed ?? "", $0.id.text) < ($1.name?.listed ?? "", $1.id.text) }
     }
