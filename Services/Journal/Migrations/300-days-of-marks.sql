@@ -1,5 +1,24 @@
 -- A mark carries the day and subject of its lesson, so that those of a period or a subject are found without reading a pupil's others.
 -- An owed mark also carries the school, for its reminders. Triggers copy them from the start, also for older copies of the service.
+
+-- All locks before any work, and all or none. A teacher who saves at an older copy holds one of these tables and asks for the next:
+-- a lock taken after the rewrite would deadlock with him, and lose the rewrite.
+do $$
+begin
+    loop
+        begin
+            set local lock_timeout = '200ms';
+            lock table lesson in share row exclusive mode;
+            lock table mark, owed_mark in access exclusive mode;
+            set local lock_timeout = default;
+            return;
+        exception when lock_not_available or deadlock_detected then
+            perform pg_sleep(0.3);
+        end;
+    end loop;
+end
+$$;
+
 alter table mark add column lesson_day date, add column lesson_subject text;
 alter table owed_mark add column lesson_day date, add column lesson_subject text, add column lesson_school_id uuid;
 
