@@ -33,6 +33,16 @@ import Web
         try await school.database.rows("select state from digest order by id", as: String.self)
     }
 
+    @Test("a letter that is sent ahead of its hour tells what happened seconds ago") func settled() async throws {
+        try await school.open()
+        try await school.tell(school.mark("5", of: school.egor))
+        try await school.database.execute("update notice set changed_at = \(Date().addingTimeInterval(-2))")
+        var digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test")
+        try await digests.settle(school.database)
+        let built = try await school.database.transaction { [digests, evening] in try digests.build(at: evening, in: $0) }
+        #expect(built.letters.count == 1 && built.letters.allSatisfy { $0.subject.contains("Егор") })
+    }
+
     @Test("NT-01, BY-11, BY-14: one letter for all children, with names, corrections, remarks and one-click end") func letter() async throws {
         try await school.open()
         try await school.tell(school.mark("4", version: 2, previous: "3"))

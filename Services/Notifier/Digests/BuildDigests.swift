@@ -58,7 +58,7 @@ extension Digests {
         due = try takingOver(due, at: now, in: tx)
         let tokens = try tokens(of: due, in: tx)
         // Whoever sends for a later hour tells what there is by now; the rest is the next letter's.
-        let until = min(now, Date()).addingTimeInterval(-lag)
+        let until = max(min(now, Date()).addingTimeInterval(-lag), min(now, settled))
         let styles = try LetterStyles.shared.get()
         var letters: [Written] = []
         var empty: [DueGuardian] = []

@@ -71,7 +71,9 @@ struct SendDigestsCommand: AsyncParsableCommand {
         if now != nil, moment == nil { throw ValidationError("--now is no moment in ISO 8601") }
         let (count, trouble) = try await withParts(of: NotifierService.self, options) { parts in
             guard let delivery = LetterDelivery(parts) else { throw ValidationError("mail.url is not configured") }
-            let digests = Digests(pages: parts.pages, publicAddress: parts.publicAddress)
+            var digests = Digests(pages: parts.pages, publicAddress: parts.publicAddress)
+            // The letter of a later hour tells all that has happened by now.
+            if let moment, moment > Date() { try await digests.settle(parts.database) }
             let count = try await DigestWorker(digests: digests, delivery: delivery).sendDue { moment ?? Date() }
             let end = moment ?? Date()
             return (count, try await parts.database.read { try LetterHealth.trouble(delivery.quota, at: end, in: $0) })

@@ -11,6 +11,8 @@ struct Digests: Sendable {
     let publicAddress: String
     /// What changed in the last moments may not be committed yet; the next letter tells it.
     var lag: TimeInterval = 35
+    /// A later moment up to which everything is known to be committed.
+    var settled = Date.distantPast
 
     /// What is older than this is told in no letter.
     static let remembered: TimeInterval = 14 * 86_400
@@ -19,6 +21,24 @@ struct Digests: Sendable {
 
     /// What stands before the @ of the Message-ID: a guardian's letter of one kind and day is one.
     static func name(_ person: UUID, _ rhythm: String, _ day: Day) -> String { "digest.\(day.iso).\(rhythm).\(person.text)" }
+
+    /// Waits for the service's transactions that are writing now, so that the letters need not leave out the last `lag` seconds.
+    mutating func settle(_ database: Database) async throws {
+        let start = Date()
+        while Date() < start.addingTimeInterval(lag) {
+            let isWriting = try await database.read { tx in
+                try tx.first(
+                    """
+                    select exists (select from pg_stat_activity
+                        where datname = current_database() and usename = current_user and backend_xid is not null and xact_start <= \(start))
+                    """, as: Bool.self)
+            }
+            guard isWriting == true else { break }
+            try await Task.sleep(for: .milliseconds(50))
+        }
+        // An announcement bears the moment of its request, which precedes its transaction.
+        settled = start.addingTimeInterval(-1)
+    }
 
     /// Writes down which letters the mail server took, and which it never will.
     static func note(_ ended: [TriedLetter], at now: Date, _ outbox: Outbox, in tx: borrowing Transaction) throws {
