@@ -147,6 +147,72 @@ import Web
         #expect(tuesday.contains("Задано на завтра") && tuesday.contains("- Литература: Сдать сочинение"))
     }
 
+    @Test("topics lose what they repeat, and no initial or abbreviation ends a sentence") func topics() async throws {
+        let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let cases: [([String], [String])] = [
+            (["Дроби. Устный счёт", "Углы", "Дроби. Задачи", "Дроби"], ["Дроби (3 урока)", "Углы"]),
+            (["Повторение. Дроби", "Повторение. Проценты."], ["Повторение. Дроби. Проценты"]),
+            (["Басни И. А. Крылова. Чтение", "Басни И. А. Крылова. Пересказ"], ["Басни И. А. Крылова. Чтение. Пересказ"]),
+            (["Баскетбол. Бросок", "Баскетбол. Бросок. Игра", "Баскетбол. Бросок"], ["Баскетбол. Бросок (3 урока)"]),
+            (
+                ["А.С. Пушкин", "А.С. Грибоедов", "Урок 1. Углы", "Урок 1. Лучи"],
+                ["А.С. Пушкин", "А.С. Грибоедов", "Урок 1. Углы", "Урок 1. Лучи"]
+            ),
+            (["«Детство. Отрочество»", "«Детство. Юность»", " ", ""], ["«Детство. Отрочество»", "«Детство. Юность»"]),
+        ]
+        for (topics, told) in cases { #expect(TopicLine.shortened(topics, words).map(\.unbound) == told) }
+    }
+
+    @Test("letters tell of a lesson cancelled days ahead and of a confirmation that is still owed, and of no club before he joined it")
+    func aheadAndOwed() async throws {
+        try await week.tell(isImported: false)
+        let (club, meeting, friday) = (UUID.v7(), UUID.v7(), school.day)
+        let group = GroupChanged(
+            groupID: club, schoolID: school.school, version: 1, kind: .club, title: "Роботы", subject: "Роботы", classIDs: [],
+            members: [GroupMember(personID: school.egor, from: friday)], teachers: [])
+        let slot = LessonSlot(
+            lessonID: .v7(), number: 15, startsAt: .midnight, endsAt: .midnight, subject: "Роботы", isCancelled: false, isClub: true)
+        let thursday = ClassDayChanged(
+            classDayID: .v7(), classID: club, schoolID: school.school, day: friday - 1, version: 1, lessons: [slot])
+        func notice(_ topic: Topic, _ facts: Notice.Facts) -> Notice {
+            Notice(
+                id: .v7(), childID: school.egor, schoolID: school.school, day: friday - 2, at: week.at(2, 15), audience: .guardians,
+                topic: topic, facts: facts, version: 1)
+        }
+        let notices = [
+            notice(.money, .service(.charged(amount: Money(roubles: 120)), title: "Продлёнка")),
+            notice(.diary, .mark(Notice.Mark(subject: "Шахматы", lessonNumber: 15, value: "5"))),
+        ]
+        try await school.database.transaction { [school, week] tx in
+            try Directory.apply([Told(group)], in: tx)
+            try NotifierHearings.remember(days: [Received(thursday, isRepublished: true)], in: tx)
+            try Notice.tell(notices, in: tx)
+            try tx.execute("update class_day set lessons = jsonb_set(lessons, '{2,isCancelled}', 'true') where day = \(friday + 3)")
+            try Announcement(
+                id: meeting, schoolID: school.school, writtenBy: school.aunt, title: "Собрание", text: "В зале",
+                audiences: [Audience(.guardians, school.school)], asksConfirmation: true, publishedAt: week.at(-6, 12), lastDay: friday + 5,
+                isWithdrawn: false, readAt: nil, confirmedAt: nil
+            ).publish(in: tx)
+            try Announcement.note(meeting, readBy: school.mother, isConfirmed: false, at: week.at(-5, 12), in: tx)
+        }
+        try await week.play()
+        let weekly = try await text()
+        for words in [
+            "пн, 23\n- Физика: 3-й урок отменён\n- Алгебра", "\n- Собрание (", "платные услуги на 120 ₽", "ср, 18: 6 уроков, кружок",
+        ] {
+            #expect(weekly.contains(words), "\(words)")
+        }
+        #expect(!weekly.contains("чт, 19: 5 уроков, кружок") && !weekly.contains("В зале"))
+        let daily = try #require(try await week.letter(.daily, to: school.mother))
+        #expect(
+            [daily.text, daily.html].allSatisfy { $0.unbound.contains("Отменён 3-й урок 23 ноября: Физика") && !$0.contains("Собрание") })
+
+        try await school.database.transaction { [school, week] in
+            try Announcement.note(meeting, readBy: school.mother, isConfirmed: true, at: week.at(4, 12), in: $0)
+        }
+        #expect(try await !text().contains("Собрание"))
+    }
+
     @Test("an alert names the sum of a top-up and of a purchase") func sums() async throws {
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let bill = Notice.Bill(tillName: "Столовая", items: [], amount: Money(roubles: 45))

@@ -85,13 +85,16 @@ extension Announcement {
     }
 
     /// What was published after one moment and up to another in some schools and is still news: for letters.
+    ///
+    /// - Parameter orAsking: also the earlier ones that ask for a confirmation.
     static func published(
-        in schools: [UUID], after since: Date, upTo until: Date, on today: Day, in tx: borrowing Transaction
+        in schools: [UUID], after since: Date, orAsking: Bool, upTo until: Date, on today: Day, in tx: borrowing Transaction
     ) throws -> [Announcement] {
         guard !schools.isEmpty else { return [] }
+        let isWanted: SQL = orAsking ? "(a.published_at > \(since) or a.asks_confirmation)" : "a.published_at > \(since)"
         return try found(
             """
-            a.school_id = any(\(schools)) and a.published_at > \(since) and a.published_at <= \(until) and a.last_on >= \(today)
+            a.school_id = any(\(schools)) and \(isWanted) and a.published_at <= \(until) and a.last_on >= \(today)
                 and a.withdrawn_at is null
             """, by: UUID(), in: tx)
     }

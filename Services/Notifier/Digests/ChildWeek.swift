@@ -53,6 +53,8 @@ struct ChildWeek: Sendable {
     /// The week's lessons; empty without the diary.
     let taught: [WeekMaterial.Record]
     let coming: [Coming]
+    /// The lessons of the days ahead that will not be held; empty without the diary.
+    let cancelled: [(day: Day, lesson: LessonSlot)]
     let notes: [WeekMaterial.Note]
     let account: ChildDay.Account?
     /// Whether the reader may send a note of absence.
@@ -85,6 +87,7 @@ struct ChildWeek: Sendable {
         self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || !$0.lessons.isEmpty || $0.entered != nil } : []
         subjects = Self.subjects(standing, own.averages, week: week)
         coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material) : []
+        cancelled = sharing.diary ? material.ahead.flatMap { day in material.cancelled(of: record, on: day).map { (day, $0) } } : []
         notes = sharing.attendance ? own.notes : []
         account = sharing.money && modules.has(.wallet) ? own.account : nil
         tellsAbsence = sharing.attendance && own.representatives.contains(reader)
@@ -103,11 +106,12 @@ struct ChildWeek: Sendable {
         let held = written.filter(lessonNumbers.contains).union(lessons.map(\.number)).sorted().map { number -> OneDay.Lesson in
             missed.contains(number) ? .missed : ahead.contains(number) ? .ahead : .there
         }
+        let meetings = Set(notices.compactMap(\.mark?.lessonNumber)).count { !lessonNumbers.contains($0) }
         let doors = notices.filter { $0.kind == .entered || $0.kind == .left }
         return OneDay(
             day: day, entered: doors.first { $0.kind == .entered }?.at, left: doors.last.flatMap { $0.kind == .left ? $0.at : nil },
             isLate: held.first == .missed || entries.contains { $0.state == .late && $0.lessonNumber == lessons.first?.number },
-            lessons: held + slots.filter(\.isClub).map { _ in .club })
+            lessons: held + Array(repeating: .club, count: max(meetings, slots.count(where: \.isClub))))
     }
 
     /// Journal records the meetings of clubs under a number beyond these.

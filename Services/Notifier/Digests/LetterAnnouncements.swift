@@ -9,21 +9,24 @@ struct LetterAnnouncements: Sendable {
     private let all: [Announcement]
     private let audiences: [UUID: Set<Audience>]
     private let read: Set<Reading>
+    private let confirmed: Set<Reading>
 
     private struct Reading: Hashable {
         let announcement: UUID
         let person: UUID
     }
 
-    /// - Parameter children: guardians with the children about whom they read messages.
+    /// - Parameters:
+    ///   - children: guardians with the children about whom they read messages.
+    ///   - isWeekly: a weekly letter reminds of every current announcement that waits for a confirmation, however old.
     init(
         for children: [(guardian: UUID, child: ChildRecord)], _ staff: [UUID: [RoleHeld]], after since: Date, upTo until: Date, on day: Day,
-        in tx: borrowing Transaction
+        isWeekly: Bool, in tx: borrowing Transaction
     ) throws {
         let schools = Set(children.map(\.child.schoolID) + staff.values.joined().map(\.schoolID))
-        all = try Announcement.published(in: Array(schools), after: since, upTo: until, on: day, in: tx).reversed()
+        all = try Announcement.published(in: Array(schools), after: since, orAsking: isWeekly, upTo: until, on: day, in: tx).reversed()
         guard !all.isEmpty else {
-            (audiences, read) = ([:], [])
+            (audiences, read, confirmed) = ([:], [], [])
             return
         }
         var audiences: [UUID: Set<Audience>] = [:]
@@ -39,18 +42,25 @@ struct LetterAnnouncements: Sendable {
         }
         let seen = try tx.rows(
             """
-            select announcement_id, person_id from announcement_reading
+            select announcement_id, person_id, confirmed_at is not null from announcement_reading
             where announcement_id = any(\(all.map(\.id))) and person_id = any(\(Array(audiences.keys)))
-            union all select id, null from letter where id = any(\(Array(copies.keys))) and state <> 'refused'
-            """, as: UUID.self, UUID?.self)
-        read = Set(seen.compactMap { id, person in person.map { Reading(announcement: id, person: $0) } ?? copies[id] })
+            union all select id, null, false from letter where id = any(\(Array(copies.keys))) and state <> 'refused'
+            """, as: UUID.self, UUID?.self, Bool.self)
+        read = Set(seen.compactMap { id, person, _ in person.map { Reading(announcement: id, person: $0) } ?? copies[id] })
+        confirmed = Set(
+            seen.compactMap { id, person, isConfirmed in isConfirmed ? person.map { Reading(announcement: id, person: $0) } : nil })
     }
 
     /// Oldest first.
-    func told(_ person: UUID) -> [Announcement] {
+    func told(_ person: UUID) -> [Announcement] { all(for: person, but: read) }
+
+    /// Those that wait for his confirmation, though he may have opened them or had them by mail; oldest first.
+    func asking(_ person: UUID) -> [Announcement] { all(for: person, but: confirmed).filter(\.asksConfirmation) }
+
+    private func all(for person: UUID, but done: Set<Reading>) -> [Announcement] {
         guard let own = audiences[person] else { return [] }
         return all.filter { one in
-            one.writtenBy != person && !one.audiences.isDisjoint(with: own) && !read.contains(Reading(announcement: one.id, person: person))
+            one.writtenBy != person && !one.audiences.isDisjoint(with: own) && !done.contains(Reading(announcement: one.id, person: person))
         }
     }
 }

@@ -44,6 +44,8 @@ struct LetterContent: Sendable, Codable {
         let files: [File]?
         /// The homework subject by subject; nil in weekly letters, and in those from before it was kept.
         var tasks: [LetterWeek.Item]?
+        /// The lessons of the next school day that will not be held, as far as no line of a daily letter tells of them.
+        var cancelled: [String]?
         /// The picture of a daily letter.
         var line: LetterLine?
         /// What a weekly letter shows. The fields above then say the same as a list, for programs.
@@ -98,8 +100,14 @@ struct LetterContent: Sendable, Codable {
             case nil: continue
             case .day(let days):
                 guard !changed.isEmpty else { continue }
-                let next = days.days(of: child.record.classID).first { $0.day > day }?.day
-                kids.append(Kid(ChildDay(child.record, for: child.sharing, at: now, from: days), changed, homeworkFor: next, own))
+                let next = days.days(of: child.record.classID).first { $0.day > day }
+                var kid = Kid(ChildDay(child.record, for: child.sharing, at: now, from: days), changed, homeworkFor: next?.day, own)
+                if let next, child.sharing.diary {
+                    kid.cancelled = days.own(next.lessons, of: child.record.id).filter { lesson in
+                        lesson.isCancelled && !changed.contains { $0.lesson?.id == lesson.lessonID }
+                    }.map { own.tr("Lesson %@ on %@ is cancelled: %@", $0.number, own.format.date(next.day), $0.subject) }.withoutRepeats
+                }
+                kids.append(kid)
             case .week(let days):
                 let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
                 guard !week.isEmpty else { continue }
@@ -113,16 +121,16 @@ struct LetterContent: Sendable, Codable {
         let announced = material.announced(to: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
         guard !kids.isEmpty || !comings.isEmpty || !announced.isEmpty else { return nil }
         self.count = count + comings.count + announced.count
-        let told = announced.map {
+        func path(_ one: Announcement) -> String { Routes.address("/notifier/announcements/{announcement}", one.id) }
+        self.announced = announced.map {
             Announced(
-                title: $0.title, time: words.format.moment($0.publishedAt, now: now), text: $0.text,
-                path: Routes.address("/notifier/announcements/{announcement}", $0.id), asksConfirmation: $0.asksConfirmation)
+                title: $0.title, time: words.format.moment($0.publishedAt, now: now), text: $0.text, path: path($0),
+                asksConfirmation: $0.asksConfirmation)
         }
-        self.announced = told
-        actions = told.filter { $0.asksConfirmation && guardian.kind == .weekly }.map {
+        actions = material.unconfirmed(by: guardian.personID).filter { guardian.kind == .weekly && guardian.hears(of: $0.schoolID) }.map {
             LetterWeek.Action(
                 text: $0.title, note: words.tr("the school asks you to confirm that you have read it"),
-                link: LetterWeek.Link(title: words.tr("Read it"), path: $0.path))
+                link: LetterWeek.Link(title: words.tr("Read it"), path: path($0)))
         }
         self.kids = kids
         staff = comings.map {
@@ -141,7 +149,8 @@ struct LetterContent: Sendable, Codable {
         preview = (announced.map(\.title) + kids.map { "\($0.childName): \($0.preview)" } + staff.suffix(2).map(\.line)).joined(separator: ". ")
         school = material.schools(of: children, and: comings)
         let hour = choice.sendAt.text
-        occasion = guardian.kind == .weekly ? words.tr("the letter of the week, %@", hour) : words.tr("the evening letter, %@", hour)
+        let daily = choice.sendAt.minutes < 16 * 60 ? words.tr("the letter of the day, %@", hour) : words.tr("the evening letter, %@", hour)
+        occasion = guardian.kind == .weekly ? words.tr("the letter of the week, %@", hour) : daily
     }
 }
 

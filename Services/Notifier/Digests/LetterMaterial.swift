@@ -68,7 +68,7 @@ struct LetterMaterial: Sendable {
         staffNames = try StaffNames(for: staffChanges.map(\.notice), in: tx)
         announcements = try LetterAnnouncements(
             for: grants.filter { $0.topics.contains(.messages) }.compactMap { grant in known[grant.childID].map { (grant.guardianID, $0) } },
-            staffRoles, after: since, upTo: until, on: day, in: tx)
+            staffRoles, after: since, upTo: until, on: day, isWeekly: week != nil, in: tx)
         schools = Dictionary(
             try Directory.schools(Array(Set(children.map(\.schoolID) + staffSchools)), in: tx).map { ($0.id, $0) },
             uniquingKeysWith: { first, _ in first })
@@ -100,6 +100,8 @@ struct LetterMaterial: Sendable {
 
     /// What was announced to somebody since a letter and he has not read, oldest first.
     func announced(to person: UUID, since: Date) -> [Announcement] { announcements.told(person).filter { $0.publishedAt > since } }
+
+    func unconfirmed(by person: UUID) -> [Announcement] { announcements.asking(person) }
 
     func schools(of children: [Child], and notices: [StaffNotice]) -> String {
         Set(children.map(\.record.schoolID) + notices.map(\.schoolID)).compactMap { schools[$0]?.name }.sorted().joined(separator: ", ")

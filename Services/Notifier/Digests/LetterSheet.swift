@@ -10,6 +10,8 @@ struct LetterSheet: Encodable, Sendable {
         let note: String?
         /// The class of the value.
         let tone: String
+        /// The columns of the words: they take those of a missing time and value too.
+        let span: Int
     }
 
     struct Group: Encodable, Sendable {
@@ -22,6 +24,7 @@ struct LetterSheet: Encodable, Sendable {
         let picture: LetterLine?
         let purse: LetterWeek.Purse?
         let groups: [Group]
+        let cancelled: [String]
         let homeworkTitle: String?
         let tasks: [LetterWeek.Item]
     }
@@ -128,6 +131,7 @@ extension LetterSheet.DayPart {
                 topUpPath: kid.isAlarm ? KidView.topUpPath(of: kid.childID) : nil)
         }
         groups = kid.groups.map { LetterSheet.Group(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init)) }
+        cancelled = kid.cancelled ?? []
         homeworkTitle = kid.homeworkTitle
         tasks = kid.tasks ?? [LetterWeek.Item(text: kid.homework, files: kid.files ?? [])]
     }
@@ -137,6 +141,7 @@ extension LetterSheet.Line {
     fileprivate init(_ said: LetterContent.Line) {
         (time, line, value, note) = (said.time, said.line, said.value, said.note)
         tone = said.tone == .alarm ? "z-alarm" : said.tone == .good ? "z-good" : "z-1"
+        span = 1 + (said.time == nil ? 1 : 0) + (said.value.isEmpty ? 1 : 0)
     }
 }
 

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What several children's weeks are told from, beside their notices: four statements, however many children there are.
+/// What several children's weeks are told from, beside their notices: five statements, however many children there are.
 struct WeekMaterial: Sendable {
     /// What was taught and set in a lesson.
     struct Record: Sendable {
@@ -52,6 +52,8 @@ struct WeekMaterial: Sendable {
     let ahead: ClosedRange<Day>
     /// The groups of each child beside his class, with what is learned there.
     private let groups: [UUID: [UUID: String]]
+    /// The same on the week's first day.
+    private let earlierGroups: [UUID: [UUID: String]]
     /// By class or club, and day.
     private let lessons: [UUID: [Day: [LessonSlot]]]
     /// By group; a whole class is one.
@@ -64,6 +66,7 @@ struct WeekMaterial: Sendable {
         ahead = from...until
         let groups = try Directory.groups(beside: children.map(\.id), on: week.upperBound, in: tx)
         self.groups = groups
+        earlierGroups = try Directory.groups(beside: Array(groups.keys), on: first, in: tx)
         let (classes, groupIDs) = (Array(Set(children.compactMap(\.classID))), Array(Set(groups.values.flatMap(\.keys))))
         // The week before too: its homework may be for a lesson that is still to come.
         lessons = try tx.rows(
@@ -72,7 +75,7 @@ struct WeekMaterial: Sendable {
             """, as: UUID.self, Day.self, JSON<[LessonSlot]>.self
         ).reduce(into: [:]) { found, row in
             let (place, day, slots) = row
-            found[place, default: [:]][day] = slots.value.filter { !$0.isCancelled }
+            found[place, default: [:]][day] = slots.value
         }
         let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))"
         let written = try tx.records(
@@ -136,13 +139,22 @@ struct WeekMaterial: Sendable {
 
     func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
 
-    /// What a child has on a day, in its order: of a divided class the lessons of his group, and of all groups where he is in none yet.
-    func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+    /// What a child has on a day, in its order.
+    func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] { planned(for: child, on: day).filter { !$0.isCancelled } }
+
+    func cancelled(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+        planned(for: child, on: day).filter { $0.isCancelled && !$0.isClub }
+    }
+
+    /// Of a divided class the lessons of his group, and of all groups where he is in none yet.
+    private func planned(for child: ChildRecord, on day: Day) -> [LessonSlot] {
         let own = groups[child.id] ?? [:]
         let ofClass = (child.classID.flatMap { lessons[$0]?[day] } ?? []).filter { lesson in
             lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
         }
-        return (ofClass + own.keys.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
+        // A club that he joined during the week may have met without him.
+        let clubs = own.keys.filter { day >= week.upperBound || earlierGroups[child.id]?[$0] != nil }
+        return (ofClass + clubs.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
     }
 
     /// What is written of the lessons of his class and groups, in their order.

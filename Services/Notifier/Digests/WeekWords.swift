@@ -149,13 +149,17 @@ struct WeekWords {
         return periods.count > 1 || period.isEmpty ? words.tr("average") : words.tr("average, %@", format.term(period))
     }
 
-    private func topics(of subject: String) -> [String] { week.taught.filter { $0.subject == subject }.compactMap(\.topic).withoutRepeats }
+    /// - Parameter works: those that marks name; a lesson's topic that says the same is left out.
+    private func topics(of subject: String, beside works: [String] = []) -> [String] {
+        TopicLine.shortened(week.taught.filter { $0.subject == subject }.compactMap(\.topic).filter { !works.contains($0) }, words)
+    }
 
     private func subject(_ subject: ChildWeek.Subject) -> LetterWeek.Subject {
         let marks = subject.marks.compactMap(\.mark).map {
             LetterWeek.Mark(value: $0.value, isFailing: MarkValue.hasFailing($0.value), isWork: $0.work?.isEmpty == false)
         }
-        let note = (topics(of: subject.name) + subject.marks.compactMap(story)).joined(separator: "; ")
+        let topics = topics(of: subject.name, beside: subject.marks.compactMap(\.mark?.work))
+        let note = (topics + subject.marks.compactMap(story)).joined(separator: "; ")
         let movement = subject.before.map { before in
             subject.movement == 0
                 ? words.tr("unchanged") : (subject.movement > 0 ? "▲\u{A0}" : "▼\u{A0}") + words.tr("was %@", average(before))
@@ -231,8 +235,9 @@ struct WeekWords {
         return LetterWeek.Item(label: entry.subject, text: text, isStrong: true)
     }
 
+    /// Remarks first, and what is written beside marks last.
     private var quotes: [LetterWeek.Quote] {
-        notices.compactMap { notice in
+        [Notice.Kind.remark, .comment, .mark].flatMap { kind in notices.filter { $0.kind == kind } }.compactMap { notice in
             func quote(_ text: String, _ source: String?..., isRemark: Bool = false) -> LetterWeek.Quote {
                 let day = week.week.contains(notice.day) ? format.weekday(notice.day) : format.date(notice.day)
                 return LetterWeek.Quote(text: text, source: (source + [day]).compactMap(\.self).joined(separator: ", "), isRemark: isRemark)
@@ -247,13 +252,16 @@ struct WeekWords {
     }
 
     private var ahead: [LetterWeek.Dated] {
-        byDay(week.coming, \.day) { own in
-            own.map { one in
-                LetterWeek.Item(
-                    label: one.isWork ? words.tr("%@, control work", one.subject) : one.subject, text: one.text, isStrong: one.isWork,
-                    files: one.files.map { LetterContent.File($0.file, of: $0.task, for: week.child.id) })
-            }.withoutRepeats
+        let cancelled = week.cancelled.map { day, lesson in
+            (day: day, item: LetterWeek.Item(label: lesson.subject, text: words.tr("lesson %@ is cancelled", lesson.number), isAlarm: true))
         }
+        let set = week.coming.map { one in
+            let item = LetterWeek.Item(
+                label: one.isWork ? words.tr("%@, control work", one.subject) : one.subject, text: one.text, isStrong: one.isWork,
+                files: one.files.map { LetterContent.File($0.file, of: $0.task, for: week.child.id) })
+            return (day: one.day, item: item)
+        }
+        return byDay(cancelled + set, \.day) { $0.map(\.item).withoutRepeats }
     }
 
     /// What has no place of its own, and what was taken back after a letter had told of it.
@@ -263,6 +271,8 @@ struct WeekWords {
             switch notice.facts {
             case .entered, .left, .mark, .attendance, .remark, .comment, .purchase, .lowBalance: return false
             case .topUp: return !week.week.contains(notice.day)
+            case .lesson(let changed) where changed.state == .cancelled:
+                return !week.cancelled.contains { $0.lesson.lessonID == changed.id }
             default: return action(notice) == nil
             }
         }
@@ -292,13 +302,14 @@ struct WeekWords {
     /// «За неделю: 5 завтраков и 5 обедов на 1185 ₽, буфет на 135 ₽».
     private var spent: String? {
         var meals: [String: Int] = [:]
-        var (ofClass, buffet, topUps) = ([Money](), [Money](), [Money]())
+        var (ofClass, buffet, services, topUps) = ([Money](), [Money](), [Money](), [Money]())
         for notice in notices where week.week.contains(notice.day) {
             switch notice.facts {
             case .purchase(let bill, .collective, let meal):
                 meals[meal.flatMap { Self.meals.contains($0) ? $0 : nil } ?? "", default: 0] += 1
                 ofClass.append(bill.amount)
             case .purchase(let bill, _, _): buffet.append(bill.amount)
+            case .service(.charged(let amount), _): services.append(amount)
             case .topUp(let amount, _): topUps.append(amount)
             default: break
             }
@@ -307,6 +318,7 @@ struct WeekWords {
         let parts = [
             eaten.isEmpty ? nil : words.tr("%@ for %@", words.list(eaten), format.money(ofClass.total)),
             buffet.isEmpty ? nil : words.tr("the buffet for %@", format.money(buffet.total)),
+            services.isEmpty ? nil : words.tr("paid services for %@", format.money(services.total)),
             topUps.isEmpty ? nil : words.tr("topped up by %@", format.money(topUps.total)),
         ].compactMap(\.self)
         return parts.isEmpty ? nil : words.tr("In the week: %@.", parts.joined(separator: ", "))

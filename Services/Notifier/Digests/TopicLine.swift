@@ -1,0 +1,37 @@
+import Web
+
+/// The topics of a subject's lessons without what they repeat: teachers write «Дроби. Устный счёт», then «Дроби. Решение задач».
+enum TopicLine {
+    /// From so many lessons on, what their topics share stands for them.
+    private static let many = 3
+
+    /// - Parameter topics: one for each lesson, in their order.
+    static func shortened(_ topics: [String], _ words: Words) -> [String] {
+        let lessons = topics.map(sentences).filter { !$0.isEmpty }
+        return lessons.map { $0[0] }.withoutRepeats.map { first in
+            let own = lessons.filter { $0[0] == first }
+            guard own.count >= many else { return own.flatMap(\.self).withoutRepeats.joined(separator: ". ") }
+            let shared = own[0].prefix { sentence in own.allSatisfy { $0.contains(sentence) } }
+            return "\(shared.joined(separator: ". ")) (\(words.trn(own.count, "%d lesson", "%d lessons")))"
+        }
+    }
+
+    /// The stop of an initial, a number or a short abbreviation ends no sentence, nor does one within quotes.
+    private static func sentences(_ topic: String) -> [String] {
+        let all = topic.split(separator: " ")
+        var (found, open) = ([String](), [Substring]())
+        for (place, word) in all.enumerated() {
+            open.append(word)
+            let sentence = open.joined(separator: " ")
+            let isQuoted = sentence.count { $0 == "«" } > sentence.count { $0 == "»" }
+            let ends =
+                place + 1 == all.count
+                || word.hasSuffix(".") && word.split(separator: ".").last?.count(where: \.isLetter) ?? 0 > 3 && !isQuoted
+                    && all[place + 1].first?.isUppercase == true
+            guard ends else { continue }
+            found.append(sentence.hasSuffix(".") && !sentence.hasSuffix("..") ? String(sentence.dropLast()) : sentence)
+            open = []
+        }
+        return found
+    }
+}
