@@ -97,6 +97,11 @@ def operations(run: Run, choice: list[str]) -> None:
     pytest(run, "backups and manual", choice, installation(run, "operations", run.ports))
 
 
+def cost(run: Run, choice: list[str]) -> None:
+    """On the same ports, last."""
+    pytest(run, "cost of pages", choice, installation(run, "cost", run.ports))
+
+
 def browser(run: Run, choice: list[str]) -> None:
     place = installation(run, "browser", run.ports + 100)
     if run.phase("demo for the browser", ["deploy/up", "--detach", "--for-tests"], place):

@@ -16,8 +16,10 @@ from testing.phases import Run
 
 #: Trials that are not part of everything, each with its file.
 LONG = {"Year": "Tests/Deploy/year.py", "Packages": "Tests/Deploy/packages.py", "Restore": "Tests/Operations/restore.py"}
+#: Tests that start an installation of their own, from the six programs.
+INSTALLED = {"Browser": parts.browser, "Released": parts.released, "Operations": parts.operations, "Cost": parts.cost}
 #: What is no module of Swift.
-OTHERS = ["Browser", "Released", "Operations", "Deploy", "Checks", *LONG]
+OTHERS = [*INSTALLED, "Deploy", "Checks", *LONG]
 
 
 def is_green(run: Run) -> bool:
@@ -41,12 +43,13 @@ def everything(run: Run) -> None:
         return
     parts.swift_tests(run, servers, None)
 
-    def released_and_operations() -> None:
+    def beside_the_browser() -> None:
         parts.released(run, ["Tests/Released"])
         parts.operations(run, ["Tests/Operations"])
+        parts.cost(run, ["Tests/Cost"])
 
     # The Swift tests keep every core busy. These wait for brokers and services to start.
-    parts.side_by_side(run, released_and_operations, lambda: parts.browser(run, ["Tests/Browser"]))
+    parts.side_by_side(run, beside_the_browser, lambda: parts.browser(run, ["Tests/Browser"]))
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
@@ -77,18 +80,18 @@ def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
         parts.pytest(run, "commands and demo", names.pytest_choice(what, words))
     elif is_running:
         against_running(run, names.pytest_choice(what, words))
-    elif what in ("Browser", "Released", "Operations"):
+    elif what in INSTALLED:
         choice = names.pytest_choice(what, words)
         parts.build(run, None)
         if is_green(run):
-            {"Browser": parts.browser, "Released": parts.released, "Operations": parts.operations}[what](run, choice)
+            INSTALLED[what](run, choice)
     else:
         of_modules(run, names.modules(what, OTHERS), " ".join(words))
 
 
 def by_another_clock(run: Run, at: str, what: str, words: list[str]) -> None:
     """Builds, since nothing can be compiled by another clock, and becomes the same command at that moment."""
-    if what in ("Browser", "Released", "Operations"):
+    if what in INSTALLED:
         parts.build(run, None)
     elif what != "Deploy":
         parts.build(run, names.modules(what, OTHERS) if what else [])
@@ -101,7 +104,7 @@ def by_another_clock(run: Run, at: str, what: str, words: list[str]) -> None:
 def refuse_unknown(what: str, words: list[str]) -> None:
     """A slip of the pen is refused before anything is installed or built."""
     try:
-        if what in ("Browser", "Released", "Operations", "Deploy"):
+        if what in (*INSTALLED, "Deploy"):
             names.pytest_choice(what, words)
         elif what and what not in OTHERS:
             names.swift_choice(names.modules(what, OTHERS), " ".join(words))

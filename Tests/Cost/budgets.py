@@ -1,0 +1,28 @@
+"""What a page may cost, as `budgets.toml` says."""
+
+import tomllib
+from pathlib import Path
+
+from walk import FAMILY, Page
+
+BUDGETS = tomllib.loads(Path(__file__).with_name("budgets.toml").read_text())
+
+
+def statements(page: Page) -> int:
+    return BUDGETS["statements"]["family" if page.who in FAMILY else "staff"]
+
+
+def may_grow(page: Page) -> bool:
+    return any(page.route in entry["routes"] for entry in BUDGETS["growing"])
+
+
+def may_gain_buffers(page: Page) -> bool:
+    return may_grow(page) or any(page.route in entry["routes"] for entry in BUDGETS["gaining"])
+
+
+def excepted_routes() -> set[str]:
+    """Those of the entries that give their reason."""
+    entries = BUDGETS["growing"] + BUDGETS["gaining"]
+    if not all(entry.get("reason") for entry in entries):
+        raise ValueError("an entry of budgets.toml gives no reason")
+    return {route for entry in entries for route in entry["routes"]}

@@ -1,0 +1,13 @@
+"""Puts other schools beside the demo school."""
+
+from pathlib import Path
+
+from meter import psql
+from restarts import stopped
+from school import Demo
+
+
+def add_schools(demo: Demo, count: int) -> None:
+    """Copies of the demo school, with all of its past."""
+    with stopped(demo):
+        psql(demo, f"\\set copies {count}\n" + Path(__file__).with_name("copies.sql").read_text())
