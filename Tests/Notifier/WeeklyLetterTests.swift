@@ -213,6 +213,17 @@ import Web
         #expect(try await !text().contains("Собрание"))
     }
 
+    @Test("a pupil who changed class is told its topics from his first day there, and all that it has been set") func moved() async throws {
+        try await week.tell(isImported: true)
+        let pupil = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0000000000",
+            pupilCode: "I0", since: school.day - 1,
+            pastClasses: [PastClass(schoolID: school.school, classID: .v7(), until: school.day - 2)])
+        try await school.database.transaction { try Directory.apply([Told(pupil)], in: $0) }
+        let hers = try #require(try await text().split(separator: "== Маша").last)
+        #expect(hers.contains("Плотность; исправлено") && hers.contains("- История: § 9") && !hers.contains("Реформация"))
+    }
+
     @Test("an alert names the sum of a top-up and of a purchase") func sums() async throws {
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let bill = Notice.Bill(tillName: "Столовая", items: [], amount: Money(roubles: 45))

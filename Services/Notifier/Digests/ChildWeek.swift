@@ -78,7 +78,9 @@ struct ChildWeek: Sendable {
         self.notices = notices
         let standing = notices.filter { !$0.isEnded }
         let records = material.records(of: record)
-        taught = sharing.diary ? records.filter { week.contains($0.day) && ($0.topic != nil || $0.homework != nil) } : []
+        // What his class was taught before he came to it was not his; what it was set for the days ahead is.
+        let attended = records.filter { week.contains($0.day) && material.hadCome(record, by: $0.day) }
+        taught = sharing.diary ? attended.filter { $0.topic != nil || $0.homework != nil } : []
         let days = week.map { day in
             let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
             return Self.day(day, lessons, records.filter { $0.day == day }, standing.filter { $0.day == day }, at: now, in: zone)

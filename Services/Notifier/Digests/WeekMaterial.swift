@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What several children's weeks are told from, beside their notices: five statements, however many children there are.
+/// What several children's weeks are told from, beside their notices: six statements at most, however many children there are.
 struct WeekMaterial: Sendable {
     /// What was taught and set in a lesson.
     struct Record: Sendable {
@@ -52,8 +52,10 @@ struct WeekMaterial: Sendable {
     let ahead: ClosedRange<Day>
     /// The groups of each child beside his class, with what is learned there.
     private let groups: [UUID: [UUID: String]]
-    /// The same on the week's first day.
+    /// The same on the week's first day; asked only of those whose club met before the last.
     private let earlierGroups: [UUID: [UUID: String]]
+    /// By child, his first day in the present class, where he has been in another.
+    private let moves: [UUID: Day]
     /// By class or club, and day.
     private let lessons: [UUID: [Day: [LessonSlot]]]
     /// By group; a whole class is one.
@@ -66,10 +68,10 @@ struct WeekMaterial: Sendable {
         ahead = from...until
         let groups = try Directory.groups(beside: children.map(\.id), on: week.upperBound, in: tx)
         self.groups = groups
-        earlierGroups = try Directory.groups(beside: Array(groups.keys), on: first, in: tx)
+        moves = try Directory.lastMoves(of: children.map(\.id), in: tx)
         let (classes, groupIDs) = (Array(Set(children.compactMap(\.classID))), Array(Set(groups.values.flatMap(\.keys))))
         // The week before too: its homework may be for a lesson that is still to come.
-        lessons = try tx.rows(
+        let lessons: [UUID: [Day: [LessonSlot]]] = try tx.rows(
             """
             select class_id, day, lessons from class_day where class_id = any(\(classes + groupIDs)) and day between \(first - 7) and \(until)
             """, as: UUID.self, Day.self, JSON<[LessonSlot]>.self
@@ -77,6 +79,9 @@ struct WeekMaterial: Sendable {
             let (place, day, slots) = row
             found[place, default: [:]][day] = slots.value
         }
+        self.lessons = lessons
+        let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
+        earlierGroups = try Directory.groups(beside: groups.filter { !met.isDisjoint(with: $0.value.keys) }.map(\.key), on: first, in: tx)
         let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))"
         let written = try tx.records(
             """
@@ -139,6 +144,9 @@ struct WeekMaterial: Sendable {
 
     func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
 
+    /// Whether he was in his present class on a day.
+    func hadCome(_ child: ChildRecord, by day: Day) -> Bool { moves[child.id].map { $0 <= day } ?? true }
+
     /// What a child has on a day, in its order.
     func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] { planned(for: child, on: day).filter { !$0.isCancelled } }
 
@@ -153,7 +161,7 @@ struct WeekMaterial: Sendable {
             lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
         }
         // A club that he joined during the week may have met without him.
-        let clubs = own.keys.filter { day >= week.upperBound || earlierGroups[child.id]?[$0] != nil }
+        let clubs = own.keys.filter { day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil }
         return (ofClass + clubs.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
     }
 
