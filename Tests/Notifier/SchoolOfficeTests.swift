@@ -84,7 +84,7 @@ import Web
             }
             let page = try await office.get("/notifier/fates").body
             #expect(page.contains(mother.name.full) && page.contains("no such user here") && page.contains("не принято"))
-            #expect(!page.contains("Секрет"))
+            #expect(!page.contains("Секрет") && page.ranges(of: "такого ящика нет").count == 2)
             let again = "/notifier/fates/\(mother.id.text)/again"
             #expect(page.contains(again))
             #expect(try await !other.get("/notifier/fates?all=1").body.contains("mama@example.org"))
@@ -92,6 +92,14 @@ import Web
             #expect(try await browsers.of(mother).get("/notifier/fates").status == .notFound)
             #expect(try await office.post(again).location == "/notifier/fates?done=1")
             #expect(try await !office.get("/notifier/fates").body.contains(again))
+            let causes: [(change: SQL, isOfSchool: Bool)] = [
+                ("state = 'returned', diagnosis = 'troubledMailbox'", false), ("diagnosis = 'spam'", true), ("state = 'waiting'", false),
+                ("waits_for_operator = true", true),
+            ]
+            for (change, isOfSchool) in causes {
+                try await school.database.execute("update letter set \(change)")
+                #expect(try await office.get("/notifier/fates").body.contains("Дело в почте школы") == isOfSchool)
+            }
         }
     }
 }

@@ -14,6 +14,8 @@ struct LetterFatesPage: Page {
         /// The address and the hour.
         let note: String
         let fate: Tag
+        /// Whose fault it is, in the reader's language, where that is known.
+        let why: String?
         /// What the mail server said.
         let reason: String?
     }
@@ -22,6 +24,7 @@ struct LetterFatesPage: Page {
     struct Silent: Encodable, Sendable, Equatable {
         let who: String
         let address: String
+        let why: String?
         let reason: String
         let since: String
         let again: String
@@ -56,6 +59,7 @@ private struct LetterFate: Sendable {
     let state: String
     let attempts: Int
     let reason: String?
+    let diagnosis: MailDiagnosis
     let queuedAt: Date
     let endedAt: Date?
     let nextAt: Date
@@ -94,7 +98,7 @@ extension LetterFatesPage {
             Row(
                 who: read.people.line(fate.personID, visit), what: visit.name(of: fate.kind),
                 note: "\(fate.email) · \(visit.format.moment(fate.endedAt ?? fate.queuedAt, now: visit.now))", fate: visit.tag(of: fate),
-                reason: fate.state == "sent" ? nil : fate.reason)
+                why: visit.explanation(of: fate.diagnosis), reason: fate.state == "sent" ? nil : fate.reason)
         }
         self.init(
             title: visit.tr("Did the letter arrive?"),
@@ -107,7 +111,8 @@ extension LetterFatesPage {
             isAll: isAll, words: search.field,
             silent: read.silent.prefix(Self.maximumRows).map { person, stopped in
                 Silent(
-                    who: read.people.line(person, visit), address: stopped.address, reason: stopped.reason,
+                    who: read.people.line(person, visit), address: stopped.address,
+                    why: visit.explanation(of: MailDiagnosis(stopped.reason)), reason: stopped.reason,
                     since: visit.format.moment(stopped.since, now: visit.now),
                     again: Routes.address("/notifier/fates/{person}/again", person))
             }, hasSilent: !read.silent.isEmpty,
@@ -162,7 +167,7 @@ extension LetterFatesPage {
         // The offsets fix the plan: these people's letters are sorted from an index, and only the latest are read.
         return try tx.records(
             """
-            select person_id, kind, email, state, attempts, last_error, latest.queued_at, ended_at, try_after
+            select person_id, kind, email, state, attempts, last_error, diagnosis, waits_for_operator, latest.queued_at, ended_at, try_after
             from (
                 select own.id, own.queued_at from unnest(\(people)) as p (id) cross join lateral (
                     select l.id, l.queued_at from letter l where l.person_id = p.id and l.queued_at > \(since) and \(shown) offset 0) own
@@ -173,9 +178,17 @@ extension LetterFatesPage {
             """
         ) { row -> LetterFate? in
             guard let kind = LetterKind(rawValue: try row["kind"]) else { return nil }
+            let diagnosis: MailDiagnosis =
+                switch try row["state", as: String.self] {
+                case "returned": try row["diagnosis", as: String?.self].flatMap(MailDiagnosis.init(rawValue:)) ?? .unknown
+                case "refused": MailDiagnosis(try row["last_error", as: String?.self] ?? "")
+                case "waiting": try row["waits_for_operator", as: Bool.self] ? .sender : .unknown
+                default: .unknown
+                }
             return try LetterFate(
                 personID: row["person_id"], kind: kind, email: row["email"], state: row["state"], attempts: row["attempts"],
-                reason: row["last_error"], queuedAt: row["queued_at"], endedAt: row["ended_at"], nextAt: row["try_after"])
+                reason: row["last_error"], diagnosis: diagnosis, queuedAt: row["queued_at"], endedAt: row["ended_at"],
+                nextAt: row["try_after"])
         }.compactMap(\.self)
     }
 }
@@ -188,6 +201,16 @@ extension Visit {
         case .announcement: tr("Announcement")
         case .message: tr("A copy of a message")
         case .digest: tr("The evening letter")
+        }
+    }
+
+    fileprivate func explanation(of diagnosis: MailDiagnosis) -> String? {
+        switch diagnosis {
+        case .noMailbox: tr("The mail service answers that there is no such mailbox.")
+        case .troubledMailbox: tr("The mailbox is full or cannot be reached.")
+        case .content: tr("The letter is too large, or the mail service cannot read it.")
+        case .limit, .spam, .sender: tr("The trouble is with the school's mail, not with this address. Tell the system's administrator.")
+        case .unknown: nil
         }
     }
 
