@@ -42,6 +42,17 @@ import Testing
         #expect(text.contains("Егор") == (own && egor))
     }
 
+    @Test("ID-38: «Подписка» says so while a consent keeps its letters back") func subscription() async throws {
+        try await school.open()
+        try await school.withClient { [school] client in
+            for (holds, version) in [(false, Int64(0)), (true, 1)] {
+                try await decide(school.mother, holds, version: version)
+                let page = try await school.get(client, "/notifier/subscription", school.mother).1
+                #expect(page.contains("Вы ещё не дали согласие") == !holds)
+            }
+        }
+    }
+
     @Test(
         "ID-38: what nobody has answered for a child stops the letters of those who were asked; what one parent takes back, everybody's",
         arguments: 0..<8)

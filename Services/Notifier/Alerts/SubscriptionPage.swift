@@ -57,6 +57,8 @@ struct SubscriptionPage: Page {
     let parts: [Part]
     let fromField: Field
     let untilField: Field
+    /// Consents without which no letter comes.
+    let missing: [MissingConsent]
     /// Why no letter comes.
     let addressNote: String?
     /// Why nothing comes through the gateway.
@@ -91,11 +93,11 @@ extension SubscriptionPage {
                 try Self.sharings(of: visit, in: tx)
             )
         }
-        let (hasAddress, hasPhone, devices, key, stopped) = try await database.read { tx in
+        let (hasAddress, hasPhone, devices, key, stopped, missing) = try await database.read { tx in
             (
                 try !AlertChannel.email.reached([reader], in: tx).isEmpty, try !AlertChannel.gateway.reached([reader], in: tx).isEmpty,
                 try PushDevice.all(of: reader, in: tx), try PushKey.known(in: tx)?.publicKey,
-                try ReturnedAddresses.stopped([reader], in: tx)[reader]
+                try ReturnedAddresses.stopped([reader], in: tx)[reader], try MissingConsent.all(for: visit, in: tx)
             )
         }
         func name(_ channel: AlertChannel) -> String { offered.name(of: channel, visit) }
@@ -129,7 +131,7 @@ extension SubscriptionPage {
             }
                 + [part(reader, visit.tr("The school and people"), nil, AlertKind.ofOneself)],
             fromField: Self.hour(ChooseAlerts.inputs.from, hours.from, visit),
-            untilField: Self.hour(ChooseAlerts.inputs.until, hours.until, visit),
+            untilField: Self.hour(ChooseAlerts.inputs.until, hours.until, visit), missing: missing,
             addressNote: hasAddress
                 ? nil : stopped?.words(visit) ?? visit.tr("Letters come when your address is entered in the profile and confirmed."),
             phoneNote: hasPhone || !offered.all.contains(.gateway)
