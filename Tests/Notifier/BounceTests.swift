@@ -135,6 +135,15 @@ import Testing
         #expect(read("Subject: Welcome", "Your mailbox is ready.") == nil)
     }
 
+    @Test("the operator reads an encoded sender and subject as words") func encodedFields() {
+        let head = [
+            "From: =?windows-1251?Q?=CE=EB=FC=E3=E0_K?= <olga@example.org>",
+            "Subject: Re: =?UTF-8?B?0JLQvtC/?=\r\n =?utf-8?b?0YDQvtGB?= =?UTF-8?Q?=1B=0A?= 2 =?broken",
+        ]
+        let excerpt = UnclearReturn.excerpt(of: ReceivedLetter(Data((head + ["", "?"]).joined(separator: "\r\n").utf8)))
+        #expect(excerpt == "from: Ольга K <olga@example.org>\nsubject: Re: Вопрос  2 =?broken\n\n?")
+    }
+
     @Test("nobody is stopped while most of his domain bounces, not even the first; one dead address among many is") func wave() async throws
     {
         let letters = try await sent(to: addresses(8, at: "wave.test") + addresses(8, at: "calm.test"))

@@ -15,6 +15,6 @@ struct ResumeLettersCommand: AsyncParsableCommand {
         let count = try await withParts(of: NotifierService.self, options) { parts in
             try await parts.database.transaction { try LetterPause.endAll(at: Date(), in: $0) }
         }
-        print("no letters pause any more; \(count) that were refused are due again")
+        print("no letters pause any more; \(count) that were refused are due again, with those that waited behind them")
     }
 }

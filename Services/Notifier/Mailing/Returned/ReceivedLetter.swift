@@ -34,6 +34,16 @@ struct ReceivedLetter: Sendable {
     /// Whether its sender is one by which mail servers write.
     var isOfServer: Bool { ["mailer-daemon", "mailer daemon", "postmaster"].contains(where: (fields["from"] ?? "").lowercased().contains) }
 
+    /// A header field as people read it: its encoded words (RFC 2047) are decoded.
+    func readable(_ name: String) -> String? {
+        // Only so much is shown, and the blanks between two encoded words are no part of the text.
+        fields[name]?.prefix(2000).replacing(#/=\?([\w-]+)\?([BbQq])\?([^?\s]*)\?=(?:\s+(?==\?))?/#) { word in
+            let isBase64 = word.2.lowercased() == "b"
+            let bytes = Self.decoded([Data(word.3.replacing("_", with: " ").utf8)], isBase64 ? "base64" : "quoted-printable")
+            return Self.text(bytes, charset: word.1.lowercased()).replacing("\n", with: " ")
+        }.description
+    }
+
     private mutating func read(_ lines: ArraySlice<Data>, depth: Int) {
         let head = lines.prefix { !$0.isEmpty }
         let body = lines.dropFirst(head.count + 1)

@@ -33,7 +33,8 @@ struct UnclearReturn: Sendable, Equatable {
 
     /// Who wrote and what, without the copy of our letter. A reply may quote a way into the cabinet, so links end at their host.
     static func excerpt(of letter: ReceivedLetter) -> String {
-        let head = ["from", "subject", "x-failed-recipients"].compactMap { name in letter.fields[name].map { "\(name): \($0.prefix(300))" }
+        let head = ["from", "subject", "x-failed-recipients"].compactMap { name in
+            letter.readable(name).map { "\(name): \($0.prefix(300))" }
         }
         let report = letter.report.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
         let all = (head + report + ["", letter.text]).joined(separator: "\n")
