@@ -253,6 +253,7 @@ import Testing
         #expect(try await find("OLGA") == ["G1"])
         #expect(try await find("s2") == ["S2"])
         #expect(try await find("ветр анна") == ["P1"])
+        #expect(try await find("Ёлкин, Сем.") == ["P3"])
         #expect(try await find("%") == [])
         #expect(try await find("") == [])
         let none = try await school.database.read { try FindPeople(text: "ветрова", schools: []).run(in: $0) }

@@ -28,7 +28,7 @@ enum FindBuyer {
         case .blocked(let holder): return .blocked(holder)
         case .several, .nobody: break
         }
-        let words = text.folded.split(whereSeparator: \.isWhitespace)
+        let words = text.folded.split { $0.isWhitespace || $0 == "." || $0 == "," }
         guard let first = words.first, first.count > 1 || digits != nil else { return .nobody }
         let codes = RussianTyping.latinSpellings(of: text)
         let found = try Directory.pupils(ofSchool: school, in: transaction).filter { child in

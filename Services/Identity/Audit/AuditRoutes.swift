@@ -31,7 +31,7 @@ struct AuditRoutes: Sendable {
             let found = try await cabinet.database.read { transaction -> ([AuditLog.Entry], PersonName?) in
                 var log = AuditLog(schools: try SchoolsOf.keeper(viewer, Role.administering, in: transaction))
                 log.person = asked.person
-                log.words = LoginName.key(asked.text).split(whereSeparator: \.isWhitespace).map(String.init)
+                log.words = FindPeople.words(of: asked.text)
                 log.from = first.map { zone.start(of: $0) }
                 log.until = last.map { zone.start(of: $0.adding(days: 1)) }
                 log.after = after

@@ -26,7 +26,7 @@ struct FindPeople: Sendable {
 
     func run(in transaction: borrowing Transaction) throws -> [Found] {
         let key = LoginName.key(text)
-        let words = key.split(whereSeparator: \.isWhitespace).map(String.init)
+        let words = Self.words(of: text)
         guard !words.isEmpty else { return [] }
         let className = ClassName(text.trimmed)
         let patterns = words.map { "%\(Self.literal($0))%" }
@@ -60,6 +60,11 @@ struct FindPeople: Sendable {
                 id: row["id"], name: row.name(), kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, rosterNumber: row["roster_number"],
                 className: row.optionalClassName(), roles: row.roles(), children: row["children"], login: row["login"])
         }
+    }
+
+    /// «Лесков А.С.» has three.
+    static func words(of text: String) -> [String] {
+        LoginName.key(text).split { $0.isWhitespace || $0 == "." || $0 == "," }.map(String.init)
     }
 
     /// A typed `%` or `_` is no pattern.
