@@ -26,7 +26,7 @@ enum TopicLine {
             let isQuoted = sentence.count { $0 == "«" } > sentence.count { $0 == "»" }
             let ends =
                 place + 1 == all.count
-                || word.hasSuffix(".") && word.split(separator: ".").last?.count(where: \.isLetter) ?? 0 > 3 && !isQuoted
+                || word.hasSuffix(".") && word.split(separator: ".").last?.count(where: \.isLetter) ?? 0 > 2 && !isQuoted
                     && all[place + 1].first?.isUppercase == true
             guard ends else { continue }
             found.append(sentence.hasSuffix(".") && !sentence.hasSuffix("..") ? String(sentence.dropLast()) : sentence)
