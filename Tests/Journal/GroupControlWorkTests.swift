@@ -11,12 +11,9 @@ import Web
 @testable import Journal
 
 @Suite("Control works of groups", .serialized, .database(JournalService.migrations)) struct GroupControlWorkTests {
-    /// The groups that have one on a day, as the others are told.
+    /// The groups that have one on a day, as the others are told at once.
     private func told(_ school: School, _ day: String) async throws -> [UUID?] {
-        try await school.database.transaction { tx in
-            _ = try AnnounceClassDays(school: school.school).run(at: School.noon, in: tx, outbox: school.outbox)
-        }
-        return try await school.database.rows(
+        try await school.database.rows(
             "select lessons from class_day where class_id = \(school.schoolClass) and day = \(day)::date", as: JSON<[LessonSlot]>.self
         ).flatMap(\.value).filter { $0.work != nil }.map(\.groupID)
     }

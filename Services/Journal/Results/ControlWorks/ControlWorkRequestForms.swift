@@ -39,6 +39,7 @@ struct ControlWorkRequestForms {
                 let allowed = ControlWork(
                     key: key, subject: request.subject, title: request.title, reason: request.reason, by: request.teacherName)
                 try allowed.save(at: request.schoolID, by: request.teacherID, now: visit.now, in: tx)
+                try AnnounceClassDays(school: request.schoolID).run(at: visit.now, in: tx, outbox: outbox)
             }
             try ControlWorkRequest.answer(work, allows: allows, words: words, on: visit.today, in: tx, outbox: outbox)
             return period

@@ -134,6 +134,7 @@ struct ControlWorkForms {
             try work.save(at: plan.record.schoolID, by: visit.viewer.personID, now: visit.now, in: tx)
             // A request for this lesson needs no answer any more.
             try ControlWorkRequest.withdraw(work.id, in: tx, outbox: outbox)
+            try AnnounceClassDays(school: plan.record.schoolID).run(at: visit.now, in: tx, outbox: outbox)
             return (plan.subject, plan.period.key)
         }
         return try Self.back(visit, subject, period: period)
@@ -141,7 +142,7 @@ struct ControlWorkForms {
 
     func withdraw(_ visit: Visit) async throws -> Answer {
         let work = try visit.uuid("work")
-        let subject = try await database.transaction { tx -> String in
+        let subject = try await database.transaction { [outbox] tx -> String in
             let learners = try Learners(visit, in: tx)
             let subject = try tx.first(
                 """
@@ -152,6 +153,7 @@ struct ControlWorkForms {
                 throw Problem.notFound
             }
             try tx.execute("update control_work set ended = true where id = \(work)")
+            try AnnounceClassDays(school: learners.home.schoolID).run(at: visit.now, in: tx, outbox: outbox)
             return subject
         }
         return try Self.back(visit, subject)
