@@ -31,6 +31,24 @@ import Testing
         }
     }
 
+    @Test("JR-01: homework is for the subject's next lesson, also when that one is not written down") func forTheNextLesson() async throws {
+        try await school.open()
+        try await school.database.execute(
+            """
+            insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
+            values (\(UUID.v7()), \(school.schoolClass), \(school.day - 2), 1, 'Алгебра', '№ 317', 1)
+            """)
+        #expect(try await homework(of: school.masha) == ["Алгебра: № 317"])
+        let algebra = LessonSlot(
+            lessonID: .v7(), number: 1, startsAt: .midnight, endsAt: .midnight, subject: "Алгебра", room: nil, teacher: nil,
+            isCancelled: false, isClub: false)
+        let eve = ClassDayChanged(
+            classDayID: .v7(), classID: school.schoolClass, schoolID: school.school, day: school.day - 1, version: 1, lessons: [algebra],
+            termName: nil, termStarts: nil, ended: false)
+        try await school.database.transaction { try NotifierHearings.remember(days: [Received(eve)], in: $0) }
+        #expect(try await homework(of: school.masha) == [])
+    }
+
     @Test("JR-01: what everybody has to do and what is his alone reach a child's letter; no other child's does") func eachHisOwn()
         async throws
     {

@@ -189,10 +189,12 @@ struct ChildDay: Sendable {
         var files: [(task: UUID, file: HomeworkFile)] = []
         if sharing.diary {
             let due = later.map { material.tasks(of: child, on: $0.day) } ?? []
+            let taughtToday = Set(lessons.map(\.subject))
             // A teacher may name a day on which his subject is not taught.
             for subject in (coming.map(\.subject) + due.map(\.subject)).withoutRepeats {
                 let tasks = due.filter { $0.subject == subject }
-                let last = coming.contains { $0.subject == subject } ? material.homework(in: subject, of: child) : nil
+                let set = material.homework(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
+                let last = coming.contains { $0.subject == subject } ? set : nil
                 let texts = ([last ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
                 if !texts.isEmpty { homework.append((subject, texts.joined(separator: "; "))) }
                 files += tasks.flatMap { task in task.files.map { (task: task.id, file: $0) } }

@@ -186,9 +186,11 @@ struct DayMaterial: Sendable {
     }
 
     /// What was set last for a child in a subject, be it by his class's teacher or by that of his group.
-    func homework(in subject: String, of child: ChildRecord) -> String? {
+    ///
+    /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
+    func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
         let places = [child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys
-        return places.compactMap { homework[$0]?[subject] }.max { $0.day < $1.day }?.text
+        return places.compactMap { homework[$0]?[subject] }.filter { !isTaughtToday || $0.day == day }.max { $0.day < $1.day }?.text
     }
 
     /// What was set beside that for a day: to everybody who learns with him, or to him.

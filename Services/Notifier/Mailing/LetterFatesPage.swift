@@ -200,7 +200,7 @@ extension Visit {
         case .alert: tr("News of the child")
         case .announcement: tr("Announcement")
         case .message: tr("A copy of a message")
-        case .digest: tr("The evening letter")
+        case .digest: tr("A daily or weekly letter")
         }
     }
 
