@@ -57,7 +57,8 @@ struct AddressCheck {
     func problems(inTemplate source: String) -> [String] {
         source.components(separatedBy: "=\"").dropFirst().flatMap { rest -> [String] in
             // Each section within a value begins an address of its own, or an ending that may be left out.
-            let value = rest.prefix { $0 != "\"" }
+            // In a letter, a whole address follows the name of the site.
+            let value = rest.prefix { $0 != "\"" }.trimmingPrefix("{{site}}")
             var parts = [""]
             for (index, piece) in value.components(separatedBy: "{{").enumerated() {
                 let text = index == 0 ? piece : piece.components(separatedBy: "}}").dropFirst().joined()
