@@ -40,7 +40,12 @@ struct PublishAverages: RepeatedWork {
     static func recount(_ pupils: [UUID], in tx: borrowing Transaction) throws {
         let present = try Directory.children(pupils, in: tx).filter { !$0.hasLeft }.map(\.id)
         guard !present.isEmpty else { return }
-        try tx.execute("insert into stale_average (person_id) select unnest(\(present))")
+        // A note that stands is enough: its lock makes the round wait for this commit. One that the round is taking counts as gone.
+        try tx.execute(
+            """
+            insert into stale_average (person_id) select pupil from unnest(\(present)) as pupil
+            where not exists (select from stale_average where person_id = pupil for key share skip locked)
+            """)
     }
 
     /// For `republish`.
