@@ -42,7 +42,7 @@ create index owed_mark_of_person on owed_mark (person_id, lesson_day, lesson_sub
 create index owed_mark_due on owed_mark (lesson_school_id, due_on) where due_on is not null;
 
 -- The lock makes a move of the lesson wait for the mark, or the mark for the move.
-create function copy_lesson_to_mark() returns trigger language plpgsql as $$
+create function copy_lesson_to_mark() returns trigger language plpgsql set search_path from current as $$
 begin
     if tg_table_name = 'mark' then
         select day, subject into new.lesson_day, new.lesson_subject from lesson where id = new.lesson_id for share;
@@ -57,7 +57,7 @@ create trigger mark_copies_lesson before insert or update of lesson_id on mark f
 create trigger owed_mark_copies_lesson before insert or update of lesson_id on owed_mark
     for each row execute function copy_lesson_to_mark();
 
-create function move_marks_with_lesson() returns trigger language plpgsql as $$
+create function move_marks_with_lesson() returns trigger language plpgsql set search_path from current as $$
 begin
     update mark set lesson_day = new.day, lesson_subject = new.subject where lesson_id = new.id;
     update owed_mark set lesson_day = new.day, lesson_subject = new.subject, lesson_school_id = new.school_id where lesson_id = new.id;

@@ -17,7 +17,7 @@ create table stale_average (
 );
 create index stale_average_of_person on stale_average (person_id);
 
-create function stale_averages_of_rows() returns trigger language plpgsql as $$
+create function stale_averages_of_rows() returns trigger language plpgsql set search_path from current as $$
 begin
     insert into stale_average (person_id) select distinct person_id from changed;
     return null;
@@ -39,7 +39,7 @@ create trigger earlier_mark_deleted after delete on earlier_mark
     referencing old table as changed for each statement execute function stale_averages_of_rows();
 
 -- The argument names the column that holds the lesson.
-create function stale_averages_of_lesson() returns trigger language plpgsql as $$
+create function stale_averages_of_lesson() returns trigger language plpgsql set search_path from current as $$
 declare
     held uuid := to_jsonb(new) ->> tg_argv[0];
 begin
@@ -53,7 +53,7 @@ create trigger lesson_weighed_anew after update on lesson for each row
     execute function stale_averages_of_lesson('id');
 create trigger further_work_weighed_anew after update on further_work for each row execute function stale_averages_of_lesson('lesson_id');
 
-create function stale_averages_of_school() returns trigger language plpgsql as $$
+create function stale_averages_of_school() returns trigger language plpgsql set search_path from current as $$
 begin
     insert into stale_average (person_id) select person_id from pupil_average where school_id = coalesce(new.school_id, old.school_id);
     return null;

@@ -2,7 +2,7 @@
 drop trigger mark_changed on mark;
 drop trigger earlier_mark_changed on earlier_mark;
 
-create function stale_average_of_row() returns trigger language plpgsql as $$
+create function stale_average_of_row() returns trigger language plpgsql set search_path from current as $$
 begin
     insert into stale_average (person_id) values (new.person_id);
     return null;
@@ -14,7 +14,7 @@ create trigger earlier_mark_changed after update on earlier_mark for each row
     when (old.marks is distinct from new.marks) execute function stale_average_of_row();
 
 -- A further work that is new or gone weighs the marks in its place anew.
-create or replace function stale_averages_of_lesson() returns trigger language plpgsql as $$
+create or replace function stale_averages_of_lesson() returns trigger language plpgsql set search_path from current as $$
 declare
     held uuid := coalesce(to_jsonb(new), to_jsonb(old)) ->> tg_argv[0];
 begin

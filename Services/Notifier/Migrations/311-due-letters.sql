@@ -10,7 +10,7 @@ create index digest_due_of_person on digest_due (person_id);
 create index digest_due_from on digest_due (quiet_from);
 create index digest_due_until on digest_due (quiet_until);
 
-create function look_at_reader_again() returns trigger language plpgsql as $$
+create function look_at_reader_again() returns trigger language plpgsql set search_path from current as $$
 begin
     insert into digest_due (person_id) values (coalesce(new.person_id, old.person_id));
     return null;

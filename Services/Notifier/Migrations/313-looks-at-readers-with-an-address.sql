@@ -1,5 +1,5 @@
 -- Somebody without an address needs no look, and one who is forgotten must leave no row.
-create or replace function look_at_reader_again() returns trigger language plpgsql as $$
+create or replace function look_at_reader_again() returns trigger language plpgsql set search_path from current as $$
 declare
     reader uuid := coalesce(new.person_id, old.person_id);
 begin

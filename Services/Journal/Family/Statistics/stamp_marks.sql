@@ -1,7 +1,7 @@
 -- revision 1
 -- Gives classes or schools a new stamp. A stamp that another transaction is replacing is left to it, so writers never wait for each
 -- other here, and a class has at most as many stamps as it had writers at one time.
-create or replace function stamp_marks(places uuid[]) returns void language plpgsql set enable_seqscan = off as $$
+create or replace function stamp_marks(places uuid[]) returns void language plpgsql set search_path from current set enable_seqscan = off as $$
 begin
     delete from marks_stamp
     where place_id = any(places) and stamp in (select stamp from marks_stamp where place_id = any(places) for update skip locked);
@@ -9,7 +9,7 @@ begin
 end $$;
 
 -- For a table whose rows belong to a lesson.
-create or replace function stamp_changed_marks() returns trigger language plpgsql set enable_seqscan = off as $$
+create or replace function stamp_changed_marks() returns trigger language plpgsql set search_path from current set enable_seqscan = off as $$
 begin
     perform stamp_marks(array(select distinct class_id from lesson where id = any(array(select distinct lesson_id from changed))));
     return null;
@@ -28,7 +28,7 @@ create or replace trigger further_work_stamps_update after update on further_wor
 create or replace trigger further_work_stamps_delete after delete on further_work referencing old table as changed
     for each statement execute function stamp_changed_marks();
 
-create or replace function stamp_changed_lesson() returns trigger language plpgsql as $$
+create or replace function stamp_changed_lesson() returns trigger language plpgsql set search_path from current as $$
 begin
     perform stamp_marks(array[old.class_id, new.class_id]);
     return null;
@@ -39,7 +39,7 @@ create or replace trigger lesson_stamps after update on lesson for each row
         is distinct from (new.school_id, new.class_id, new.day, new.subject, new.weight, new.tenths))
     execute function stamp_changed_lesson();
 
-create or replace function stamp_changed_rules() returns trigger language plpgsql as $$
+create or replace function stamp_changed_rules() returns trigger language plpgsql set search_path from current as $$
 begin
     perform stamp_marks(array[coalesce(new.school_id, old.school_id)]);
     return null;
