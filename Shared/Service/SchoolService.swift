@@ -4,6 +4,7 @@ import Foundation
 import Logging
 import Messaging
 import Postgres
+import RabbitMQ
 import ServiceLifecycle
 import Web
 
@@ -30,6 +31,8 @@ public protocol SchoolService: Sendable {
     static var settings: [Setting] { get }
     /// What it listens to: one hearing per queue.
     static func hearings(_ parts: Parts) -> [Hearing]
+    /// Queues that its `work` consumes by itself, without inbox, retries and dead letters.
+    static var expiringQueues: [ExpiringQueue] { get }
     /// Every address it serves.
     static func routes(_ parts: Parts) -> RouteBook
     /// What it can say again from its present state.
@@ -51,6 +54,7 @@ public protocol SchoolService: Sendable {
 extension SchoolService {
     public static var borrowedMigrations: [Migrations] { [] }
     public static var settings: [Setting] { [] }
+    public static var expiringQueues: [ExpiringQueue] { [] }
     public static var republications: [Republication] { [] }
     public static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {}
     public static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] { [] }

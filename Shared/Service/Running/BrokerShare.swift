@@ -8,9 +8,11 @@ extension SchoolService {
         let hearings = hearings(parts)
         var topology = Topology.shared
         for hearing in hearings { topology = try topology.merging(hearing.topology) }
+        for queue in expiringQueues { topology = try topology.merging(queue.topology) }
+        let queues = hearings.map(\.queue) + expiringQueues.map(\.name)
         let commands = EventCatalogue.commands.filter { $0.senders.contains(name) }.map { $0.command.name }
         let user = Topology.user(
-            of: name, passwordHash: PasswordHash.make(parts.broker.password, user: name), queues: hearings.map(\.queue),
+            of: name, passwordHash: PasswordHash.make(parts.broker.password, user: name), queues: queues,
             commands: commands)
         return try topology.merging(user).prefixed(by: parts.outbox.prefix)
     }

@@ -28,7 +28,7 @@ public struct Parts: Sendable {
     /// The broker's management interface; nil where none is configured.
     public let management: BrokerManagement?
     /// Where the broker is.
-    let broker: BrokerConfiguration
+    public let broker: BrokerConfiguration
 }
 
 extension SchoolService {
