@@ -231,6 +231,14 @@ extension Permission {
     /// AC-13, CA-07: say who of a class ate, by which each is charged.
     public static let confirmClassMeals = Permission("confirmClassMeals", ownClass: [.classTeacher], wholeSchool: [.tutor])
     public static let watchGate = Permission("watchGate", wholeSchool: [.gateGuard])
+    /// Every gate lets everybody through, until it is ended.
+    public static let switchFireMode = Permission("switchFireMode", wholeSchool: heads + [.gateGuard])
+    /// Up to which grade pupils need a permission to leave before their lessons end.
+    public static let setEarlyLeaveRule = Permission("setEarlyLeaveRule", wholeSchool: heads + [.curator])
+    /// Give and withdraw such a permission; never the pupil, nor an adult whom the family let in (ID-30).
+    public static let permitEarlyLeave = Permission("permitEarlyLeave", topic: .attendance, ownClass: [.classTeacher], guardians: .legalOnly)
+    /// The rule, and who of a class or a school may leave early.
+    public static let seeEarlyLeave = Permission("seeEarlyLeave", ownClass: [.classTeacher], wholeSchool: heads + [.curator, .gateGuard])
     /// BY-09: whoever works at a school says who comes to him.
     public static let announceVisitors = Permission("announceVisitors", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff)
     /// AX-06: the catalogue of the school's library, its counter, and who has what.
@@ -289,6 +297,7 @@ extension Permission {
         seeDiet, setDiet, confirmDiets, orderMeals, readMessages, writeAnnouncements, publishNews, seeCorrespondence,
         seeLoans, searchLibrary, keepLibrary, seeClassBooks,
         seeCards, blockCards, seeAbsenceFiles,
+        switchFireMode, setEarlyLeaveRule, permitEarlyLeave, seeEarlyLeave,
         seePortfolio, addAchievements,
         takeTests,
         seeProgrammes,

@@ -85,7 +85,7 @@ public enum EventCatalogue {
                 ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self,
             ]
         ),
-        ("access", people + [TransferChanged.self, PersonErased.self]),
+        ("access", people + [TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self]),
         (
             "journal",
             people + [

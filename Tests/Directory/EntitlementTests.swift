@@ -69,7 +69,7 @@ import Testing
         #expect(
             Set(parents.map(\.name)) == [
                 "setLimit", "setBans", "setPin", "moveMoney", "subscribeServices", "takeMoneyOut", "shareAccess", "representChild", "seeLooks",
-                "askTransfer", "sendAbsenceNotes", "setDiet", "addAchievements", "blockCards", "seeAbsenceFiles",
+                "askTransfer", "sendAbsenceNotes", "setDiet", "addAchievements", "blockCards", "seeAbsenceFiles", "permitEarlyLeave",
             ])
         for permission in parents {
             #expect(decide(isPrimary: true, isLegal: true, permission) == .allowed, "\(permission.name)")
