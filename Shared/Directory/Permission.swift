@@ -239,6 +239,12 @@ extension Permission {
     public static let permitEarlyLeave = Permission("permitEarlyLeave", topic: .attendance, ownClass: [.classTeacher], guardians: .legalOnly)
     /// The rule, and who of a class or a school may leave early.
     public static let seeEarlyLeave = Permission("seeEarlyLeave", ownClass: [.classTeacher], wholeSchool: heads + [.curator, .gateGuard])
+    /// BY-09: whoever would lead children out of the building ticks who has come out, of any class of his school.
+    public static let callRoll = Permission(
+        "callRoll", ownClass: [.classTeacher],
+        wholeSchool: heads + [.gateGuard, .subjectTeacher, .tutor, .socialPedagogue, .psychologist, .nurse, .librarian, .secretary, .curator])
+    /// BY-09: say that the roll call is over for the whole school.
+    public static let endRollCall = Permission("endRollCall", wholeSchool: heads + [.gateGuard])
     /// BY-09: whoever works at a school says who comes to him.
     public static let announceVisitors = Permission("announceVisitors", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff)
     /// AX-06: the catalogue of the school's library, its counter, and who has what.
@@ -298,6 +304,7 @@ extension Permission {
         seeLoans, searchLibrary, keepLibrary, seeClassBooks,
         seeCards, blockCards, seeAbsenceFiles,
         switchFireMode, setEarlyLeaveRule, permitEarlyLeave, seeEarlyLeave,
+        callRoll, endRollCall,
         seePortfolio, addAchievements,
         takeTests,
         seeProgrammes,

@@ -16,7 +16,7 @@ public struct Assets: Sendable {
     }
 
     /// What browsers know by its address and fetch anew from there: these name the others by `[[asset:…]]`, as templates do.
-    private static let lasting = ["worker.js", "zvonok.webmanifest", "gradebook.webmanifest"]
+    private static let lasting = ["worker.js", "zvonok.webmanifest", "gradebook.webmanifest", "roll-call.webmanifest"]
 
     private var addresses: [String: String] = [:]
     private(set) var files: [String: Asset] = [:]
