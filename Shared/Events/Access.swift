@@ -122,6 +122,48 @@ public struct PassageRecorded: Event {
     }
 }
 
+/// A passage that was recorded is different now, or did not happen: a guard says so, or a reading has arrived late.
+///
+/// It is the whole state, and may arrive before the `access.passage.recorded.v1` that it replaces, which counts as version 0.
+public struct PassageChanged: VersionedEvent {
+    public static let name = "access.passage.changed.v1"
+
+    public let passageID: UUID
+    /// Grows with every change of this one; only a higher one applies.
+    public let version: Int64
+    public let personID: UUID
+    public let schoolID: UUID
+    public let place: String
+    public let direction: PassageDirection
+    public let occurredAt: Date
+    public let day: Day
+    /// True when it was taken back, or has turned out to be a second touch of another; the other fields then say what was last known.
+    public let ended: Bool
+
+    public init(
+        passageID: UUID, version: Int64, personID: UUID, schoolID: UUID, place: String, direction: PassageDirection, occurredAt: Date,
+        day: Day, ended: Bool = false
+    ) {
+        self.passageID = passageID
+        self.version = version
+        self.personID = personID
+        self.schoolID = schoolID
+        self.place = place
+        self.direction = direction
+        self.occurredAt = occurredAt
+        self.day = day
+        self.ended = ended
+    }
+
+    public var aggregate: UUID { passageID }
+
+    public static var example: PassageChanged {
+        PassageChanged(
+            passageID: Example.passage, version: 1, personID: Example.child, schoolID: Example.school, place: "Главный вход",
+            direction: .left, occurredAt: Example.moment, day: Example.day, ended: false)
+    }
+}
+
 /// Somebody who does not belong to the school has come to one of its people, or has gone again.
 public struct VisitChanged: VersionedEvent {
     public static let name = "access.visit.changed.v1"

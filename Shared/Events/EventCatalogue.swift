@@ -41,7 +41,7 @@ public enum EventCatalogue {
             service: "access",
             facts: [
                 CardChanged.self, PassageRecorded.self, DeviceChanged.self, CardsTransferred.self, LoanChanged.self,
-                VisitChanged.self,
+                VisitChanged.self, PassageChanged.self,
             ]),
         Publisher(
             service: "journal",
@@ -82,7 +82,7 @@ public enum EventCatalogue {
                 ChargeAccepted.self, ChargeDeclined.self, ChargeWithdrawn.self, AccountChanged.self,
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
-                ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self,
+                ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self, PassageChanged.self,
             ]
         ),
         ("access", people + [TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self]),
@@ -90,6 +90,7 @@ public enum EventCatalogue {
             "journal",
             people + [
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
+                PassageChanged.self,
             ]
         ),
         (
@@ -103,7 +104,7 @@ public enum EventCatalogue {
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self, ControlWorkRequestChanged.self,
-                VisitChanged.self, SalesForgotten.self, AveragesChanged.self,
+                VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self,
             ]
         ),
     ]
