@@ -9,6 +9,9 @@ enum WhatIsKept {
 
     private static let tables: [KeptTable] = [
         KeptTable("passage", about: ["person_id"], .deleted),
+        KeptTable("ended_passage", about: ["person_id"], .deleted),
+        KeptTable("passage_correction", about: ["person_id"], merely: ["made_by"], .deleted),
+        KeptTable("refusal", about: ["person_id"], .deleted),
         KeptTable("presence", about: ["person_id"], .deleted),
         KeptTable("reading", about: ["person_id"], .blanked("person_id = null, card = null")),
         KeptTable("card", about: ["person_id"], .deleted),

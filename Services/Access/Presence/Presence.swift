@@ -39,24 +39,29 @@ enum Presence {
             """)
     }
 
+    /// The condition that a row of `presence` is of somebody inside: he entered on this day, or last evening and the night is not over.
+    static func isInside(on day: Day, at now: Date) -> SQL {
+        """
+        presence.is_inside and presence.day between \(day - 1) and \(day) and (presence.day = \(day) or presence.stays_until > \(now))
+        """
+    }
+
     /// Everyone inside a school today, with the moment of entering.
-    static func inside(school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Date] {
+    static func inside(school: UUID, on day: Day, at now: Date = Date(), in transaction: borrowing Transaction) throws -> [UUID: Date] {
         Dictionary(
             try transaction.rows(
-                """
-                select person_id, since from presence
-                where school_id = \(school) and day = \(day) and is_inside
-                """, as: UUID.self, Date.self
+                "select person_id, since from presence where school_id = \(school) and \(isInside(on: day, at: now))",
+                as: UUID.self, Date.self
             ), uniquingKeysWith: { first, _ in first })
     }
 
     /// Who of them was let in by the guard, without a card.
-    static func letInByHand(school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
+    static func letInByHand(school: UUID, on day: Day, at now: Date = Date(), in transaction: borrowing Transaction) throws -> Set<UUID> {
         Set(
             try transaction.rows(
                 """
                 select person_id from presence
-                where school_id = \(school) and day = \(day) and is_inside and last_device_id = \(EnterByHand.desk(of: school))
+                where school_id = \(school) and \(isInside(on: day, at: now)) and last_device_id = \(EnterByHand.desk(of: school))
                 """, as: UUID.self))
     }
 }

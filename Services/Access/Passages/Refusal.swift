@@ -1,0 +1,65 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// A card that does not open at a device: an event for the guard, never a passage.
+struct Refusal: Sendable, Equatable {
+    let id: UUID
+    let schoolID: UUID
+    let deviceID: UUID
+    /// Nil for a card that is nobody's at this school: the guard reads no name of another school.
+    let personID: UUID?
+    /// As the device sent it.
+    let card: String
+    /// The code of a `RefusalReason`.
+    let reason: String
+    let direction: Direction?
+    let occurredAt: Date
+    let day: Day
+    /// The gate decided by itself and opened.
+    var wasLetThrough = false
+
+    /// The same for a question and for the reading that names it. Devices count questions anew after a restart, hence day and card.
+    static func id(ofQuestion question: String, card: CardNumber?, at device: UUID, on day: Day) -> UUID {
+        .derived(from: device, "question \(day) \(card?.low16 ?? -1) \(question)")
+    }
+
+    /// Keeps the refusal of an online question; a repeat changes nothing. Wake `AccessService.passagesHeard` after the commit.
+    ///
+    /// - Parameters:
+    ///   - card: as the device sent it.
+    ///   - number: the same, if it can be read.
+    static func record(
+        question: String, at device: Device, card: String, number: CardNumber?, person: UUID?, reason: String, direction: Direction?,
+        time: Date, day: Day, in tx: borrowing Transaction
+    ) throws {
+        try tx.execute(
+            """
+            insert into refusal (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_asked)
+            values (\(id(ofQuestion: question, card: number, at: device.id, on: day)), \(device.schoolID), \(device.id), \(person), \(card),
+                \(reason), \(direction?.rawValue), \(time), \(day), true)
+            on conflict (id) do update set reason = excluded.reason, was_asked = true where not refusal.was_asked
+            """)
+    }
+
+    /// Keeps what readings tell. One that follows a refused question adds no row, also where the device cannot name the question.
+    static func record(_ refusals: [Refusal], in tx: borrowing Transaction) throws {
+        var seen: Set<UUID> = []
+        let all = refusals.sorted { $0.wasLetThrough && !$1.wasLetThrough }.filter { seen.insert($0.id).inserted }
+        guard !all.isEmpty else { return }
+        try tx.execute(
+            """
+            insert into refusal (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_let_through)
+            select * from unnest(\(all.map(\.id)), \(all.map(\.schoolID)), \(all.map(\.deviceID)), \(all.map(\.personID)), \(all.map(\.card)),
+                \(all.map(\.reason)), \(all.map { $0.direction?.rawValue }), \(all.map(\.occurredAt)), \(all.map(\.day)), \(all.map(\.wasLetThrough)))
+                as told (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_let_through)
+            where told.was_let_through or not exists (
+                select from refusal asked
+                where asked.school_id = told.school_id and asked.day = told.day and asked.device_id = told.device_id and asked.was_asked
+                    and (asked.card = told.card or asked.person_id = told.person_id)
+                    and asked.occurred_at between told.occurred_at - interval '30 seconds' and told.occurred_at + interval '30 seconds')
+            order by id
+            on conflict (id) do update set was_let_through = true where excluded.was_let_through
+            """)
+    }
+}
