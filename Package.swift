@@ -134,7 +134,8 @@ let sharedModules: [Target] = [
         "Service",
         [
             "Executors", "Kernel", "Events", "Postgres", "RabbitMQ", "Messaging", "Directory", "Web", .hummingbird, .configuration,
-            .lifecycle, .unixSignals, .logging, .coreMetrics, .metrics, .tracing, .argumentParser, .systemPackage,
+            .lifecycle, .unixSignals, .logging, .coreMetrics, .metrics, .tracing, .argumentParser, .systemPackage, .httpTypes,
+            .product(name: "NIOCore", package: "swift-nio"),
         ]),
     .shared("Curl", ["CCurl", .httpTypes]),
     .shared("Mail", ["CCurl", "Executors", "Kernel", .logging, .crypto, .rsa]),

@@ -95,7 +95,7 @@ func serviceGroup<S: SchoolService>(
 }
 
 /// The server's own start messages say nothing that ours do not.
-private func quiet(_ logger: Logger) -> Logger {
+func quiet(_ logger: Logger) -> Logger {
     var logger = logger
     if logger.logLevel < .notice { logger.logLevel = .notice }
     return logger

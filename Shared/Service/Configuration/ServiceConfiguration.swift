@@ -28,19 +28,7 @@ public struct ServiceConfiguration: Sendable {
         var inFile: [String] = []
         var fileProvider: FileProvider<YAMLSnapshot>?
         if let file {
-            let seen = SeenKeys()
-            // The specifier is asked about every key of the file: the one place where all of them pass by.
-            let options = YAMLSnapshot.ParsingOptions(
-                secretsSpecifier: .dynamic { key, _ in
-                    seen.add(key)
-                    return secrets.contains(key)
-                })
-            do {
-                fileProvider = try await FileProvider<YAMLSnapshot>(parsingOptions: options, filePath: FilePath(file))
-            } catch {
-                throw ConfigurationRefused(faults: ["\(file): \(error)"])
-            }
-            inFile = seen.keys
+            (fileProvider, inFile) = try await read(file, secrets: secrets)
             faults += unknown(inFile, settings: settings).map { "\(file): \($0)" }
         }
         faults += misspelt(environment, settings: settings)
@@ -81,6 +69,24 @@ public struct ServiceConfiguration: Sendable {
         }
         guard faults.isEmpty else { throw ConfigurationRefused(faults: faults) }
         return ServiceConfiguration(reader: reader, printed: printed)
+    }
+
+    /// The keys of a file, for a command whose settings depend on what the file names.
+    public static func keys(in file: String) async throws -> [String] { try await read(file, secrets: []).keys }
+
+    private static func read(_ file: String, secrets: Set<String>) async throws -> (provider: FileProvider<YAMLSnapshot>?, keys: [String]) {
+        let seen = SeenKeys()
+        // The specifier is asked about every key of the file: the one place where all of them pass by.
+        let options = YAMLSnapshot.ParsingOptions(
+            secretsSpecifier: .dynamic { key, _ in
+                seen.add(key)
+                return secrets.contains(key)
+            })
+        do {
+            return (try await FileProvider<YAMLSnapshot>(parsingOptions: options, filePath: FilePath(file)), seen.keys)
+        } catch {
+            throw ConfigurationRefused(faults: ["\(file): \(error)"])
+        }
     }
 
     /// The keys nobody knows, each with the known one that was probably meant.

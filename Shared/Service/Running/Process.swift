@@ -1,3 +1,4 @@
+import Configuration
 import CoreMetrics
 import Foundation
 import Logging
@@ -17,6 +18,19 @@ enum ProcessWide {
     }
 
     private static let log = Mutex(Log())
+
+    /// Installs what the configuration says, and gives the logger of the process.
+    static func logger(of service: String, _ reader: ConfigReader) throws -> Logger {
+        let level = try reader.requiredString(forKey: "log.level")
+        guard let level = Logger.Level(rawValue: level) else {
+            throw ConfigurationRefused(faults: ["log.level: «\(level)» is none; one is info"])
+        }
+        install(
+            service: service, level: level,
+            format: LineLogHandler.Format(configured: reader.string(forKey: "log.format", default: "auto")),
+            writesSpans: reader.bool(forKey: "log.spans", default: true))
+        return Logger(label: service)
+    }
 
     /// Sends logs, metrics and spans on their way; only the first call of a process installs anything.
     static func install(service: String, level: Logger.Level, format: LineLogHandler.Format, writesSpans: Bool) {

@@ -42,15 +42,7 @@ struct Opened<S: SchoolService>: Sendable {
         configuration = try await ServiceConfiguration.load(
             file: options.config, environment: ProcessInfo.processInfo.environment, settings: S.allSettings)
         let reader = configuration.reader
-        let level = try reader.requiredString(forKey: "log.level")
-        guard let level = Logger.Level(rawValue: level) else {
-            throw ConfigurationRefused(faults: ["log.level: «\(level)» is none; one is info"])
-        }
-        ProcessWide.install(
-            service: S.name, level: level,
-            format: LineLogHandler.Format(configured: reader.string(forKey: "log.format", default: "auto")),
-            writesSpans: reader.bool(forKey: "log.spans", default: true))
-        logger = Logger(label: S.name)
+        logger = try ProcessWide.logger(of: S.name, reader)
         database = Database(try S.databaseConfiguration(reader), logger: logger)
     }
 
