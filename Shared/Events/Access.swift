@@ -237,6 +237,45 @@ public struct DeviceChanged: VersionedEvent {
     }
 }
 
+/// A device says nothing at a time when it should, or speaks again.
+public struct SilenceChanged: VersionedEvent {
+    public static let name = "access.silence.changed.v1"
+
+    /// A device that falls silent again has a new one.
+    public let silenceID: UUID
+    /// Grows with every change of this one; only a higher one applies.
+    public let version: Int64
+    public let schoolID: UUID
+    public let deviceID: UUID
+    public let name: String
+    public let place: String
+    /// When it was last heard.
+    public let since: Date
+    /// True when it speaks again, or is out of service.
+    public let ended: Bool
+
+    public init(
+        silenceID: UUID, version: Int64, schoolID: UUID, deviceID: UUID, name: String, place: String, since: Date, ended: Bool = false
+    ) {
+        self.silenceID = silenceID
+        self.version = version
+        self.schoolID = schoolID
+        self.deviceID = deviceID
+        self.name = name
+        self.place = place
+        self.since = since
+        self.ended = ended
+    }
+
+    public var aggregate: UUID { silenceID }
+
+    public static var example: SilenceChanged {
+        SilenceChanged(
+            silenceID: Example.silence, version: 1, schoolID: Example.school, deviceID: Example.device, name: "turnstile-1",
+            place: "Главный вход", since: Example.moment, ended: false)
+    }
+}
+
 /// A book of the school’s library that somebody has at home: lent, due on another day, asked for, come back.
 public struct LoanChanged: VersionedEvent {
     public static let name = "access.loan.changed.v1"

@@ -41,7 +41,7 @@ public enum EventCatalogue {
             service: "access",
             facts: [
                 CardChanged.self, PassageRecorded.self, DeviceChanged.self, CardsTransferred.self, LoanChanged.self,
-                VisitChanged.self, PassageChanged.self,
+                VisitChanged.self, PassageChanged.self, SilenceChanged.self,
             ]),
         Publisher(
             service: "journal",
@@ -104,7 +104,7 @@ public enum EventCatalogue {
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self, ControlWorkRequestChanged.self,
-                VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self,
+                VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
             ]
         ),
     ]

@@ -51,6 +51,7 @@ enum Example {
     static let signUp = id(83)
     static let enrolment = id(84)
     static let visit = id(90)
+    static let silence = id(97)
 
     /// A Friday.
     static let day = Day(daysSince1970: 20_777)

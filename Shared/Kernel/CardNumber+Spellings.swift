@@ -10,6 +10,23 @@ extension CardNumber {
         return try found.isEmpty ? rarerReadings(of: text).flatMap(store) : found
     }
 
+    /// Finds what a person means by a text: as ``lookUp(_:in:)``, but digits that are as likely decimal as hexadecimal find the cards of
+    /// both readings, so that the caller can ask which is meant.
+    public static func lookUp<Found>(typed text: String, in store: (CardNumber) throws -> [Found]) rethrows -> [Found] {
+        guard let both = decimalAndHexadecimal(text) else { return try lookUp(text, in: store) }
+        return try store(both.hexadecimal) + store(both.decimal)
+    }
+
+    /// Both readings of six or twelve bare digits, of which no custom says whether they are decimal; nil for any other text.
+    public static func decimalAndHexadecimal(_ text: String) -> (decimal: CardNumber, hexadecimal: CardNumber)? {
+        guard text.utf8.count <= 200 else { return nil }
+        let letters = latinSpellings(of: text)[0]
+        guard [6, 12].contains(letters.count), let decimal = try? CardNumber(letters: letters, as: letters.count == 6 ? .dez8 : .dez13),
+            let hexadecimal = try? CardNumber(letters: letters, as: .hex), !decimal.matches(hexadecimal)
+        else { return nil }
+        return (decimal, hexadecimal)
+    }
+
     /// The numbers that a text is usually meant as: none, one or two.
     ///
     /// There are two when its only letters are Cyrillic «А», «В» and «С». A reader in the Russian layout types «А» for F and «В» for D,
@@ -20,7 +37,8 @@ extension CardNumber {
     }
 
     /// Other meanings of bare digits: hexadecimal that happens to have no letter, a decimal number without its leading zeros, and
-    /// «series number» with a space for the comma or without leading zeros.
+    /// «series number» with a space for the comma or without leading zeros. Also the forms that look like commoner ones: 3.5A, 3.5B
+    /// and Wiegand frames as bytes.
     private static func rarerReadings(of text: String) -> [CardNumber] {
         guard text.utf8.count <= 200 else { return [] }
         let letters = latinSpellings(of: text)[0]
@@ -28,6 +46,7 @@ extension CardNumber {
         if letters.count == 6 { tries.append((letters, .dez8)) }
         if (11...13).contains(letters.count) { tries.append((letters, .dez14)) }
         if letters.count == 8 { tries.append((letters, .dez10)) }
+        tries += [Notation.threeFiveA, .threeFiveB, .wiegand26Bytes, .wiegand34Bytes].map { (letters, $0) }
         let usual = readings(of: text)
         if usual.isEmpty { tries.append((letters, .fiveFive)) }
         let groups = text.split { $0.isWhitespace || "№#".contains($0) }

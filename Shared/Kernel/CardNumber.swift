@@ -34,10 +34,16 @@ public struct CardNumber: Sendable, Hashable, Codable {
     public enum Notation: String, Sendable, CaseIterable, Codable {
         /// Hexadecimal bytes, most significant first, with or without `:`; a known gap is written `?`.
         case hex
+        /// 12 hexadecimal digits, filled up with zeros from the left, as IronLogic sends them. Those zeros are not known bits.
+        case hex12
+        /// A decimal number of any length, as ZKTeco keeps it. The bytes above its highest one are not known.
+        case decimal = "dec"
         /// 8 decimal digits of the low 24 bits.
         case dez8
         /// 10 decimal digits of the low 32 bits, as printed on most cards.
         case dez10
+        /// 13 decimal digits of all 40 bits.
+        case dez13
         /// 14 decimal digits of all 40 bits.
         case dez14
         /// `bits 16–31 . bits 0–15`.
@@ -81,10 +87,11 @@ public struct CardNumber: Sendable, Hashable, Codable {
         let form: Notation
         if let notation { form = notation } else { form = try Self.recognise(letters) }
         switch form {
-        case .hex: self = try Self.hexadecimal(letters)
+        case .hex, .hex12: self = try Self.hexadecimal(letters)
+        case .decimal: self = try Self.decimal(letters, bits: 56).withoutPadding
         case .dez8: self = try Self.decimal(letters, bits: 24)
         case .dez10: self = try Self.decimal(letters, bits: 32)
-        case .dez14: self = try Self.decimal(letters, bits: 40)
+        case .dez13, .dez14: self = try Self.decimal(letters, bits: 40)
         case .fiveFive: self = try Self.pair(letters, highBits: 16, shift: 16)
         case .threeFiveA: self = try Self.pair(letters, highBits: 8, shift: 32)
         case .threeFiveB: self = try Self.pair(letters, highBits: 8, shift: 24)
@@ -125,6 +132,12 @@ public struct CardNumber: Sendable, Hashable, Codable {
 
     private static let hexDigits = Array("0123456789ABCDEF")
 
+    /// The number without its leading zero bytes, where those only fill up a field. The low three bytes always count.
+    private var withoutPadding: CardNumber {
+        let bytes = max(3, (64 - value.leadingZeroBitCount + 7) / 8)
+        return CardNumber(value: value, mask: mask & (UInt64.max >> UInt64(64 - bytes * 8)))
+    }
+
     /// Both numbers that are printed side by side on most cards, «0004532178 069,10194», if they agree.
     private static func wholePrint(_ letters: [Character]) -> CardNumber? {
         guard letters.count == 19, let long = try? decimal(Array(letters[..<10]), bits: 32),
@@ -149,6 +162,9 @@ public struct CardNumber: Sendable, Hashable, Codable {
         case 26 where letters.allSatisfy({ $0 == "0" || $0 == "1" }): return .wiegand26
         case 34 where letters.allSatisfy({ $0 == "0" || $0 == "1" }): return .wiegand34
         case 14 where isDecimal: return .dez14
+        case 13 where isDecimal: return .dez13
+        // Twelve hexadecimal digits nearly always begin with padding, and a decimal number that has lost its zeros never does.
+        case 12 where isDecimal && letters[0] != "0": return .dez13
         // A hexadecimal number may happen to have no letter; DEZ 10 ends at 4294967295.
         case 10 where isDecimal && String(letters) > "4294967295": return .hex
         case 9...10 where isDecimal: return .dez10
@@ -161,7 +177,7 @@ public struct CardNumber: Sendable, Hashable, Codable {
         let separator: Character = isHyphenatedBytes(letters) ? "-" : ":"
         var digits = letters.filter { $0 != separator }
         if digits.starts(with: ["0", "X"]) { digits.removeFirst(2) }
-        guard [6, 8, 10, 14].contains(digits.count) else { throw .notANumber(String(letters)) }
+        guard [6, 8, 10, 12, 14].contains(digits.count) else { throw .notANumber(String(letters)) }
         var value: UInt64 = 0
         var mask: UInt64 = 0
         for digit in digits {
@@ -172,7 +188,8 @@ public struct CardNumber: Sendable, Hashable, Codable {
             value |= UInt64(known)
             mask |= 0xF
         }
-        return CardNumber(value: value, mask: mask)
+        let number = CardNumber(value: value, mask: mask)
+        return digits.count == 12 ? number.withoutPadding : number
     }
 
     private static func whole(_ letters: some Sequence<Character>, upTo limit: UInt64) throws(CardNumberRefused) -> UInt64 {

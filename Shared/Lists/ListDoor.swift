@@ -43,6 +43,8 @@ public struct ListDoor: Sendable {
         let label: String
         /// Said where there is nothing to choose from.
         let nothing: String
+        /// What it means to choose nothing, where that is allowed. ``Bringing/about`` is empty then.
+        var unchosen: String?
         let choices: @Sendable (UUID, borrowing Transaction) throws -> [Choice]
 
         /// - Parameter choices: of a school, each with the value that ``Bringing/about`` has then.
@@ -50,6 +52,12 @@ public struct ListDoor: Sendable {
             self.label = label
             self.nothing = nothing
             self.choices = choices
+        }
+
+        /// A choice that is the same for every school and may be left out. The titles are English.
+        public init(_ label: String, unchosen: String, among choices: [Choice]) {
+            self.init(label, nothing: "") { _, _ in choices }
+            self.unchosen = unchosen
         }
     }
 

@@ -20,24 +20,26 @@ struct ListForms: Sendable {
         ColumnQuestion(school: school, kinds: [.init(door.kind, door.words.title)], names: names)
     }
 
-    private func choices(_ school: UUID) async throws -> [ListDoor.Choice] {
+    private func choices(_ visit: Visit) async throws -> [ListDoor.Choice] {
         guard let about = door.about else { return [] }
-        return try await database.read { try about.choices(school, $0) }
+        let school = try visit.uuid("school")
+        let choices = try await database.read { try about.choices(school, $0) }
+        return about.unchosen == nil ? choices : choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) }
     }
 
     func start(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> BringListPage {
         let form = try await FormRenderer(for: visit, errors: errors)
-        return try BringListPage(visit, door, try await choices(visit.uuid("school")), form)
+        return try BringListPage(visit, door, try await choices(visit), form)
     }
 
     /// Stores an upload. A file that is no such list is refused at its field; unknown column titles lead to the question about columns.
     func bring(_ visit: Visit) async throws -> Answer {
         let (reader, inputs) = (try await visit.formReader(), ListInputs(door))
         let school = try visit.uuid("school")
-        let offered = try await choices(school).map(\.value)
+        let offered = try await choices(visit).map(\.value)
         let chosen = inputs.about?.checked(.tr("Choose one.")) { value, _ in offered.contains(value) }
         var errors = FieldErrors()
-        let about = chosen.flatMap { reader.read($0, noting: &errors) } ?? ""
+        let about = chosen.flatMap { reader.read(door.about?.unchosen == nil ? $0 : $0.or(""), noting: &errors) } ?? ""
         let sent = try reader.read(inputs.file, besides: errors)
         let names = try await names(school)
         let file: TableFile
@@ -94,7 +96,7 @@ struct ListForms: Sendable {
         }
         var outcome = list.outcome
         if outcome == nil, loading == nil { outcome = try await tried(table, list, visit) }
-        let about = try await choices(visit.uuid("school")).first { $0.value == list.about }?.title
+        let about = try await choices(visit).first { $0.value == list.about }?.title
         return try BroughtListPage(
             visit, door, list, about: about, table, outcome ?? ListOutcome([], isNews: false, bad: []),
             loading: list.outcome == nil ? loading : nil, alarm: errors["form"] ?? (list.outcome == nil ? failure : nil))

@@ -32,11 +32,12 @@ struct BringListPage: Page {
         action = door.address(of: try visit.uuid("school"))
         nothing = choices.isEmpty ? door.about.map { visit.tr($0.nothing) } : nil
         takesFiles = nothing == nil
-        isSentAtOnce = choices.count < 2
+        let unchosen = door.about?.unchosen
+        isSentAtOnce = choices.count < 2 || unchosen != nil
         about = inputs.about.map { input in
             form.field(
-                input, visit.query(input), among: choices.map { (value: $0.value, title: $0.title) },
-                blank: choices.count > 1 ? visit.tr("choose") : nil)
+                unchosen == nil ? input : input.or(""), visit.query(input), among: choices.map { (value: $0.value, title: $0.title) },
+                blank: choices.count > 1 ? visit.tr(unchosen ?? "choose") : nil)
         }
         example = door.example.isEmpty ? nil : action + "-example"
         file = form.field(inputs.file)

@@ -18,10 +18,11 @@ struct Device: Sendable, Equatable {
     let lastSeenAt: Date?
     let clockAheadSeconds: Int64?
     let isEnded: Bool
+    var settings = DeviceSettings()
 
     private static let columns: SQL = """
         select id, school_id, name, coalesce(broker_user, name) as broker_user, place, direction, password_hash, version, last_seen_at,
-            clock_ahead_seconds, ended
+            clock_ahead_seconds, ended, settings
         from device
         """
 
@@ -29,6 +30,18 @@ struct Device: Sendable, Equatable {
     static func named(_ names: Set<String>, in transaction: borrowing Transaction) throws -> [String: Device] {
         let devices = try transaction.records("\(columns) where name = any(\(Array(names)))", as: Device.self)
         return Dictionary(devices.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
+    }
+
+    /// One device, in service or not.
+    static func device(_ id: UUID, in transaction: borrowing Transaction) throws -> Device? {
+        try transaction.records("\(columns) where id = \(id)", as: Device.self).first
+    }
+
+    /// The ZKTeco terminal in service that has this serial number.
+    static func terminal(serial: String, in transaction: borrowing Transaction) throws -> Device? {
+        try transaction.records(
+            "\(columns) where not ended and settings ->> 'make' = 'zkteco' and settings ->> 'serial' = \(serial)", as: Device.self
+        ).first
     }
 
     /// A school's devices, by place.
@@ -77,6 +90,7 @@ extension Device: Record {
         try self.init(
             id: row["id"], schoolID: row["school_id"], name: row["name"], brokerUser: row["broker_user"], place: row["place"],
             direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), passwordHash: row["password_hash"],
-            version: row["version"], lastSeenAt: row["last_seen_at"], clockAheadSeconds: row["clock_ahead_seconds"], isEnded: row["ended"])
+            version: row["version"], lastSeenAt: row["last_seen_at"], clockAheadSeconds: row["clock_ahead_seconds"], isEnded: row["ended"],
+            settings: row["settings", as: JSON<DeviceSettings>.self].value)
     }
 }

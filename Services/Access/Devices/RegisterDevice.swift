@@ -13,6 +13,7 @@ struct RegisterDevice {
     let place: String
     let direction: Direction?
     var broker = BrokerPlace()
+    var settings = DeviceSettings()
 
     enum Refused: Error, Equatable {
         /// Small Latin letters, digits and hyphens: the name stands in a routing key and an MQTT topic.
@@ -35,9 +36,11 @@ struct RegisterDevice {
         let routingKey: String
     }
 
+    /// - Throws: ``Refused``, or ``DeviceSettings/Refused``.
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Credentials {
         guard name.wholeMatch(of: /[a-z0-9][a-z0-9-]{1,40}/) != nil else { throw Refused.unfitName }
         guard !place.isEmpty else { throw Refused.noPlace }
+        try settings.check(for: name, at: school, in: transaction)
         let password = BrokerPassword.make()
         let id = UUID.v7()
         let user = broker.user(of: name)
@@ -45,12 +48,15 @@ struct RegisterDevice {
             try transaction.savepoint {
                 _ = try transaction.execute(
                     """
-                    insert into device (id, school_id, name, broker_user, place, direction, password_hash)
-                    values (\(id), \(school), \(name), \(user), \(place), \(direction?.rawValue), \(BrokerPassword.hash(password)))
+                    insert into device (id, school_id, name, broker_user, place, direction, password_hash, settings)
+                    values (\(id), \(school), \(name), \(user), \(place), \(direction?.rawValue), \(BrokerPassword.hash(password)),
+                        \(JSON(settings)))
                     """)
             }
         } catch let error as PostgresError where error.constraint == "device_name_is_unique" {
             throw Refused.nameTaken
+        } catch let error as PostgresError {
+            throw DeviceSettings.Refused.of(error) ?? error
         }
         try outbox.publish(
             DeviceChanged(deviceID: id, version: 1, schoolID: school, name: name, place: place, ended: false),

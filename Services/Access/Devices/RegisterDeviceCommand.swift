@@ -16,14 +16,33 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @Option(help: "Where it stands, as people say it.") var place: String
     @Option(help: "The school's name; not needed where there is one.") var school: String?
     @Option(help: "entered or left, if there is only one way through it.") var direction: String?
+    @Option(help: "own (our JSON over MQTT or AMQP), ironlogic, sigur or zkteco.") var make = DeviceMake.own
+    @Flag(help: "It keeps a list of the cards that open.") var list = false
+    @Flag(help: "It asks at every card.") var online = false
+    @Flag(help: "It sends its status at least every five minutes (own).") var signsOfLife = false
+    @Option(help: "The serial number (zkteco), or the number of the access point (sigur).") var serial: String?
+    @Option(help: "The device with whose name and password the server signs in (sigur).") var server: String?
+    @Option(help: "An IP address or network from which it may call the bridge; may be repeated.") var address: [String] = []
+    @OptionGroup var cards: CardFormatOptions
+    @Flag(help: "It tells a passage from a mere opening (ironlogic).") var passageSensor = false
+    @Flag(help: "What it calls «in» leads out.") var swapDirections = false
+    @Option(help: "Seconds between its calls (ironlogic, zkteco).") var poll = DeviceSettings().pollSeconds
+
+    var settings: DeviceSettings {
+        DeviceSettings(
+            make: make, cards: cards.format(over: make.usualCards), keepsList: list, asksOnline: online, serial: serial, server: server,
+            addresses: address, hasPassageSensor: passageSensor, swapsDirections: swapDirections, pollSeconds: poll,
+            sendsSignsOfLife: signsOfLife)
+    }
 
     func run() async throws {
-        let (name, place, school) = (name, place, school)
+        let (name, place, school, settings) = (name, place, school, settings)
         let way = direction.flatMap(Direction.init(rawValue:))
         if direction != nil, way == nil { throw ValidationError("--direction is entered or left") }
         try await withParts(of: AccessService.self, options) { parts in
             let id = try await chosenSchool(school, parts.database)
-            let device = RegisterDevice(school: id, name: name, place: place, direction: way, broker: AccessService.brokerPlace(parts))
+            let device = RegisterDevice(
+                school: id, name: name, place: place, direction: way, broker: AccessService.brokerPlace(parts), settings: settings)
             // Unbuffered, so that the password is out should the command be interrupted while it waits for the broker.
             try await Self.register(device, parts) { try FileHandle.standardOutput.write(contentsOf: $0) }
         }
@@ -49,3 +68,5 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
         }
     }
 }
+
+extension DeviceMake: ExpressibleByArgument {}

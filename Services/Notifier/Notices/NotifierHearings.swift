@@ -38,6 +38,7 @@ enum NotifierHearings {
             told(ComplaintAnswered.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(ControlWorkRequestChanged.self) { received, tx, _ in try WhenControlWorkIsAsked.remember(received, in: tx) },
             .batch(MenuDue.self) { received, tx, _ in try WhenMenuIsMissing.remember(received, in: tx) },
+            .batch(SilenceChanged.self) { received, tx, _ in try WhenDeviceIsSilent.remember(received, in: tx) },
             .batch(VisitChanged.self) { received, tx, _ in try WhenVisitorComes.remember(received, in: tx) },
             told(SaleUndone.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .each(SalesForgotten.self) { received, tx, _ in try WhenSalesAreForgotten.react(to: received, in: tx) },

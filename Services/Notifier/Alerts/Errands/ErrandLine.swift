@@ -46,6 +46,14 @@ struct ErrandLine: Sendable, Equatable {
             text = errands.compactMap(\.about).joined(separator: "; ")
             action = words.tr("My visitors")
             address = "/access/visitors"
+        case .silentDevice:
+            title = errands.count == 1 ? words.tr("A turnstile is silent") : words.tr("Turnstiles are silent")
+            text = errands.map { errand in
+                let heard = errand.until.map { words.format.date(words.zone.day(of: $0)) + ", " + words.format.time($0) } ?? ""
+                return words.tr("%@: last heard %@.", errand.about ?? "", heard)
+            }.sorted().joined(separator: " ")
+            action = words.tr("See the devices")
+            address = Routes.address("/access/schools/{school}/devices", first.schoolID)
         case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined:
             title =
                 switch first.kind {

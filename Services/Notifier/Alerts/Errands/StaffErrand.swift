@@ -17,6 +17,8 @@ struct StaffErrand: Sendable, Equatable {
         case controlWorkAsked
         /// The answer to such a request: for the teacher.
         case controlWorkAllowed, controlWorkDeclined
+        /// A turnstile is silent: for those who manage the school's devices.
+        case silentDevice
     }
 
     let id: UUID
@@ -26,10 +28,11 @@ struct StaffErrand: Sendable, Equatable {
     let classID: UUID?
     let childID: UUID?
     let day: Day
+    /// When a menu is due, or when a device was last heard.
     let until: Date?
     /// For whom it is, where it is for one person and for no role.
     let personID: UUID?
-    /// Who has come, or the subject and day of a control work.
+    /// Who has come, which device is silent, or the subject and day of a control work.
     let about: String?
     /// The group that is to write a control work; nil for a whole class.
     var groupID: UUID?
@@ -41,6 +44,7 @@ struct StaffErrand: Sendable, Equatable {
         case .unpaidMeal: return held.role == .classTeacher && held.classID == classID
         case .missingMenu: return held.role == .kitchen && held.classID == nil
         case .controlWorkAsked: return held.role == .deputyHead || held.role == .director
+        case .silentDevice: return held.role == .operatorOfSystem || held.role == .curator
         case .visitor, .controlWorkAllowed, .controlWorkDeclined: return false
         }
     }

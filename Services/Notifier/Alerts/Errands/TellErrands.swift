@@ -52,8 +52,8 @@ struct TellErrands: RepeatedWork {
 
     private static func readers(of errand: StaffErrand, in tx: borrowing Transaction) throws -> [UUID] {
         if let person = errand.personID { return [person] }
-        let staff = try Directory.staff(ofSchool: errand.schoolID, roles: [.classTeacher, .kitchen, .deputyHead, .director], in: tx)
-            .map(\.id)
+        let roles: Set<Role> = [.classTeacher, .kitchen, .deputyHead, .director, .operatorOfSystem, .curator]
+        let staff = try Directory.staff(ofSchool: errand.schoolID, roles: roles, in: tx).map(\.id)
         return try Directory.roles(of: Set(staff), in: tx).filter { $0.value.contains(where: errand.isFor) }.keys.sorted()
     }
 
@@ -64,7 +64,7 @@ struct TellErrands: RepeatedWork {
         let id = UUID.derived(from: errands[0].schoolID, "errands \(all)")
         let sender =
             switch errands[0].kind {
-            case .visitor: words.tr("The entrance")
+            case .visitor, .silentDevice: words.tr("The entrance")
             case .unpaidMeal, .missingMenu: words.tr("The canteen")
             case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined: words.tr("Control works")
             }

@@ -1,0 +1,94 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// One of the last messages of a device, kept so that its installer sees what arrives and what is wrong with it.
+struct DeviceMessage: Sendable, Equatable {
+    enum Kind: String, Sendable, CaseIterable {
+        case reading, status, question
+        /// A controller's request to the bridge.
+        case call
+    }
+
+    /// What was wrong with a message.
+    enum Fault: String, Sendable, CaseIterable {
+        case notJSON, noReading, noCard, noText, tampered
+        /// A field is missing or of another type.
+        case wrongFields
+        case unreadableCard, unknownNotation, unknownCard, unknownUser, unreadableTime, wrongClock, unknownResult
+        /// The device itself reports a problem.
+        case reportsProblem
+        case wrongPassword, wrongAddress, unknownAccessPoint
+    }
+
+    /// The device's name. A message of an unknown device is not kept.
+    let device: String
+    let kind: Kind
+    let receivedAt: Date
+    /// Its beginning, as text.
+    let body: String
+    let fault: Fault?
+
+    /// So many are kept of each kind and fault, so that signs of life do not push out the one message that went wrong.
+    static let mostOfOneSort = 5
+    private static let mostBytes = 400
+    /// How long the text of a message is kept: it may hold the number of a card.
+    private static let bodyTerm: TimeInterval = 86_400
+    /// How long a message is kept, unless it is the last of its sort.
+    private static let term: TimeInterval = 7 * 86_400
+
+    /// - Parameter body: never a password or biometrics.
+    init(device: String, kind: Kind, receivedAt: Date, body: some Collection<UInt8>, fault: Fault? = nil) {
+        self.device = device
+        self.kind = kind
+        self.receivedAt = receivedAt
+        let start = body.prefix(Self.mostBytes).map { $0 < 32 ? 32 : $0 }
+        self.body = String(decoding: start, as: UTF8.self) + (body.count > Self.mostBytes ? "…" : "")
+        self.fault = fault
+    }
+
+    /// Keeps messages, with one statement that locks nothing. Each also counts as a sign of life, unless its sender was not let in.
+    static func note(_ messages: [DeviceMessage], in transaction: borrowing Transaction) throws {
+        let kept = Dictionary(grouping: messages.filter { !$0.device.hasZero }) { [$0.device, $0.kind.rawValue, $0.fault?.rawValue] }
+            .values.flatMap { $0.suffix(mostOfOneSort) }
+        guard !kept.isEmpty else { return }
+        try transaction.execute(
+            """
+            insert into device_message (device_id, received_at, kind, body, fault)
+            select device.id, sent.received_at, sent.kind, sent.body, sent.fault
+            from unnest(\(kept.map(\.device)), \(kept.map(\.receivedAt)), \(kept.map(\.kind.rawValue)), \(kept.map(\.body)),
+                \(kept.map { $0.fault?.rawValue })) as sent (name, received_at, kind, body, fault)
+            join device on device.name = sent.name and not device.ended
+            """)
+    }
+
+    /// The last messages of a device, newest first: a few of each kind and fault.
+    static func last(of device: Device, in transaction: borrowing Transaction) throws -> [DeviceMessage] {
+        try transaction.records(
+            """
+            select kind, received_at, body, fault from (
+                select *, row_number() over (partition by kind, fault order by received_at desc, id desc) as place
+                from device_message where device_id = \(device.id)
+            ) numbered where place <= \(mostOfOneSort) order by received_at desc, id desc limit 30
+            """
+        ) { row -> DeviceMessage? in
+            guard let kind = Kind(rawValue: try row["kind"]) else { return nil }
+            return try DeviceMessage(
+                device: device.name, kind: kind, receivedAt: row["received_at"], body: row["body", as: String.self].utf8,
+                fault: row["fault", as: String?.self].flatMap(Fault.init(rawValue:)))
+        }.compactMap(\.self)
+    }
+
+    /// Deletes what newer messages have replaced or what is past its term, and empties old texts.
+    static func sweep(at now: Date, in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            """
+            delete from device_message where id in (
+                select id from (
+                    select id, received_at, row_number() over (partition by device_id, kind, fault order by received_at desc, id desc) as place
+                    from device_message
+                ) numbered where place > \(mostOfOneSort) or (place > 1 and received_at < \(now - term)))
+            """)
+        try transaction.execute("update device_message set body = '' where body <> '' and received_at < \(now - bodyTerm)")
+    }
+}

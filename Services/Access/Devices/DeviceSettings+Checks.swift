@@ -1,0 +1,61 @@
+import Foundation
+import Kernel
+import Postgres
+
+extension DeviceSettings {
+    /// Why settings cannot be kept.
+    struct Refused: Error, Equatable, CustomStringConvertible {
+        let setting: Key
+        /// English; the catalogue has the Russian.
+        let english: String
+
+        var description: String { "\(setting.rawValue): \(english)" }
+
+        /// What a violated index of the table of devices means; nil for any other error.
+        static func of(_ error: PostgresError) -> Refused? {
+            switch error.constraint {
+            case "device_serial_is_unique": Refused(setting: .serial, english: "Another terminal has this serial number.")
+            case "device_access_point_is_unique": Refused(setting: .serial, english: "Another device is this access point of the server.")
+            default: nil
+            }
+        }
+    }
+
+    /// - Parameter name: of the device that is to have these settings.
+    /// - Throws: ``Refused``.
+    func check(for name: String, at school: UUID, in transaction: borrowing Transaction) throws {
+        func require(_ isRight: Bool, _ setting: Key, _ english: String) throws {
+            guard isRight else { throw Refused(setting: setting, english: english) }
+        }
+        if let setting = foreign.first { throw Refused(setting: setting, english: "This make has no such setting.") }
+        try require(cards.bits.map(CardFormat.widths.contains) ?? true, .cards, "A reader sees 24, 32, 40, 48 or 56 bits.")
+        try require(
+            !cards.isReversed || (cards.notation != .threeFiveA && cards.notation != .threeFiveB), .cards,
+            "This notation leaves out bytes, so their order cannot be reversed.")
+        try require(Self.pollRange.contains(pollSeconds), .pollSeconds, "From 2 to 60 seconds.")
+        try require(
+            addresses.count <= 20 && addresses.allSatisfy(Self.isAddress), .addresses,
+            "Write up to 20 IP addresses or networks, such as 203.0.113.7 or 192.168.1.0/24.")
+        if make == .zkTeco {
+            try require(serial?.wholeMatch(of: /[A-Za-z0-9_-]{1,40}/) != nil, .serial, "Write the serial number: Latin letters and digits.")
+        }
+        guard make == .sigur else { return }
+        let isPoint = serial.map { $0.wholeMatch(of: /0|[1-9][0-9]{0,8}/) != nil } ?? (server == nil)
+        try require(isPoint, .serial, "Write the number of the access point.")
+        guard let server else { return }
+        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == .sigur && $0.name != name }
+        try require(
+            devices.contains { $0.name == server && $0.settings.server == nil }, .server,
+            "Choose a Sigur device of this school that signs in by itself.")
+        try require(!devices.contains { $0.settings.server == name }, .server, "Other access points sign in through this one.")
+    }
+
+    /// Whether a text is an IPv4 or IPv6 address, with or without the length of a network's prefix.
+    private static func isAddress(_ text: String) -> Bool {
+        let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+        guard (1...2).contains(parts.count), !text.hasZero else { return false }
+        var bytes = [UInt8](repeating: 0, count: 16)
+        let bits = inet_pton(AF_INET, parts[0], &bytes) == 1 ? 32 : inet_pton(AF_INET6, parts[0], &bytes) == 1 ? 128 : 0
+        return bits > 0 && parts.dropFirst().allSatisfy { UInt8($0).map { $0 <= bits } ?? false }
+    }
+}

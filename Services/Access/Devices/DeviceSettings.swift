@@ -1,0 +1,119 @@
+import Foundation
+import Kernel
+
+/// Which protocol a device speaks.
+enum DeviceMake: String, Codable, Sendable, CaseIterable {
+    /// Our JSON, over MQTT or AMQP. The others call the bridge over HTTP.
+    case own
+    case ironLogic = "ironlogic"
+    case sigur
+    case zkTeco = "zkteco"
+
+    /// How the make writes cards until its installer says otherwise.
+    var usualCards: CardFormat {
+        switch self {
+        case .own: CardFormat()
+        case .ironLogic: CardFormat(notation: .hex12)
+        case .sigur: CardFormat(notation: .hex)
+        case .zkTeco: CardFormat(notation: .decimal, bits: 32)
+        }
+    }
+
+    /// Whether the make has a setting.
+    func has(_ setting: DeviceSettings.Key) -> Bool {
+        switch setting {
+        case .make, .cards: true
+        case .keepsList: self != .sigur
+        case .asksOnline: self != .zkTeco
+        case .serial: self == .sigur || self == .zkTeco
+        case .server: self == .sigur
+        case .addresses, .swapsDirections: self != .own
+        case .hasPassageSensor: self == .ironLogic
+        case .pollSeconds: self == .ironLogic || self == .zkTeco
+        case .sendsSignsOfLife: self == .own
+        }
+    }
+}
+
+/// What an installer says about a device.
+struct DeviceSettings: Codable, Sendable, Equatable {
+    enum CodingKeys: String, CodingKey, CaseIterable {
+        case make, cards, keepsList, asksOnline, serial, server, addresses, hasPassageSensor, swapsDirections, pollSeconds, sendsSignsOfLife
+    }
+    typealias Key = CodingKeys
+
+    /// ZKTeco allows no others.
+    static let pollRange = 2...60
+
+    var make: DeviceMake
+    var cards: CardFormat
+    /// Whether it is sent the cards that open.
+    var keepsList: Bool
+    /// Whether it asks at every card.
+    var asksOnline: Bool
+    /// ZKTeco's serial number, or the number of a Sigur access point.
+    var serial: String?
+    /// For Sigur: the device of the same school with whose name and password the server signs in; nil for that device itself.
+    var server: String?
+    /// The IP addresses and networks from which it may call the bridge.
+    var addresses: [String]
+    /// Whether it tells a passage from a mere opening.
+    var hasPassageSensor: Bool
+    /// Whether what it calls «in» leads out.
+    var swapsDirections: Bool
+    /// The pause between its calls to the bridge.
+    var pollSeconds: Int
+    /// Whether a device of our own protocol sends its status at least every five minutes.
+    var sendsSignsOfLife: Bool
+
+    init(
+        make: DeviceMake = .own, cards: CardFormat? = nil, keepsList: Bool = false, asksOnline: Bool = false, serial: String? = nil,
+        server: String? = nil, addresses: [String] = [], hasPassageSensor: Bool = false, swapsDirections: Bool = false,
+        pollSeconds: Int = 10, sendsSignsOfLife: Bool = false
+    ) {
+        self.make = make
+        self.cards = cards ?? make.usualCards
+        self.keepsList = keepsList
+        self.asksOnline = asksOnline
+        self.serial = serial
+        self.server = server
+        self.addresses = addresses
+        self.hasPassageSensor = hasPassageSensor
+        self.swapsDirections = swapsDirections
+        self.pollSeconds = pollSeconds
+        self.sendsSignsOfLife = sendsSignsOfLife
+    }
+
+    /// A setting that is not stored has its default.
+    init(from decoder: any Decoder) throws {
+        let stored = try decoder.container(keyedBy: CodingKeys.self)
+        self.init(make: try stored.decodeIfPresent(DeviceMake.self, forKey: .make) ?? .own)
+        func take<Value: Decodable>(_ key: Key, _ value: inout Value) throws {
+            if let found = try stored.decodeIfPresent(Value.self, forKey: key) { value = found }
+        }
+        try take(.cards, &cards)
+        try take(.keepsList, &keepsList)
+        try take(.asksOnline, &asksOnline)
+        try take(.serial, &serial)
+        try take(.server, &server)
+        try take(.addresses, &addresses)
+        try take(.hasPassageSensor, &hasPassageSensor)
+        try take(.swapsDirections, &swapsDirections)
+        try take(.pollSeconds, &pollSeconds)
+        try take(.sendsSignsOfLife, &sendsSignsOfLife)
+    }
+
+    /// Whether it speaks at night and on holidays too.
+    var isAlwaysHeard: Bool { make.has(.pollSeconds) || sendsSignsOfLife }
+
+    /// The settings that differ from the defaults although the make does not have them.
+    var foreign: [Key] {
+        let usual = DeviceSettings(make: make)
+        let changed: [(Key, Bool)] = [
+            (.keepsList, keepsList), (.asksOnline, asksOnline), (.serial, serial != nil), (.server, server != nil),
+            (.addresses, !addresses.isEmpty), (.hasPassageSensor, hasPassageSensor), (.swapsDirections, swapsDirections),
+            (.pollSeconds, pollSeconds != usual.pollSeconds), (.sendsSignsOfLife, sendsSignsOfLife),
+        ]
+        return changed.filter { $0.1 && !make.has($0.0) }.map(\.0)
+    }
+}
