@@ -141,7 +141,10 @@ public struct DeadLetters: Sendable {
 extension DeadLetters.Letter {
     init(_ delivery: Delivery) {
         let header = { (name: String) in delivery.headers[name] }
-        key = header(HearingLoop.Header.key)?.text ?? delivery.properties.firstRoutingKey ?? delivery.routingKey
+        let first = delivery.properties.firstRoutingKey
+        // What the broker gave up straight from hardware has only the headers that the device wrote.
+        let noted = first?.hasPrefix("device.") == true ? nil : header(HearingLoop.Header.key)?.text
+        key = noted ?? first ?? delivery.routingKey
         id = delivery.messageID ?? HearingLoop.Taken.fingerprint(key: key, body: delivery.body).text
         type = delivery.type ?? Envelope.type(of: delivery.body) ?? key
         reason = header(HearingLoop.Header.reason)?.text ?? "the broker gave it up after too many deliveries"

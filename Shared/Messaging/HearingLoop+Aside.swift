@@ -45,7 +45,7 @@ extension HearingLoop {
     func revive(_ deliveries: [Delivery]) async throws {
         let messages = deliveries.map { delivery in
             var message = waiting(delivery, at: 1)
-            message.headers[Header.key] = .text(delivery.headers[Header.key]?.text ?? delivery.routingKey)
+            message.headers[Header.key] = .text(Taken.key(of: delivery))
             return message
         }
         try await publisher.publish(messages)

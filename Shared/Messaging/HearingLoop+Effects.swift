@@ -24,13 +24,20 @@ extension HearingLoop {
             self.delivery = delivery
             id = delivery.messageID.flatMap { UUID(ascii: $0) }
             type = delivery.type ?? (delivery.properties.contentType == Envelope.contentType ? Envelope.type(of: delivery.body) : nil)
-            key = delivery.headers.isEmpty ? delivery.routingKey : delivery.headers[Header.key]?.text ?? delivery.routingKey
+            key = Self.key(of: delivery)
             subscription = hearing.subscription(for: type, key: key)
             self.receivedAt = receivedAt
             let arrived = Subscription.Arrived(body: delivery.body, routingKey: key, receivedAt: receivedAt)
             // What came back may be what ended us, were it by reading it: not before it is counted.
             early = delivery.isRedelivered
                 ? nil : subscription.map { place in Result { try hearing.subscriptions[place].read(arrived, decoder) } }
+        }
+
+        /// Our own header names the key of what has waited. Straight from hardware it counts for nothing: the broker holds a device to
+        /// its routing key alone.
+        static func key(of delivery: Delivery) -> String {
+            guard !delivery.headers.isEmpty, !delivery.exchange.hasSuffix(SchoolExchange.edge.rawValue) else { return delivery.routingKey }
+            return delivery.headers[Header.key]?.text ?? delivery.routingKey
         }
 
         /// What its subscription reads it as; nil when nobody wants it.

@@ -52,12 +52,26 @@ import Testing
         try await school.clean([bells()])
     }
 
+    @Test("a device is who its routing key says, whatever header it adds") func headerOfDevice() {
+        var properties = MessageProperties()
+        properties.headers[HearingLoop.Header.key] = "device.gate-8.reading"
+        func key(_ exchange: String, _ routingKey: String) -> String {
+            HearingLoop.Taken.key(
+                of: Delivery(
+                    tag: 1, generation: 1, isRedelivered: false, exchange: exchange, routingKey: routingKey, body: [], properties: properties))
+        }
+        #expect(key("school.edge", "device.gate-7.reading") == "device.gate-7.reading")
+        #expect(key("school.requeue", "l1.access.edge") == "device.gate-8.reading")
+    }
+
     @Test("what the broker itself gave up keeps the key under which it came, and is replayed under it") func givenUp() async throws {
         let school = try School()
         let edge = readings(order: .competing)
         try await school.declare([edge])
         try await school.say([
-            BrokerMessage(exchange: school.prefix + "school.edge", routingKey: "device.gate-7.reading", body: Array("71".utf8))
+            BrokerMessage(
+                exchange: school.prefix + "school.edge", routingKey: "device.gate-7.reading", body: Array("71".utf8),
+                headers: [HearingLoop.Header.key: "device.gate-8.reading"])
         ])
         let channel = BrokerChannel(school.broker)
         try await eventually("the broker gives it up") {
