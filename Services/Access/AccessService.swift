@@ -53,6 +53,8 @@ import Web
         ]
     }
 
+    static let furtherTopology = GateTopology.share
+
     static func routes(_ parts: Parts) -> RouteBook {
         AccessRoutes(parts: parts, broker: brokerPlace(parts), users: brokerUsers(parts)).book
     }

@@ -17,6 +17,12 @@ extension Directory {
             select from directory_role r where r.person_id = p.id))
         """
 
+    /// `person_id, school_id`: who learns or works at a school, once for each of his places there. Ask by person, or by school.
+    public static let peopleOfSchools: SQL = """
+        (select id as person_id, school_id from directory_pupil where not ended
+        union all select person_id, school_id from directory_role)
+        """
+
     /// `guardian_id, child_id, until_on, time_zone`: children who have not left, with the last day of the grant and the school's zone.
     public static let childrenOfGuardians: SQL = """
         (select g.guardian_id, g.child_id, g.until_on, s.time_zone

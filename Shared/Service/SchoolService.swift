@@ -33,6 +33,8 @@ public protocol SchoolService: Sendable {
     static func hearings(_ parts: Parts) -> [Hearing]
     /// Queues that its `work` consumes by itself, without inbox, retries and dead letters.
     static var expiringQueues: [ExpiringQueue] { get }
+    /// What it needs in the broker beside its queues and the rights that every service has.
+    static var furtherTopology: Topology { get }
     /// Every address it serves.
     static func routes(_ parts: Parts) -> RouteBook
     /// What it can say again from its present state.
@@ -55,6 +57,7 @@ extension SchoolService {
     public static var borrowedMigrations: [Migrations] { [] }
     public static var settings: [Setting] { [] }
     public static var expiringQueues: [ExpiringQueue] { [] }
+    public static var furtherTopology: Topology { Topology() }
     public static var republications: [Republication] { [] }
     public static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {}
     public static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] { [] }

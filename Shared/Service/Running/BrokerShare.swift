@@ -6,7 +6,7 @@ extension SchoolService {
     /// What the service needs in the broker: its queues, its user and what that user may say.
     static func topology(_ parts: Parts) throws -> Topology {
         let hearings = hearings(parts)
-        var topology = Topology.shared
+        var topology = try Topology.shared.merging(furtherTopology)
         for hearing in hearings { topology = try topology.merging(hearing.topology) }
         for queue in expiringQueues { topology = try topology.merging(queue.topology) }
         let queues = hearings.map(\.queue) + expiringQueues.map(\.name)

@@ -1,0 +1,68 @@
+import Foundation
+import Kernel
+
+/// `device.<name>.status`: a sign of life, and the confirmation of a list.
+struct GateStatus: Codable, Sendable, Equatable {
+    /// The version of the list that the gate holds wholly; 0 asks for the whole list.
+    var list: Int64?
+    /// Its fire input.
+    var fire: Bool?
+    /// What it wants the installer to know.
+    var problem: String?
+}
+
+/// `device.<name>.question`: may this card pass here now?
+struct GateQuestion: Codable, Sendable, Equatable {
+    /// Chosen by the gate, and repeated in the answer.
+    var id: String
+    var card: String
+    /// The notation of `card`, where it is not the device's usual one.
+    var form: String?
+    /// As in a reading.
+    var direction: String?
+}
+
+/// `gate.<name>.answer`.
+struct GateAnswer: Codable, Sendable, Equatable {
+    var id: String
+    var allow: Bool
+    /// A stable English code.
+    var reason: String
+    /// In Russian, for the gate's display. It names nobody.
+    var text: String
+}
+
+/// `gate.<name>.list`: one part of a whole allow-list, or of what has changed in it.
+///
+/// A gate collects all parts with the same `version` and `since`, and then applies every `remove` before any `add`.
+struct GateList: Codable, Sendable, Equatable {
+    struct Entry: Codable, Sendable, Hashable {
+        /// In the device's notation and byte order.
+        var card: String
+        /// The card's number at its school: small, and never another card's.
+        var user: Int
+        /// The last day on which it opens.
+        var until: Day?
+    }
+
+    /// What the gate holds afterwards.
+    var version: Int64
+    /// The version that the changes apply to; nil for the whole list, which replaces all.
+    var since: Int64?
+    /// From 1.
+    var part = 1
+    var parts = 1
+    var add: [Entry] = []
+    var remove: [Entry] = []
+}
+
+/// `gate.<name>.mode`.
+struct GateMode: Codable, Sendable, Equatable {
+    enum Mode: String, Codable, Sendable {
+        case normal
+        /// Everybody passes.
+        case fire
+    }
+
+    var mode: Mode
+}
