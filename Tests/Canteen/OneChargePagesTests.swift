@@ -27,6 +27,38 @@ import Testing
         try await canteen.database.transaction { try GateDays.remember([passage, passage], in: $0) }
     }
 
+    @Test("A passage that is taken back counts no more, whichever event comes first; another passage of the day still does")
+    func takenBack() async throws {
+        try await canteen.serve()
+        let (canteen, child) = (canteen, canteen.masha)
+        func unseen() async throws -> Set<UUID> {
+            try await canteen.database.read {
+                try GateDays.unseen(among: [child, canteen.timur], school: canteen.school, on: canteen.today, in: $0)
+            }
+        }
+        try await pass(canteen.timur, on: canteen.today)
+        for isChangeFirst in [false, true] {
+            let passage = PassageRecorded(
+                passageID: .v7(), personID: child, schoolID: canteen.school, deviceID: .v7(), place: "Вход", direction: .entered,
+                occurredAt: canteen.morning, receivedAt: canteen.morning, day: canteen.today, repaired: false)
+            let changes = [2, 1].map { (version: Int64) in
+                Received(
+                    PassageChanged(
+                        passageID: passage.passageID, version: version, personID: child, schoolID: canteen.school, place: "Вход",
+                        direction: .left, occurredAt: canteen.morning, day: canteen.today, ended: version == 2))
+            }
+            try await canteen.database.transaction { tx in
+                if !isChangeFirst { try GateDays.remember([passage], in: tx) }
+                try GateDays.follow(changes, in: tx)
+                try GateDays.follow([changes[1]], in: tx)
+                try GateDays.remember([passage], in: tx)
+            }
+            #expect(try await unseen() == [child])
+        }
+        try await pass(child, on: canteen.today)
+        #expect(try await unseen() == [])
+    }
+
     @Test("The list of who ate follows the gates and the till, charges the sum on its button, remembers who did not eat, and can be undone")
     func whoAte() async throws {
         try await canteen.serve()

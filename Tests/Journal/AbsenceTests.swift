@@ -188,6 +188,19 @@ private func day(_ text: String) -> Day { Day(text)! }
             let missing = try #require(page.range(of: "id=\"troubles\""))
             let here = try #require(page.range(of: "id=\"here\""))
             #expect(page[missing.upperBound..<here.lowerBound].contains("Белова Маша") && page[here.upperBound...].contains("Агапов Егор"))
+            // The guard turns it round and then takes it back; the events come in the wrong order, and the first one again.
+            for version: Int64 in [2, 1] {
+                let change = PassageChanged(
+                    passageID: passage.passageID, version: version, personID: school.egor, schoolID: school.school, place: "Вход",
+                    direction: .left, occurredAt: passage.occurredAt, day: passage.day, ended: version == 2)
+                try await school.database.transaction { tx in
+                    try WhenSomebodyPasses.follow([Received(change), Received(change)], in: tx)
+                    try WhenSomebodyPasses.remember([passage], in: tx)
+                }
+            }
+            let kept = try await school.database.rows("select ended and not is_entering from gate_passage", as: Bool.self)
+            let after = try await school.reader(school.classTeacher, client).get(today).body
+            #expect(kept == [true] && !after.contains("id=\"here\""))
         }
     }
 

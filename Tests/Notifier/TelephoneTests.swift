@@ -38,6 +38,39 @@ extension PushServer {
         }
     }
 
+    @Test("AX-08: a passage that is turned round is told again, once; one that is taken back leaves the day, whatever comes later")
+    func correctedPassage() async throws {
+        let school = TalkingSchool(seed: 8)
+        let (child, id, moment) = (school.pupil(0), UUID.v7(), Date())
+        let day = SchoolZone.moscow.day(of: moment)
+        try await school.story { browsers in
+            try await choose([(.passages, .email)], about: child.id, by: try await browsers.of(school.mother(0)))
+            /// - Returns: the kinds of the day's notices, and how many alerts wait; these are told then.
+            func tell(_ version: Int64, _ direction: PassageDirection, ended: Bool = false) async throws -> ([Notice.Kind], Int) {
+                let change = PassageChanged(
+                    passageID: id, version: version, personID: child.id, schoolID: school.schools[0], place: "вход", direction: direction,
+                    occurredAt: moment, day: day, ended: ended)
+                return try await school.database.transaction { tx in
+                    try WhenPassageChanges.react(to: [Received(change)], in: tx)
+                    let waiting = try tx.execute("update alert set state = 'told', ended_at = now() where state = 'waiting'")
+                    return (try Notice.of([child.id], on: day, in: tx).map(\.kind), waiting)
+                }
+            }
+            #expect(try await tell(1, .entered) == ([.entered], 1))
+            #expect(try await tell(2, .entered) == ([.entered], 0))
+            #expect(try await tell(3, .left) == ([.left], 1))
+            #expect(try await tell(2, .entered) == ([.left], 0))
+            #expect(try await tell(4, .left, ended: true) == ([], 0))
+            let recorded = PassageRecorded(
+                passageID: id, personID: child.id, schoolID: school.schools[0], deviceID: .v7(), place: "вход", direction: .entered,
+                occurredAt: moment, receivedAt: moment, day: day, repaired: false)
+            try await school.database.transaction { tx in
+                try NotifierHearings.tell([Received(recorded)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
+            }
+            #expect(try await tell(3, .left) == ([], 0))
+        }
+    }
+
     @Test("BY-13, AX-08: «пришла в школу» is on the telephone within two seconds, and nobody on the way can read it")
     func arrival() async throws {
         let service = try await PushServer()

@@ -12,7 +12,10 @@ enum GateDays {
 
     static let hearing = Hearing(
         queue: "canteen.passages", prefetch: 400, batch: 100,
-        [.batch(PassageRecorded.self) { received, tx, _ in try remember(received.map(\.event), in: tx) }])
+        [
+            .batch(PassageRecorded.self) { received, tx, _ in try remember(received.map(\.event), in: tx) },
+            .batch(PassageChanged.self) { received, tx, _ in try follow(received, in: tx) },
+        ])
 
     /// A passage in either direction counts: whoever leaves has been inside.
     static func remember(_ passages: [PassageRecorded], in transaction: borrowing Transaction) throws {
@@ -21,12 +24,32 @@ enum GateDays {
         guard let earliest = known.map(\.day).min() else { return }
         try transaction.execute(
             """
-            insert into gate_day (school_id, day, person_id)
-            select * from unnest(\(known.map(\.schoolID)), \(known.map(\.day)), \(known.compactMap(\.personID))) order by 1, 2, 3
+            insert into gate_day (passage_id, school_id, day, person_id)
+            select * from unnest(\(known.map(\.passageID)), \(known.map(\.schoolID)), \(known.map(\.day)), \(known.compactMap(\.personID)))
+            order by 1
             on conflict do nothing
             """)
         try transaction.execute(
             "delete from gate_day where school_id = any(\(Array(Set(known.map(\.schoolID))))) and day < \(earliest - daysKept)")
+    }
+
+    /// Applies corrections, also to a passage that has not arrived yet.
+    static func follow(_ changes: [Received<PassageChanged>], in transaction: borrowing Transaction) throws {
+        let pupils = Set(try Directory.children(Array(Set(changes.map(\.event.personID))), in: transaction).map(\.id))
+        let known = changes.filter { pupils.contains($0.event.personID) }
+        guard !known.isEmpty else { return }
+        let events = known.map(\.event)
+        try transaction.execute(
+            """
+            insert into gate_day as known (passage_id, school_id, day, person_id, version, ended)
+            select distinct on (passage_id) * from unnest(\(events.map(\.passageID)), \(events.map(\.schoolID)), \(events.map(\.day)),
+                \(events.map(\.personID)), \(known.map(\.version)), \(events.map(\.ended)))
+                as told (passage_id, school_id, day, person_id, version, ended)
+            order by passage_id, version desc
+            on conflict (passage_id) do update
+            set school_id = excluded.school_id, day = excluded.day, version = excluded.version, ended = excluded.ended
+            where excluded.version > known.version
+            """)
     }
 
     /// Who of a class did not pass a gate on a day.
@@ -35,12 +58,13 @@ enum GateDays {
     static func unseen(among pupils: [UUID], school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
         let canTell = try transaction.first(
             """
-            select exists (select from gate_day where school_id = \(school) and day = \(day))
-                and exists (select from gate_day where school_id = \(school) and person_id = any(\(pupils)))
+            select exists (select from gate_day where school_id = \(school) and day = \(day) and not ended)
+                and exists (select from gate_day where school_id = \(school) and person_id = any(\(pupils)) and not ended)
             """, as: Bool.self)
         guard canTell == true else { return [] }
         let seen: [UUID] = try transaction.rows(
-            "select person_id from gate_day where school_id = \(school) and day = \(day) and person_id = any(\(pupils))", as: UUID.self)
+            "select person_id from gate_day where school_id = \(school) and day = \(day) and person_id = any(\(pupils)) and not ended",
+            as: UUID.self)
         return Set(pupils).subtracting(seen)
     }
 }

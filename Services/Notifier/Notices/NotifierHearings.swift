@@ -27,6 +27,7 @@ enum NotifierHearings {
         queue: "notifier.feed", prefetch: 400, batch: 100, afterBatch: { await LiveFeed.changes.tell($0) },
         [
             told(PassageRecorded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            .batch(PassageChanged.self) { received, tx, _ in try WhenPassageChanges.react(to: received, in: tx) },
             .batch(SaleCompleted.self) { received, tx, _ in
                 try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
                 try WhenMealIsNotPaid.settle(received, in: tx)

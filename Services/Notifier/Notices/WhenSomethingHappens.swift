@@ -16,6 +16,15 @@ enum WhenSomethingHappens {
             facts: passage.direction == .entered ? .entered(place: passage.place) : .left(place: passage.place), version: version)
     }
 
+    /// Replaces the notice of the passage as it was recorded.
+    static func notice(of passage: PassageChanged, version: Int64) -> Notice {
+        Notice(
+            id: .derived(from: passage.passageID, "notice"), childID: passage.personID, schoolID: passage.schoolID, day: passage.day,
+            at: passage.occurredAt, audience: .family, topic: .attendance,
+            facts: passage.direction == .entered ? .entered(place: passage.place) : .left(place: passage.place), version: version,
+            isEnded: passage.ended || passage.direction == .unknown)
+    }
+
     /// A mark stands at its lesson on the day line; a mark for an earlier day stands where it was given.
     static func notice(of mark: MarkChanged, version: Int64) -> Notice {
         Notice(

@@ -40,6 +40,7 @@ import Testing
     /// What is replaced in an example that its consumer would pass over or put off.
     private static let adjustments: [String: (from: String, to: String)] = [
         "canteen.consents identity.consent.changed.v1": (ConsentKind.personalData.rawValue, ConsentKind.health.rawValue),
+        "journal.passages access.passage.changed.v1": (PassageChanged.example.day.iso, SchoolZone.moscow.day(of: Date()).iso),
         "notifier.feed canteen.menu.published.v1": (MenuPublished.example.day.iso, SchoolZone.moscow.day(of: Date()).iso),
         "notifier.feed identity.transfer.changed.v1": (TransferChanged.example.toClassID.text, ClassChanged.example.classID.text),
     ]
@@ -75,6 +76,7 @@ import Testing
                             try Directory.apply([Told(SchoolChanged.example)], in: tx)
                             try Directory.apply([Told(ClassChanged.example)], in: tx)
                         }
+                        if hearing.queue.hasSuffix(".passages") { try Directory.apply([Told(PupilChanged.example)], in: tx) }
                         if hearing.queue == "journal.meals" {
                             let note = AbsenceNoteChanged.example
                             try tx.execute(

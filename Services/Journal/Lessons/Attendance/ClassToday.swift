@@ -69,7 +69,7 @@ struct ClassToday: Sendable {
                 try transaction.rows(
                     """
                     select school from unnest(\(Array(Set(timetables.values.map(\.school))))) as school
-                    where (select max(day) from gate_passage where school_id = school and day <= \(day)) = \(day)
+                    where (select max(day) from gate_passage where school_id = school and day <= \(day) and not ended) = \(day)
                     """, as: UUID.self))
             for (lesson, person, text, reason) in try transaction.rows(
                 "select lesson_id, person_id, state, reason from attendance where lesson_id = any(\(written.values.flatMap(\.keys)))",
@@ -79,8 +79,10 @@ struct ClassToday: Sendable {
                 attendance[lesson, default: [:]][person] = (state, RegisterSign.reason(reason.flatMap(AbsenceReason.init), of: state))
             }
             for (person, isEntering, at) in try transaction.rows(
-                "select person_id, is_entering, passed_at from gate_passage where person_id = any(\(ids)) and day = \(day) order by passed_at, id",
-                as: UUID.self, Bool.self, Date.self)
+                """
+                select person_id, is_entering, passed_at from gate_passage
+                where person_id = any(\(ids)) and day = \(day) and not ended order by passed_at, id
+                """, as: UUID.self, Bool.self, Date.self)
             {
                 passages[person, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: isEntering))
             }

@@ -17,8 +17,32 @@ enum WhenSomebodyPasses {
                 // The log of a past year is nobody's business here.
                 let first = SchoolZone.moscow.day(of: Date()) - kept
                 try remember(received.map(\.event).filter { $0.day >= first }, in: tx)
-            }
+            },
+            .batch(PassageChanged.self) { received, tx, _ in
+                let first = SchoolZone.moscow.day(of: Date()) - kept
+                try follow(received.filter { $0.event.day >= first }, in: tx)
+            },
         ])
+
+    /// Applies corrections, also to a passage that has not arrived yet.
+    static func follow(_ changes: [Received<PassageChanged>], in transaction: borrowing Transaction) throws {
+        let pupils = Set(try Directory.children(Array(Set(changes.map(\.event.personID))), in: transaction).map(\.id))
+        let known = changes.filter { pupils.contains($0.event.personID) }
+        guard !known.isEmpty else { return }
+        let events = known.map(\.event)
+        try transaction.execute(
+            """
+            insert into gate_passage as known (id, school_id, person_id, day, is_entering, passed_at, version, ended)
+            select distinct on (id) * from unnest(\(events.map(\.passageID)), \(events.map(\.schoolID)), \(events.map(\.personID)),
+                \(events.map(\.day)), \(events.map { $0.direction == .entered }), \(events.map(\.occurredAt)), \(known.map(\.version)),
+                \(events.map { $0.ended || $0.direction == .unknown }))
+                as told (id, school_id, person_id, day, is_entering, passed_at, version, ended)
+            order by id, version desc
+            on conflict (id) do update set school_id = excluded.school_id, day = excluded.day, is_entering = excluded.is_entering,
+                passed_at = excluded.passed_at, version = excluded.version, ended = excluded.ended
+            where excluded.version > known.version
+            """)
+    }
 
     static func remember(_ passages: [PassageRecorded], in transaction: borrowing Transaction) throws {
         let pupils = Set(try Directory.children(Array(Set(passages.compactMap(\.personID))), in: transaction).map(\.id))
