@@ -1,14 +1,14 @@
 import Foundation
 
 /// A network of addresses, as an allow-list names it: `79.142.16.0/20`, `91.232.230.7`, `2a02:5180::/32`.
-struct AddressRange: Equatable, Sendable {
+public struct AddressRange: Equatable, Sendable {
     /// The network as sixteen bytes; IPv4 lies where IPv6 puts it (`::ffff:0:0/96`).
     private let network: [UInt8]
     /// How many bits of it count.
     private let bits: Int
 
     /// - Returns: nil when the text is no network.
-    init?(_ text: String) {
+    public init?(_ text: String) {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
         guard (1...2).contains(parts.count), let network = Self.bytes(of: String(parts[0])) else { return nil }
         let isShort = !parts[0].contains(":")
@@ -19,7 +19,7 @@ struct AddressRange: Equatable, Sendable {
     }
 
     /// Whether an address lies within.
-    func contains(_ address: String) -> Bool {
+    public func contains(_ address: String) -> Bool {
         guard let bytes = Self.bytes(of: address) else { return false }
         let (whole, rest) = bits.quotientAndRemainder(dividingBy: 8)
         guard bytes.prefix(whole) == network.prefix(whole) else { return false }
