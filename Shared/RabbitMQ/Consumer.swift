@@ -18,6 +18,7 @@ import Synchronization
 public actor Consumer {
     private let configuration: BrokerConfiguration
     private let queue: String
+    private let binding: TemporaryBinding?
     private let prefetch: UInt16
     private let largestBatch: Int
     private let logger: Logger
@@ -44,14 +45,16 @@ public actor Consumer {
     /// Connects nothing yet; see `run`.
     ///
     /// - Parameters:
+    ///   - binding: for a queue that is in no topology, and lives as long as the connection.
     ///   - prefetch: how many deliveries may be unacknowledged at a time.
     ///   - largestBatch: how many at most come in one element of `deliveries`.
     public init(
-        _ configuration: BrokerConfiguration, queue: String, prefetch: Int = 300, largestBatch: Int = 500,
-        logger: Logger
+        _ configuration: BrokerConfiguration, queue: String, binding: TemporaryBinding? = nil, prefetch: Int = 300,
+        largestBatch: Int = 500, logger: Logger
     ) {
         self.configuration = configuration
         self.queue = queue
+        self.binding = binding
         self.prefetch = UInt16(clamping: max(1, prefetch))
         self.largestBatch = max(1, largestBatch)
         self.logger = logger
@@ -139,7 +142,7 @@ public actor Consumer {
     // MARK: - The connection
 
     private func open() async throws {
-        let connection = try await Self.connected(configuration, queue, prefetch: prefetch)
+        let connection = try await Self.connected(configuration, queue, binding: binding, prefetch: prefetch)
         if isStopping {
             // Closed meanwhile.
             return await Self.sayGoodbye(connection)
@@ -152,16 +155,18 @@ public actor Consumer {
         end = nil
         watch(socket)
         show(.connected)
+        binding?.opened()
     }
 
     private static func connected(
-        _ configuration: BrokerConfiguration, _ queue: String, prefetch: UInt16
+        _ configuration: BrokerConfiguration, _ queue: String, binding: TemporaryBinding?, prefetch: UInt16
     ) async throws -> Handed {
         try await withCheckedThrowingContinuation { waiter in
             DispatchQueue(label: "zvonok.consumer.\(queue)").async {
                 waiter.resume(
                     with: Result {
                         let connection = try Connection.open(configuration, purpose: "consumer of \(queue)")
+                        try binding?.declare(queue, on: connection)
                         amqp_basic_qos(connection.state, Connection.channel, 0, prefetch, 0)
                         try connection.checkReply("setting the prefetch count")
                         _ = queue.withAMQPBytes {

@@ -1,0 +1,32 @@
+import CRabbitMQ
+
+/// Makes a consumer declare and bind its queue with every connection. The broker deletes the queue when the consumer has gone.
+public struct TemporaryBinding: Sendable {
+    let exchange: String
+    let key: String
+    let opened: @Sendable () -> Void
+
+    /// - Parameters:
+    ///   - exchange: one that exists.
+    ///   - key: the pattern of routing keys that fills the queue.
+    ///   - opened: is called each time consuming begins. What was published while there was no queue never arrives.
+    public init(exchange: String, key: String, opened: @escaping @Sendable () -> Void = {}) {
+        self.exchange = exchange
+        self.key = key
+        self.opened = opened
+    }
+
+    func declare(_ queue: String, on connection: Connection) throws {
+        let (passive, durable, exclusive, autoDelete): (Int32, Int32, Int32, Int32) = (0, 0, 0, 1)
+        _ = queue.withAMQPBytes {
+            amqp_queue_declare(connection.state, Connection.channel, $0, passive, durable, exclusive, autoDelete, amqp_table_t())
+        }
+        try connection.checkReply("declaring queue \(queue)")
+        queue.withAMQPBytes { queue in
+            exchange.withAMQPBytes { exchange in
+                key.withAMQPBytes { _ = amqp_queue_bind(connection.state, Connection.channel, queue, exchange, $0, amqp_table_t()) }
+            }
+        }
+        try connection.checkReply("binding \(queue) to \(exchange)")
+    }
+}
