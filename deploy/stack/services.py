@@ -50,6 +50,7 @@ def values(layout: Layout, service: str, secrets: dict[str, str]) -> dict[str, o
         "health.host": "127.0.0.1",
         "health.port": ports.health[service],
         "log.format": "json",
+        "bridge.port": ports.bridge,
         "mqtt.address": f"127.0.0.1:{ports.mqtt}",
         **({} if letters_wait(layout) else {"mail.url": f"smtp://127.0.0.1:{ports.smtp}"}),
         "mail.from": "zvonok@localhost",

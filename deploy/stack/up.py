@@ -228,6 +228,7 @@ def write_demo(layout: Layout, is_for_tests: bool):
         "acquirer": f"http://127.0.0.1:{ports.acquirer}",
         "mqtt": f"127.0.0.1:{ports.mqtt}",
         "amqp": f"127.0.0.1:{ports.amqp}",
+        "bridge": f"http://127.0.0.1:{ports.bridge}",
         "management": f"http://admin:{secrets['rabbitmq']}@127.0.0.1:{ports.management}",
         "postgres": services.connection(layout, "postgres", secrets["postgres"]),
         "services": {
