@@ -1,0 +1,72 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// A time during which a school's gates let everybody through.
+///
+/// A person or a gate's fire input starts it, and only a person ends it: an alarm panel is often reset while the building is still being cleared.
+struct FireMode: Sendable, Equatable {
+    let startedAt: Date
+    /// Nil when a gate started it.
+    let startedBy: UUID?
+    /// The place of the gate whose fire input started it.
+    let place: String?
+    let endedAt: Date?
+    let endedBy: UUID?
+
+    static func isOn(school: UUID, in tx: borrowing Transaction) throws -> Bool {
+        try tx.first("select exists (select from fire_mode where school_id = \(school) and ended_at is null)", as: Bool.self) ?? false
+    }
+
+    /// The school's last times, the one that is on first.
+    static func latest(_ count: Int, school: UUID, in tx: borrowing Transaction) throws -> [FireMode] {
+        try tx.records(
+            """
+            select f.started_at, f.started_by, (select place from device where id = f.device_id) as place, f.ended_at, f.ended_by
+            from fire_mode f where f.school_id = \(school) order by f.ended_at is null desc, f.started_at desc limit \(count)
+            """, as: FireMode.self)
+    }
+
+    /// Takes the state of a device's fire input. Every report of an active input starts the mode, also after somebody has ended it.
+    static func heard(_ fire: Bool, from device: Device, at now: Date = Date(), in tx: borrowing Transaction) throws {
+        guard fire, !device.isEnded else { return }
+        try start(school: device.schoolID, person: nil, device: device.id, at: now, in: tx)
+    }
+
+    /// Does nothing while it is on.
+    static func start(school: UUID, by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        try start(school: school, person: person, device: nil, at: now, in: tx)
+    }
+
+    /// Does nothing while it is off.
+    static func end(school: UUID, by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        try lock(school, in: tx)
+        let ended = try tx.execute(
+            "update fire_mode set ended_at = \(now), ended_by = \(person) where school_id = \(school) and ended_at is null")
+        if ended > 0 { try SendGateModes.ask(school, in: tx) }
+    }
+
+    /// Whoever changes a school's mode, or notes that it was sent, holds this until he commits.
+    static func lock(_ school: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("select pg_advisory_xact_lock(hashtext('fire_mode'), hashtext(\(school.uuidString)))")
+    }
+
+    private static func start(school: UUID, person: UUID?, device: UUID?, at now: Date, in tx: borrowing Transaction) throws {
+        try lock(school, in: tx)
+        let started = try tx.execute(
+            """
+            insert into fire_mode (id, school_id, started_at, started_by, device_id)
+            values (\(UUID.v7(at: now)), \(school), \(now), \(person), \(device))
+            on conflict (school_id) where ended_at is null do nothing
+            """)
+        if started > 0 { try SendGateModes.ask(school, in: tx) }
+    }
+}
+
+extension FireMode: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            startedAt: row["started_at"], startedBy: row["started_by"], place: row["place"], endedAt: row["ended_at"],
+            endedBy: row["ended_by"])
+    }
+}

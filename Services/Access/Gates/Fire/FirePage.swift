@@ -1,0 +1,52 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Where the guard or a head switches fire mode, and reads who did so before.
+struct FirePage: Page {
+    struct Earlier: Encodable, Sendable, Equatable {
+        let began: String
+        let ended: String
+    }
+
+    static let template = "fire/show"
+    let title: String
+    let section = "fire"
+    let fire: FireSwitch
+    /// The places of devices that can neither be told a mode nor ask.
+    let unreached: String?
+    let earlier: [Earlier]
+}
+
+extension FirePage {
+    private static let shownTimes = 10
+
+    init(for visit: Visit, _ database: Database) async throws {
+        let school = try visit.uuid("school")
+        let read = try await database.read { tx in
+            let times = try FireMode.latest(Self.shownTimes, school: school, in: tx)
+            let people = try Directory.people(times.flatMap { [$0.startedBy, $0.endedBy].compactMap(\.self) }, in: tx)
+            return (times: times, people: people, gates: try Device.gates(of: school, in: tx))
+        }
+        title = visit.tr("Fire mode")
+        let present = read.times.first { $0.endedAt == nil }
+        fire = FireSwitch(school: school, alarm: present?.beginning(read.people, for: visit), returnsToGate: false, for: visit)
+        unreached = Device.places(of: read.gates.filter { !$0.followsFireMode })
+        earlier = read.times.compactMap { time in
+            time.ending(read.people, for: visit).map { Earlier(began: time.beginning(read.people, for: visit), ended: $0) }
+        }
+    }
+}
+
+extension Device {
+    /// Sigur's server hears of the mode only by the answers to its questions, and a ZKTeco terminal has no such mode.
+    fileprivate var followsFireMode: Bool {
+        switch settings.make {
+        case .own, .ironLogic: true
+        case .sigur: settings.asksOnline
+        case .zkTeco: false
+        }
+    }
+}

@@ -1,0 +1,39 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The addresses of fire mode.
+struct FireRoutes {
+    /// The switch was pressed on the guard's page.
+    private static let back = Input.tick("back", value: "gate")
+
+    let database: Database
+
+    func add(to book: inout RouteBook) {
+        let school = RouteSubject.school(parameter: "school")
+        book.get("/access/fire", .switchFireMode, about: .anySchool) { visit in
+            let schools = try await database.read { try Directory.schools(of: visit.viewer, .switchFireMode, in: $0) }
+            guard let school = schools.first else { throw Problem.notFound }
+            return .seeOther(Routes.address("/access/schools/{school}/fire", school.id))
+        }
+        book.page("/access/schools/{school}/fire", .switchFireMode, about: school) { try await FirePage(for: $0, database) }
+        book.post("/access/schools/{school}/fire/start", .switchFireMode, about: school) { try await change($0, isOn: true) }
+        book.post("/access/schools/{school}/fire/end", .switchFireMode, about: school) { try await change($0, isOn: false) }
+    }
+
+    private func change(_ visit: Visit, isOn: Bool) async throws -> Answer {
+        let (school, person, now) = (try visit.uuid("school"), visit.viewer.personID, visit.now)
+        try await database.transaction { tx in
+            if isOn {
+                try FireMode.start(school: school, by: person, at: now, in: tx)
+            } else {
+                try FireMode.end(school: school, by: person, at: now, in: tx)
+            }
+        }
+        await AccessService.passagesHeard.tellAll(database)
+        if visit.isAsked(Self.back) { return .seeOther(Routes.address("/access/schools/{school}/inside", school)) }
+        return .seeOther(Routes.address("/access/schools/{school}/fire", school))
+    }
+}

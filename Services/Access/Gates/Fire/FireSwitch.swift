@@ -1,0 +1,57 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The partial `fire/switch`: the button that starts fire mode, or the alarm with the button that ends it.
+struct FireSwitch: Encodable, Sendable, Equatable {
+    /// Since when, and by whom; nil while it is off.
+    let alarm: String?
+    let change: Confirmation
+}
+
+extension FireSwitch {
+    /// For the guard's page, to which its button leads back.
+    init(school: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
+        let present = try FireMode.latest(1, school: school, in: tx).first { $0.endedAt == nil }
+        let people = try present?.startedBy.map { try Directory.people([$0], in: tx) } ?? [:]
+        self.init(school: school, alarm: present?.beginning(people, for: visit), returnsToGate: true, for: visit)
+    }
+
+    init(school: UUID, alarm: String?, returnsToGate: Bool, for visit: Visit) {
+        let back: String? = returnsToGate ? "gate" : nil
+        self.alarm = alarm
+        if alarm == nil {
+            change = Confirmation(
+                id: "fire-start", button: visit.tr("Fire mode"), heading: visit.tr("Switch fire mode on?"),
+                sentence: visit.tr("The gates are told to let everybody through, with any card. This calls nobody: dial 112."),
+                action: Routes.address("/access/schools/{school}/fire/start", school, query: ["back": back]),
+                decision: visit.tr("Open the gates"))
+        } else {
+            change = Confirmation(
+                id: "fire-end", button: visit.tr("End fire mode"), heading: visit.tr("End fire mode?"),
+                sentence: visit.tr("The gates check cards again. If a gate still reports a fire, the mode comes back."),
+                action: Routes.address("/access/schools/{school}/fire/end", school, query: ["back": back]),
+                decision: visit.tr("End fire mode"))
+        }
+    }
+}
+
+extension FireMode {
+    /// When it began, and who or what began it.
+    func beginning(_ people: [UUID: PersonRecord], for visit: Visit) -> String {
+        let moment = visit.format.moment(startedAt, now: visit.now)
+        if let place { return visit.tr("Switched on %@ by the fire input at «%@»", moment, place) }
+        return visit.tr("Switched on %@: %@", moment, Self.name(of: startedBy, people, for: visit))
+    }
+
+    /// When it was ended, and by whom; nil while it is on.
+    func ending(_ people: [UUID: PersonRecord], for visit: Visit) -> String? {
+        endedAt.map { visit.tr("Ended %@: %@", visit.format.moment($0, now: visit.now), Self.name(of: endedBy, people, for: visit)) }
+    }
+
+    private static func name(of person: UUID?, _ people: [UUID: PersonRecord], for visit: Visit) -> String {
+        person.flatMap { people[$0]?.name.initials } ?? visit.tr("a member of the staff")
+    }
+}
