@@ -1,0 +1,91 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The day and time of a permission.
+struct PermissionInputs: Inputs {
+    private static let furthestDays = 31
+
+    let day = Input.day("day", .tr("Day"))
+        .checked(.tr("This day has passed.")) { day, visit in day >= visit.today }
+        .checked(.tr("A permission is given at most a month ahead.")) { day, visit in day <= visit.today + Self.furthestDays }
+    let from = Input.time("from", .tr("May leave from"))
+}
+
+/// Sets the school's rule; gives and withdraws permissions.
+struct EarlyLeaveForms {
+    static let when = PermissionInputs()
+    /// A pupil of the class, or the class itself for all of them.
+    static let who = Input.identifier("pupil", .tr("Who may leave")).ifEmpty(.tr("Choose who may leave."))
+    static let permission = Input.identifier("permission")
+    static let lastGrade = Input.whole("grade", .tr("Who needs a permission"), in: EarlyLeaveRule.grades).optional
+
+    let database: Database
+
+    func setRule(_ visit: Visit) async throws -> Answer {
+        let (school, grade) = (try visit.uuid("school"), try await visit.formReader().read(Self.lastGrade))
+        try await database.transaction { try EarlyLeaveRule.set(lastGrade: grade, at: school, in: $0) }
+        return .seeOther(Routes.address("/access/schools/{school}/early-leave", school, query: ["saved": "1"]))
+    }
+
+    func permitChild(_ visit: Visit) async throws -> Answer {
+        let id = try visit.uuid("child")
+        let (day, from) = try await visit.formReader().read(Self.when.day, Self.when.from)
+        try await database.transaction { tx in
+            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            let schoolClass = try Self.classUnderRule(child.hasLeft ? nil : child.classID, for: visit, in: tx)
+            let isParent = try Directory.children(of: visit.viewer, .permitEarlyLeave, at: visit.now, in: tx).contains { $0.id == id }
+            try PermitEarlyLeave(
+                pupils: [id], schoolClass: schoolClass, day: day, from: from, isByTeacher: !isParent, giver: visit.viewer.personID
+            )
+            .run(at: visit.now, in: tx)
+        }
+        return .seeOther(Routes.address("/access/children/{child}/early-leave", id, query: ["saved": "1"]))
+    }
+
+    func permitInClass(_ visit: Visit) async throws -> Answer {
+        let id = try visit.uuid("class")
+        let (who, day, from) = try await visit.formReader().read(Self.who, Self.when.day, Self.when.from)
+        try await database.transaction { tx in
+            let schoolClass = try Self.classUnderRule(id, for: visit, in: tx)
+            let pupils = try Directory.pupils(of: id, in: tx).map(\.id).filter { who == id || who == $0 }
+            guard !pupils.isEmpty else { throw FieldErrors(Self.who, visit.tr("Choose who may leave.")) }
+            try PermitEarlyLeave(
+                pupils: pupils, schoolClass: schoolClass, day: day, from: from, isByTeacher: true, giver: visit.viewer.personID
+            )
+            .run(at: visit.now, in: tx)
+        }
+        return .seeOther(Routes.address("/access/classes/{class}/early-leave", id, query: ["saved": "1"]))
+    }
+
+    func withdrawFromChild(_ visit: Visit) async throws -> Answer {
+        let child = try visit.uuid("child")
+        try await withdraw(visit) { _ in [child] }
+        return .seeOther(Routes.address("/access/children/{child}/early-leave", child, query: ["withdrawn": "1"]))
+    }
+
+    func withdrawInClass(_ visit: Visit) async throws -> Answer {
+        let id = try visit.uuid("class")
+        try await withdraw(visit) { try Directory.pupils(of: id, in: $0).map(\.id) }
+        return .seeOther(Routes.address("/access/classes/{class}/early-leave", id, query: ["withdrawn": "1"]))
+    }
+
+    /// A permission that somebody has replaced meanwhile is not called withdrawn: the child could still leave by the new one.
+    private func withdraw(_ visit: Visit, from pupils: @escaping @Sendable (borrowing Transaction) throws -> [UUID]) async throws {
+        let id = try await visit.formReader().read(Self.permission)
+        try await database.transaction { tx in
+            guard try LeavePermission.withdraw(id, from: pupils(tx), by: visit.viewer.personID, at: visit.now, in: tx) else {
+                throw FieldErrors(Self.permission, visit.tr("This permission has been withdrawn or replaced already. These hold now."))
+            }
+        }
+    }
+
+    private static func classUnderRule(_ id: UUID?, for visit: Visit, in tx: borrowing Transaction) throws -> ClassRecord {
+        guard let id, let found = try Directory.schoolClass(id, in: tx),
+            EarlyLeaveRule.covers(grade: found.name.grade, lastGrade: try EarlyLeaveRule.lastGrade(at: found.schoolID, in: tx))
+        else { throw FieldErrors(when.day, visit.tr("No permission is needed")) }
+        return found
+    }
+}

@@ -1,0 +1,25 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The line on a family's attendance page that leads to a child's permissions.
+struct EarlyLeaveLink: Encodable, Sendable, Equatable {
+    let address: String
+    /// His nearest permission.
+    let next: String?
+
+    /// The links of those children to whom the rule applies.
+    static func of(_ children: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [UUID: EarlyLeaveLink] {
+        let rules = try EarlyLeaveRule.lastGrades(at: Array(Set(children.map(\.schoolID))), in: tx)
+        let covered = children.filter { !$0.hasLeft && EarlyLeaveRule.covers(grade: $0.className?.grade, lastGrade: rules[$0.schoolID]) }
+            .map(\.id)
+        let permissions = try LeavePermission.of(pupils: covered, from: visit.today, in: tx)
+        return covered.reduce(into: [:]) { links, child in
+            links[child] = EarlyLeaveLink(
+                address: Routes.address("/access/children/{child}/early-leave", child),
+                next: permissions.first { $0.personID == child }.map { visit.tr("permitted %@", $0.when(for: visit)) })
+        }
+    }
+}

@@ -1,0 +1,75 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A line of the partial `early-leave/permissions`: one permission, or one note of absence that lets a pupil out.
+struct PermissionRow: Encodable, Sendable, Equatable {
+    struct Withdrawal: Encodable, Sendable, Equatable {
+        let action: String
+        let permission: String
+    }
+
+    let who: String
+    let when: String
+    /// Who gave it.
+    let source: String
+    /// The pupils of a permission that several have.
+    var names: String?
+    var withdrawal: Withdrawal?
+}
+
+extension PermissionRow {
+    /// A row for each permission of these pupils; those of others are left out.
+    ///
+    /// - Parameter withdrawal: where the reader withdraws one; nil if he may not.
+    static func rows(
+        _ permissions: [LeavePermission], of pupils: [ChildRecord], withdrawal: String?, for visit: Visit, in tx: borrowing Transaction
+    ) throws -> [PermissionRow] {
+        let givers = try Directory.people(Array(Set(permissions.map(\.givenBy))), in: tx)
+        let holders = Dictionary(grouping: permissions, by: \.id).mapValues { Set($0.map(\.personID)) }
+        var shown: Set<UUID> = []
+        return permissions.compactMap { permission in
+            guard shown.insert(permission.id).inserted else { return nil }
+            let own = pupils.filter { holders[permission.id]?.contains($0.id) == true }
+            guard let first = own.first else { return nil }
+            let role = permission.isByTeacher ? visit.tr("permitted by the class teacher") : visit.tr("permitted by a parent")
+            let who = own.count == 1 ? name(first) : visit.trn(own.count, "%d pupil", "%d pupils")
+            return PermissionRow(
+                who: withClass(who, of: first), when: permission.when(for: visit),
+                source: givers[permission.givenBy].map { "\(role): \($0.name.initials)" } ?? role,
+                names: own.count == 1 ? nil : own.map(name).joined(separator: ", "),
+                withdrawal: withdrawal.map { Withdrawal(action: $0, permission: permission.id.text) })
+        }
+    }
+
+    /// A row for each of these pupils whose parents' note takes him out of today's lessons after he has come.
+    static func notes(at school: UUID, of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
+        let notes = try tx.rows(
+            """
+            select person_id, first_lesson, last_lesson from noted_absence
+            where school_id = \(school) and until_on >= \(visit.today) and from_on <= \(visit.today) and first_lesson is not null and not ended
+            order by first_lesson, id
+            """, as: UUID.self, Int.self, Int?.self)
+        return notes.compactMap { person, first, last in
+            guard let pupil = pupils.first(where: { $0.id == person }) else { return nil }
+            var when = visit.tr("today from lesson %@ on", first)
+            if let last {
+                when = last == first ? visit.tr("today for lesson %@", first) : visit.tr("today for lessons %@ to %@", first, last)
+            }
+            return PermissionRow(who: withClass(name(pupil), of: pupil), when: when, source: visit.tr("by a parent's note of absence"))
+        }
+    }
+
+    static func name(_ pupil: ChildRecord) -> String { pupil.name?.listed ?? pupil.pupilCode }
+
+    private static func withClass(_ who: String, of pupil: ChildRecord) -> String { pupil.className.map { "\(who), \($0)" } ?? who }
+}
+
+extension LeavePermission {
+    /// «сегодня с 11:30», «14 декабря с 11:30».
+    func when(for visit: Visit) -> String {
+        day == visit.today ? visit.tr("today from %@", from.text) : visit.tr("on %@ from %@", visit.format.date(day), from.text)
+    }
+}

@@ -1,0 +1,116 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The permissions of one child, or of a class, from today on, with the form that gives another.
+struct PermissionsPage: Page {
+    struct Giving: Encodable, Sendable, Equatable {
+        let action: String
+        /// In a class.
+        let who: Field?
+        let day: Field
+        let from: Field
+    }
+
+    static let template = "early-leave/permissions"
+    let title: String
+    let section: String
+    /// Whose they are.
+    let subject: String
+    /// The child's attendance.
+    var back: String?
+    /// The reader's classes, if he has several.
+    var classes: LinkRow?
+    let done: String?
+    let refused: String?
+    /// Nil where the rule does not apply.
+    let enforcement: Enforcement?
+    let permissions: [PermissionRow]
+    /// Nil for whoever only reads.
+    let giving: Giving?
+}
+
+extension PermissionsPage {
+    static let withdrawn = Input.tick("withdrawn", value: "1")
+    static let query = Input.saved.and(withdrawn)
+
+    static func ofChild(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws -> PermissionsPage {
+        let (id, form) = (try visit.uuid("child"), try await FormRenderer(for: visit, errors: errors))
+        return try await database.read { tx in
+            let mayGive = try Directory.decide(visit.viewer, .permitEarlyLeave, about: .child(id), on: visit.today, in: tx) == .allowed
+            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            let lastGrade = try EarlyLeaveRule.lastGrade(at: child.schoolID, in: tx)
+            let applies = !child.hasLeft && EarlyLeaveRule.covers(grade: child.className?.grade, lastGrade: lastGrade)
+            let rows = try PermissionRow.rows(
+                LeavePermission.of(pupils: applies ? [id] : [], from: visit.today, in: tx), of: [child],
+                withdrawal: mayGive ? Routes.address("/access/children/{child}/early-leave/withdrawal", id) : nil, for: visit, in: tx)
+            var page = PermissionsPage(
+                form, section: "attendance", subject: PermissionRow.name(child),
+                enforcement: applies ? try Enforcement(at: child.schoolID, for: visit, in: tx) : nil, permissions: rows,
+                giving: applies && mayGive
+                    ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), who: nil) : nil)
+            page.back = Routes.address("/access/children/{child}/attendance", id)
+            return page
+        }
+    }
+
+    static func ofClass(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws -> PermissionsPage {
+        let (id, form) = (try visit.uuid("class"), try await FormRenderer(for: visit, errors: errors))
+        return try await database.read { tx in
+            let own = try ownClasses(of: visit.viewer, in: tx)
+            guard let schoolClass = own.first(where: { $0.id == id }) else { throw Problem.notFound }
+            let school = schoolClass.schoolID
+            let applies = EarlyLeaveRule.covers(grade: schoolClass.name.grade, lastGrade: try EarlyLeaveRule.lastGrade(at: school, in: tx))
+            let pupils = applies ? try Directory.pupils(of: id, in: tx) : []
+            let rows = try PermissionRow.rows(
+                LeavePermission.of(pupils: pupils.map(\.id), from: visit.today, in: tx), of: pupils,
+                withdrawal: Routes.address("/access/classes/{class}/early-leave/withdrawal", id), for: visit, in: tx)
+            let choices = pupils.map { (value: $0.id, title: PermissionRow.name($0)) } + [(value: id, title: visit.tr("The whole class"))]
+            let who = form.field(EarlyLeaveForms.who, among: choices, blank: "—")
+            var page = PermissionsPage(
+                form, section: "early-leave", subject: schoolClass.name.description,
+                enforcement: applies ? try Enforcement(at: school, for: visit, in: tx) : nil,
+                permissions: try PermissionRow.notes(at: school, of: pupils, for: visit, in: tx) + rows,
+                giving: applies ? Giving(form, action: Routes.address("/access/classes/{class}/early-leave", id), who: who) : nil)
+            if own.count > 1 { page.classes = links(to: own, current: id, for: visit) }
+            return page
+        }
+    }
+
+    /// The classes whose class teacher the viewer is.
+    static func ownClasses(of viewer: Viewer, in tx: borrowing Transaction) throws -> [ClassRecord] {
+        try Directory.classes(Directory.places(of: viewer, .permitEarlyLeave, in: tx).compactMap(\.classID), in: tx)
+            .filter { !$0.hasEnded }.sorted { $0.name < $1.name }
+    }
+
+    static func links(to classes: [ClassRecord], current: UUID?, for visit: Visit) -> LinkRow {
+        let links = classes.map {
+            LinkRow.Link($0.name.description, Routes.address("/access/classes/{class}/early-leave", $0.id), isCurrent: $0.id == current)
+        }
+        return LinkRow(visit.tr("Class"), links)
+    }
+
+    private init(
+        _ form: FormRenderer, section: String, subject: String, enforcement: Enforcement?, permissions: [PermissionRow], giving: Giving?
+    ) {
+        let visit = form.visit
+        var done: String?
+        if visit.isAsked(.saved) { done = visit.tr("The permission is given.") }
+        if visit.isAsked(Self.withdrawn) { done = visit.tr("The permission is withdrawn.") }
+        self.init(
+            title: visit.tr("Leaving early"), section: section, subject: subject, done: done,
+            refused: form.errors[EarlyLeaveForms.permission],
+            enforcement: enforcement, permissions: permissions, giving: giving)
+    }
+}
+
+extension PermissionsPage.Giving {
+    fileprivate init(_ form: FormRenderer, action: String, who: Field?) {
+        self.init(
+            action: action, who: who, day: form.field(EarlyLeaveForms.when.day, form.visit.today),
+            from: form.field(EarlyLeaveForms.when.from))
+    }
+}

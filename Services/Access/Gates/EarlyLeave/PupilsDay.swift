@@ -1,0 +1,78 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// What decides whether a pupil to whom the early-leave rule applies may go out on one day.
+struct PupilsDay: Sendable, Equatable {
+    struct Lesson: Codable, Sendable, Equatable {
+        let number: Int
+        let starts: TimeOfDay
+        let ends: TimeOfDay
+        /// The part of the class that has it; nil for all of it.
+        var groupID: UUID?
+    }
+
+    /// The lessons that a parent's note says he will miss; an end that is nil is open.
+    struct Absence: Codable, Sendable, Equatable {
+        var first: Int?
+        var last: Int?
+
+        func covers(_ lesson: Lesson) -> Bool { (first ?? .min) <= lesson.number && lesson.number <= (last ?? .max) }
+    }
+
+    enum Exit: Sendable, Equatable {
+        /// His lessons are over, or far off.
+        case free
+        /// By a permission, or by a parent's note.
+        case permitted
+        case held
+    }
+
+    /// A pupil of the second shift who came to a club in the morning may go home in between.
+    static let minutesBeforeLessons = 60
+
+    /// His own, in any order.
+    var lessons: [Lesson]
+    var absences: [Absence] = []
+    /// The earliest time of his permissions.
+    var permittedFrom: TimeOfDay?
+
+    func exit(at time: TimeOfDay) -> Exit {
+        guard let first = lessons.map(\.starts).min(), time >= first.adding(minutes: -Self.minutesBeforeLessons),
+            let next = lessons.filter({ time < $0.ends }).min(by: { $0.starts < $1.starts })
+        else { return .free }
+        if let permittedFrom, permittedFrom <= time { return .permitted }
+        return absences.contains { $0.covers(next) } ? .permitted : .held
+    }
+
+    /// One statement, and a second where the class is divided for a lesson.
+    ///
+    /// - Returns: nil when the rule does not apply to this person, or his class's hours are not known.
+    static func of(_ person: UUID, at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> PupilsDay? {
+        let found = try tx.records(
+            """
+            select h.lessons,
+                (select min(l.from_time) from leave_permission l
+                where l.person_id = p.person_id and l.day = h.day and l.class_id = p.class_id and l.withdrawn_at is null) as permitted_from,
+                (select jsonb_agg(jsonb_build_object('first', n.first_lesson, 'last', n.last_lesson)) from noted_absence n
+                where n.person_id = p.person_id and n.school_id = h.school_id and h.day between n.from_on and n.until_on
+                    and not n.ended) as absences
+            from \(Directory.pupilsInClasses) p
+            join early_leave_rule r on r.school_id = \(school) and p.grade <= r.last_grade
+            join class_hours h on h.class_id = p.class_id and h.day = \(day) and h.school_id = r.school_id
+            where p.person_id = \(person)
+            """
+        ) { row in
+            try PupilsDay(
+                lessons: row["lessons", as: JSON<[Lesson]>.self].value, absences: row["absences", as: JSON<[Absence]>?.self]?.value ?? [],
+                permittedFrom: row["permitted_from"])
+        }
+        guard var own = found.first else { return nil }
+        if own.lessons.contains(where: { $0.groupID != nil }) {
+            let groups = try Directory.groups(beside: [person], on: day, in: tx)[person] ?? [:]
+            own.lessons.removeAll { lesson in lesson.groupID.map { groups[$0] == nil } ?? false }
+        }
+        return own
+    }
+}

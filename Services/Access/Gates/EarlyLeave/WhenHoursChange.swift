@@ -1,0 +1,52 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Keeps Access's copy of what Journal knows about when a pupil is due at school: his class's lessons, and his parents' notes of absence.
+enum WhenHoursChange {
+    static let hearing = Hearing(
+        queue: "access.hours",
+        [
+            .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours"),
+            .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence"),
+        ])
+
+    private static func store(_ received: [Received<ClassDayChanged>], in tx: borrowing Transaction) throws {
+        let days = received.map(\.event)
+        let lessons = days.map { day in
+            (day.ended ? [] : day.lessons).filter { !$0.isCancelled && !$0.isClub }.map {
+                PupilsDay.Lesson(number: $0.number, starts: $0.startsAt, ends: $0.endsAt, groupID: $0.groupID)
+            }
+        }
+        try tx.execute(
+            """
+            insert into class_hours as known (class_id, day, school_id, version, lessons)
+            select distinct on (class_id, day) class_id, day, school_id, version, \(JSON(lessons))::jsonb -> (place::integer - 1)
+            from unnest(\(days.map(\.classID)), \(days.map(\.day)), \(days.map(\.schoolID)), \(received.map(\.version)))
+                with ordinality as told (class_id, day, school_id, version, place)
+            order by class_id, day, version desc
+            on conflict (class_id, day) do update set school_id = excluded.school_id, version = excluded.version, lessons = excluded.lessons
+            where excluded.version > known.version
+            """)
+    }
+
+    private static func store(_ received: [Received<AbsenceNoteChanged>], in tx: borrowing Transaction) throws {
+        let notes = received.map(\.event)
+        try tx.execute(
+            """
+            insert into noted_absence as known (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version)
+            select distinct on (id) * from unnest(
+                \(notes.map(\.noteID)), \(notes.map(\.personID)), \(notes.map(\.schoolID)), \(notes.map(\.from)), \(notes.map(\.until)),
+                \(notes.map(\.firstLesson)), \(notes.map(\.lastLesson)), \(notes.map { $0.ended || $0.state == .withdrawn }),
+                \(received.map(\.version))
+            ) as told (id, person_id, school_id, from_on, until_on, first_lesson, last_lesson, ended, version)
+            order by id, version desc
+            on conflict (id) do update set person_id = excluded.person_id, school_id = excluded.school_id, from_on = excluded.from_on,
+                until_on = excluded.until_on, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
+                ended = excluded.ended, version = excluded.version
+            where excluded.version > known.version
+            """)
+    }
+}

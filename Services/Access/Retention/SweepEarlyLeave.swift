@@ -1,0 +1,39 @@
+import Configuration
+import Foundation
+import Kernel
+import Logging
+import Postgres
+import Service
+
+/// Deletes permissions to leave early after their term, and the copies of past lessons and notes of absence.
+struct SweepEarlyLeave: RepeatedWork {
+    static let name = "old permissions to leave early"
+
+    static let term = RetentionTerm(
+        "retention.leavePermissionDays", of: "permissions to leave early, after their day", defaultDays: 90, minimumDays: 2)
+    /// Journal publishes changes of the last six days.
+    private static let copyDays = 8
+
+    let logger: Logger
+    var pause: Duration { .seconds(3600) }
+    private let database: Database
+    private let permissionDays: Int?
+
+    init(_ parts: Parts) {
+        database = parts.database
+        logger = parts.logger
+        permissionDays = Self.term.days(in: parts.configuration)
+    }
+
+    func round() async throws -> Int { try await sweep(at: Date()) }
+
+    /// - Returns: how many rows were deleted.
+    func sweep(at now: Date) async throws -> Int {
+        // Every term is longer than the difference between two schools' clocks.
+        let today = SchoolZone.moscow.day(of: now)
+        var count = try await database.execute("delete from class_hours where day < \(today - Self.copyDays)")
+        count += try await database.execute("delete from noted_absence where until_on < \(today - Self.copyDays)")
+        if let permissionDays { count += try await database.execute("delete from leave_permission where day < \(today - permissionDays)") }
+        return count
+    }
+}
