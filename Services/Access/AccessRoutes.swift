@@ -52,6 +52,8 @@ struct AccessRoutes {
         }) { try await devices.end($0) }
         CardRoutes(parts: parts).add(to: &book)
         for door in [ListDoor.cards, .terminalUsers, .terminalLogs] { door.add(to: &book, database, outbox, pages) }
+        FireRoutes(database: database).add(to: &book)
+        EarlyLeaveRoutes(database: database).add(to: &book)
         LibraryRoutes(parts: parts).add(to: &book)
         WardrobeForm(database: database).add(to: &book)
         VisitorRoutes(parts: parts).add(to: &book)

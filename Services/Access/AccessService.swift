@@ -23,20 +23,22 @@ import Web
     /// Wakes the live pages.
     static let passagesHeard = CommittedChanges(channel: "access_passages")
 
-    static let settings = SweepGateRecords.settings
+    static let settings = SweepGateRecords.settings + [SweepEarlyLeave.term.setting]
 
     static let borrowedMigrations = [ListTables.migrations]
+
+    static let expiringQueues = [AnswerQuestions.queue]
 
     static func main() async { await run() }
 
     static func hearings(_ parts: Parts) -> [Hearing] {
         let report = ReadingReport(logger: parts.logger)
         return [
-            DirectoryParts.hearing(queue: "access.directory") { placed, tx, outbox in
+            DirectoryParts.hearing(queue: "access.directory", groups: true) { placed, tx, outbox in
                 try WhenPupilsLeave.react(placed.pupils, in: tx, outbox: outbox)
             } daysChanged: { schools, tx, outbox in
                 try WhenSchoolDaysChange.react(schools, at: Date(), in: tx, outbox: outbox)
-            }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
+            }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing, WhenHoursChange.hearing,
             Hearing(
                 queue: "access.people",
                 [
@@ -74,6 +76,7 @@ import Web
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
             HearingChanges(passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
+            AnswerQuestions(parts: parts), SendGateModes(parts), SweepEarlyLeave(parts),
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             EndTemporaryCards(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetVisitors(database: parts.database, outbox: parts.outbox, logger: parts.logger),

@@ -28,6 +28,9 @@ enum WhatIsKept {
                 """
             }, .deleted),
         KeptTable("library_leaver", about: ["person_id"], .deleted),
+        KeptTable("leave_permission", about: ["person_id"], merely: ["given_by", "withdrawn_by"], .deleted),
+        KeptTable("noted_absence", about: ["person_id"], isForGuardians: true, .deleted),
+        KeptTable("fire_mode", about: [], merely: ["started_by", "ended_by"], .kept("It is the school's record of its alarms.")),
         KeptTable("wardrobe_coat", about: ["person_id"], .deleted),
         KeptTable(
             "visitor", about: [], merely: ["host_person_id", "announced_by"],

@@ -16,7 +16,7 @@ struct Refusal: Sendable, Equatable {
     let direction: Direction?
     let occurredAt: Date
     let day: Day
-    /// The gate decided by itself and opened.
+    /// The gate opened all the same: by its own decision, or because it was the way out.
     var wasLetThrough = false
 
     /// The same for a question and for the reading that names it. Devices count questions anew after a restart, hence day and card.
@@ -29,15 +29,16 @@ struct Refusal: Sendable, Equatable {
     /// - Parameters:
     ///   - card: as the device sent it.
     ///   - number: the same, if it can be read.
+    ///   - wasLetThrough: the answer was yes all the same, because it was the way out.
     static func record(
         question: String, at device: Device, card: String, number: CardNumber?, person: UUID?, reason: String, direction: Direction?,
-        time: Date, day: Day, in tx: borrowing Transaction
+        time: Date, day: Day, wasLetThrough: Bool = false, in tx: borrowing Transaction
     ) throws {
         try tx.execute(
             """
-            insert into refusal (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_asked)
+            insert into refusal (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_asked, was_let_through)
             values (\(id(ofQuestion: question, card: number, at: device.id, on: day)), \(device.schoolID), \(device.id), \(person), \(card),
-                \(reason), \(direction?.rawValue), \(time), \(day), true)
+                \(reason), \(direction?.rawValue), \(time), \(day), true, \(wasLetThrough))
             on conflict (id) do update set reason = excluded.reason, was_asked = true where not refusal.was_asked
             """)
     }
@@ -53,9 +54,10 @@ struct Refusal: Sendable, Equatable {
             select * from unnest(\(all.map(\.id)), \(all.map(\.schoolID)), \(all.map(\.deviceID)), \(all.map(\.personID)), \(all.map(\.card)),
                 \(all.map(\.reason)), \(all.map { $0.direction?.rawValue }), \(all.map(\.occurredAt)), \(all.map(\.day)), \(all.map(\.wasLetThrough)))
                 as told (id, school_id, device_id, person_id, card, reason, direction, occurred_at, day, was_let_through)
-            where told.was_let_through or not exists (
+            where not exists (
                 select from refusal asked
                 where asked.school_id = told.school_id and asked.day = told.day and asked.device_id = told.device_id and asked.was_asked
+                    and (asked.was_let_through or not told.was_let_through)
                     and (asked.card = told.card or asked.person_id = told.person_id)
                     and asked.occurred_at between told.occurred_at - interval '30 seconds' and told.occurred_at + interval '30 seconds')
             order by id

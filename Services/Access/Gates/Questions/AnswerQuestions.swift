@@ -1,0 +1,46 @@
+import Foundation
+import Messaging
+import Postgres
+import RabbitMQ
+import Service
+import ServiceLifecycle
+
+/// Answers the questions that gates ask over the broker.
+///
+/// It has its own queue, and its own connections to broker and database, so that a backlog of readings or a slow page delays no answer.
+struct AnswerQuestions: ServiceLifecycle.Service {
+    /// The broker drops what has waited longer than a gate does: MQTT carries no time by which we could tell.
+    static let queue = ExpiringQueue(
+        "access.questions", from: SchoolExchange.edge.rawValue, key: "device.*.question", lifetime: .seconds(2))
+
+    /// How many are handled at once. Each is begun when it arrives, so none grows stale in our hands.
+    private static let prefetch = 100
+
+    let parts: Parts
+
+    func run() async throws {
+        let database = Database(parts.database.configuration.byKey("questions", poolSize: 2), logger: parts.logger)
+        let consumer = Consumer(parts.broker, queue: parts.outbox.prefix + Self.queue.name, prefetch: Self.prefetch, logger: parts.logger)
+        let post = GatePost(parts)
+        let desk = QuestionDesk(deciding: database, recording: parts.database, logger: parts.logger) { answer, gate in
+            try await post.send(answer, to: gate, kind: .answer)
+        }
+        // Read now, and not while the first pupil waits.
+        _ = GateVerdict.catalogue
+        await withDiscardingTaskGroup { group in
+            group.addTask { await cancelWhenGracefulShutdown { await consumer.run() } }
+            for await deliveries in consumer.deliveries {
+                let now = Date()
+                for delivery in deliveries {
+                    group.addTask {
+                        await desk.handle(delivery, at: now)
+                        await consumer.acknowledge([delivery])
+                    }
+                }
+            }
+        }
+        await consumer.close()
+        await post.close()
+        await database.close()
+    }
+}

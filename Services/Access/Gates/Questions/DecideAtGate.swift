@@ -1,0 +1,113 @@
+import Directory
+import Foundation
+import Kernel
+import Logging
+import Metrics
+import Postgres
+
+/// Answers a gate's online question: may this card pass here now?
+///
+/// Deciding only reads. What the guard is to see is written afterwards, and its failure changes no answer.
+struct DecideAtGate: Sendable {
+    /// A verdict with what its record needs.
+    struct Decision: Sendable, Equatable {
+        let verdict: GateVerdict
+        /// Whose card it is, at this school.
+        var person: UUID?
+        let day: Day
+    }
+
+    /// How long the database may take before the question counts as failed.
+    static let patience = Duration.seconds(2)
+
+    let device: Device
+    let question: GateQuestion
+    let now: Date
+
+    /// The device's only direction outranks what it sends, as with readings.
+    var direction: Direction? { device.direction ?? question.direction.flatMap(Direction.init(sent:)) }
+
+    var number: CardNumber? {
+        device.settings.cards.read(question.card, as: question.form.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) })
+    }
+
+    /// Decides, and records a refusal.
+    ///
+    /// - Throws: only on the way in, when the database fails or is slow. Give the gate no answer then, so that it decides by its own list.
+    func run(in database: Database, logger: Logger = Logger(label: "access")) async throws -> GateAnswer {
+        let decision: Decision
+        do {
+            decision = try await withDeadline(Self.patience) { try await database.read(keepingPlans: true) { try decide(in: $0) } }
+        } catch {
+            guard let verdict = Self.failed(error, at: device.name, direction: direction, logger: logger) else { throw error }
+            return verdict.answer(to: question)
+        }
+        await record(decision, in: database, logger: logger)
+        return decision.verdict.answer(to: question)
+    }
+
+    /// Three statements for a card on the way in. Lessons are read only for a way that may lead out, and presence only where it decides.
+    func decide(in tx: borrowing Transaction) throws -> Decision {
+        let school = device.schoolID
+        let zone = try Directory.zone(of: school, in: tx)
+        let (day, number) = (zone.day(of: now), number)
+        var facts = GateVerdict.Facts(isFire: try FireMode.isOn(school: school, in: tx), direction: direction)
+        if facts.isFire { return Decision(verdict: GateVerdict(facts), day: day) }
+        let admission = try number.map { try Admission.of($0, at: school, on: day, in: tx) } ?? .refused(.unreadable, nil)
+        facts.fault = admission.reason
+        if facts.direction != .entered, let person = admission.person {
+            facts.exit = try PupilsDay.of(person, at: school, on: day, in: tx)?.exit(at: zone.timeOfDay(of: now)) ?? .free
+        }
+        if facts.direction == nil, facts.fault != nil || facts.exit != .free, let number {
+            facts.isInside = try isInside(admission.person, orHolderOf: number, on: day, in: tx)
+        }
+        return Decision(verdict: GateVerdict(facts), person: admission.person, day: day)
+    }
+
+    /// Counts the verdict, and shows the guard a card that does not open.
+    func record(_ decision: Decision, in database: Database, logger: Logger) async {
+        Self.count(decision.verdict.code)
+        guard let fault = decision.verdict.fault else { return }
+        // Without a direction, these two verdicts are given only to somebody who is inside.
+        let way = direction ?? (decision.verdict.allows || fault == .earlyLeave ? .left : nil)
+        do {
+            try await withDeadline(Self.patience) {
+                try await database.transaction { tx in
+                    try Refusal.record(
+                        question: question.id, at: device, card: question.card, number: number, person: decision.person,
+                        reason: fault.rawValue, direction: way, time: now, day: decision.day, wasLetThrough: decision.verdict.allows,
+                        in: tx)
+                }
+                await AccessService.passagesHeard.tellAll(database)
+            }
+        } catch {
+            logger.warning("a refusal was not recorded", metadata: ["device": "\(device.name)", "error": "\(error)"])
+        }
+    }
+
+    /// Reports that a question could not be decided, and gives what is answered all the same.
+    static func failed(_ error: any Error, at device: String, direction: Direction?, logger: Logger) -> GateVerdict? {
+        logger.warning("a gate's question could not be decided", metadata: ["device": "\(device)", "error": "\(error)"])
+        let verdict = GateVerdict.afterFailure(direction: direction)
+        count(verdict?.code ?? "unanswered")
+        return verdict
+    }
+
+    /// - Parameter outcome: the reason of the answer, or why there was none.
+    static func count(_ outcome: String) { Counter(label: "zvonok_gate_questions_total", dimensions: [("outcome", outcome)]).increment() }
+
+    /// Where the card names nobody, anybody counts whose card it may be or was until lately: one of two look-alikes, a pupil who left today.
+    private func isInside(_ person: UUID?, orHolderOf number: CardNumber, on day: Day, in tx: borrowing Transaction) throws -> Bool {
+        let inside: SQL = "p.school_id = \(device.schoolID) and p.is_inside and (p.day = \(day) or p.stays_until > \(now))"
+        if let person {
+            return try tx.first("select exists (select from presence p where p.person_id = \(person) and \(inside))", as: Bool.self)
+                ?? false
+        }
+        let cards = try tx.rows(
+            """
+            select c.value, c.mask from presence p join card c on c.person_id = p.person_id
+            where \(inside) and c.low16 = \(number.low16) and (c.status <> 'ended' or c.changed_at > \(now - 86_400))
+            """, as: Int64.self, Int64.self)
+        return cards.contains { CardNumber(value: UInt64(bitPattern: $0), mask: UInt64(bitPattern: $1)).matches(number) }
+    }
+}

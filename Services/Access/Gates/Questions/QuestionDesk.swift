@@ -1,0 +1,119 @@
+import Foundation
+import Kernel
+import Logging
+import Postgres
+import RabbitMQ
+import Synchronization
+
+/// Handles one message of the questions' queue: reads it, decides, answers, and only then writes anything.
+final class QuestionDesk: Sendable {
+    /// Of a whole question, and of each text in it.
+    private static let maximumBytes = (message: 4096, text: 200)
+    /// How often a faultless question is kept for the device's page.
+    private static let samplePause: TimeInterval = 60
+
+    private let deciding: Database
+    private let recording: Database
+    private let logger: Logger
+    private let patience: Duration
+    private let send: @Sendable (GateAnswer, _ gate: String) async throws -> Void
+    /// By the device's name: its only direction as last read, for a time without the database.
+    private let directions = Mutex<[String: Direction]>([:])
+    private let lastSamples = Mutex<[UUID: Date]>([:])
+
+    /// - Parameters:
+    ///   - deciding: connections that nothing else uses.
+    ///   - recording: for what is written after the answer.
+    init(
+        deciding: Database, recording: Database, logger: Logger, patience: Duration = DecideAtGate.patience,
+        send: @escaping @Sendable (GateAnswer, _ gate: String) async throws -> Void
+    ) {
+        self.deciding = deciding
+        self.recording = recording
+        self.logger = logger
+        self.patience = patience
+        self.send = send
+    }
+
+    func handle(_ delivery: Delivery, at now: Date) async {
+        // It has waited for a consumer that died: its gate has long decided by itself.
+        guard !delivery.isRedelivered else { return DecideAtGate.count("stale") }
+        // device.<name>.question: the broker lets a device speak under its own name only.
+        let name = delivery.routingKey.split(separator: ".").dropFirst().first.map(String.init) ?? ""
+        let (question, fault) = Self.read(delivery.body)
+        guard let question else {
+            DecideAtGate.count("notUnderstood")
+            return await note(delivery, from: name, fault: fault, at: now)
+        }
+        guard let asked = await answer(question, of: name, at: now) else { return }
+        let problem = fault ?? (asked.number == nil ? .unreadableCard : nil)
+        if problem != nil || isSampleDue(asked.device.id, at: now) { await note(delivery, from: name, fault: problem, at: now) }
+    }
+
+    /// - Returns: nil when the device is not in service, or the database has failed.
+    private func answer(_ question: GateQuestion, of name: String, at now: Date) async -> DecideAtGate? {
+        do {
+            let decided = try await withDeadline(patience) { [deciding] in
+                try await deciding.read { tx -> (asked: DecideAtGate, decision: DecideAtGate.Decision)? in
+                    guard let device = try Device.named([name], in: tx)[name], !device.isEnded else { return nil }
+                    let asked = DecideAtGate(device: device, question: question, now: now)
+                    return (asked, try asked.decide(in: tx))
+                }
+            }
+            guard let (asked, decision) = decided else { return nil }
+            await tell(name, decision.verdict.answer(to: question))
+            directions.withLock { $0[name] = asked.device.direction }
+            await asked.record(decision, in: recording, logger: logger)
+            return asked
+        } catch {
+            let direction = directions.withLock { $0[name] } ?? question.direction.flatMap(Direction.init(sent:))
+            if let verdict = DecideAtGate.failed(error, at: name, direction: direction, logger: logger) {
+                await tell(name, verdict.answer(to: question))
+            }
+            return nil
+        }
+    }
+
+    private func tell(_ name: String, _ answer: GateAnswer) async {
+        do {
+            try await send(answer, name)
+        } catch {
+            logger.warning("an answer did not reach the broker", metadata: ["device": "\(name)", "error": "\(error)"])
+        }
+    }
+
+    /// The question, if it can be answered, and what is wrong with it.
+    private static func read(_ body: [UInt8]) -> (GateQuestion?, DeviceMessage.Fault?) {
+        guard body.count <= maximumBytes.message else { return (nil, .noText) }
+        let question: GateQuestion
+        do {
+            question = try JSONDecoder().decode(GateQuestion.self, from: Data(body))
+        } catch DecodingError.dataCorrupted {
+            return (nil, .notJSON)
+        } catch {
+            return (nil, .wrongFields)
+        }
+        guard [question.id, question.card].allSatisfy({ $0.utf8.count <= maximumBytes.text && !$0.hasZero }) else { return (nil, .noText) }
+        let isFormKnown = question.form.map { CardNumber.Notation(rawValue: $0.lowercased()) != nil } ?? true
+        return (question, isFormKnown ? nil : .unknownNotation)
+    }
+
+    private func isSampleDue(_ device: UUID, at now: Date) -> Bool {
+        lastSamples.withLock { last in
+            guard now.timeIntervalSince(last[device] ?? .distantPast) >= Self.samplePause else { return false }
+            last[device] = now
+            return true
+        }
+    }
+
+    private func note(_ delivery: Delivery, from name: String, fault: DeviceMessage.Fault?, at now: Date) async {
+        let message = DeviceMessage(device: name, kind: .question, receivedAt: now, body: delivery.body, fault: fault)
+        do {
+            try await withDeadline(patience) { [recording] in
+                try await recording.transaction { try DeviceMessage.note([message], in: $0) }
+            }
+        } catch {
+            logger.warning("a question was not noted for its device", metadata: ["device": "\(name)", "error": "\(error)"])
+        }
+    }
+}
