@@ -82,6 +82,8 @@ struct AttendancePage: Page {
         let hasDays: Bool
         /// Where Journal shows the week's notes of absence; nil for the pupil, who does not read them.
         let notesPath: String?
+        /// Where the school asks him for a permission to leave early.
+        var earlyLeave: EarlyLeaveLink?
     }
 
     static let template = "attendance/show"
@@ -99,7 +101,7 @@ extension AttendancePage {
     init(for visit: Visit, children: [UUID]?, _ database: Database) async throws {
         let today = visit.today
         let monday = (visit.day("week") ?? today).monday
-        let (records, passages) = try await database.read(keepingPlans: true) { tx -> ([ChildRecord], [Passage]) in
+        let (records, passages, earlyLeave) = try await database.read(keepingPlans: true) { tx in
             var records: [ChildRecord]
             if let children {
                 records = try Directory.children(children, in: tx)
@@ -112,7 +114,7 @@ extension AttendancePage {
             let ids = records.map(\.id)
             var passages = try Passage.of(ids, from: monday, to: monday + 6, in: tx)
             if !(monday...(monday + 6)).contains(today) { passages += try Passage.of(ids, from: today, to: today, in: tx) }
-            return (records, passages)
+            return (records, passages, try EarlyLeaveLink.of(records, for: visit, in: tx))
         }
         func week(_ monday: Day) -> String {
             guard let child = children?.first else { return Routes.address("/access/attendance", query: ["week": monday]) }
@@ -139,7 +141,8 @@ extension AttendancePage {
             return Kid(
                 today: ChildToday(child, own.filter { $0.day == today }, for: visit), days: days.reversed(), hasDays: !days.isEmpty,
                 notesPath: visit.viewer.isPupil
-                    ? nil : Routes.address("/journal/children/{child}/absence-in-short", child.id, query: ["week": monday]))
+                    ? nil : Routes.address("/journal/children/{child}/absence-in-short", child.id, query: ["week": monday]),
+                earlyLeave: earlyLeave[child.id])
         }
         isEmpty = records.isEmpty
         isPresentWeek = monday == today.monday
