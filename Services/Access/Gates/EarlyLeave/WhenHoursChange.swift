@@ -13,7 +13,7 @@ enum WhenHoursChange {
             .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence"),
         ])
 
-    private static func store(_ received: [Received<ClassDayChanged>], in tx: borrowing Transaction) throws {
+    static func store(_ received: [Received<ClassDayChanged>], in tx: borrowing Transaction) throws {
         let days = received.map(\.event)
         let lessons = days.map { day in
             (day.ended ? [] : day.lessons).filter { !$0.isCancelled && !$0.isClub }.map {
@@ -32,7 +32,7 @@ enum WhenHoursChange {
             """)
     }
 
-    private static func store(_ received: [Received<AbsenceNoteChanged>], in tx: borrowing Transaction) throws {
+    static func store(_ received: [Received<AbsenceNoteChanged>], in tx: borrowing Transaction) throws {
         let notes = received.map(\.event)
         try tx.execute(
             """

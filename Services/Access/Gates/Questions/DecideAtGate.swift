@@ -70,8 +70,8 @@ struct DecideAtGate: Sendable {
         guard let fault = decision.verdict.fault else { return }
         // Without a direction, these two verdicts are given only to somebody who is inside.
         let way = direction ?? (decision.verdict.allows || fault == .earlyLeave ? .left : nil)
-        do {
-            try await withDeadline(Self.patience) {
+        let writing = Task {
+            do {
                 try await database.transaction { tx in
                     try Refusal.record(
                         question: question.id, at: device, card: question.card, number: number, person: decision.person,
@@ -79,10 +79,12 @@ struct DecideAtGate: Sendable {
                         in: tx)
                 }
                 await AccessService.passagesHeard.tellAll(database)
+            } catch {
+                logger.warning("a refusal was not recorded", metadata: ["device": "\(device.name)", "error": "\(error)"])
             }
-        } catch {
-            logger.warning("a refusal was not recorded", metadata: ["device": "\(device.name)", "error": "\(error)"])
         }
+        // A slow write goes on by itself.
+        try? await withDeadline(Self.patience) { await writing.value }
     }
 
     /// Reports that a question could not be decided, and gives what is answered all the same.
@@ -94,7 +96,7 @@ struct DecideAtGate: Sendable {
     }
 
     /// - Parameter outcome: the reason of the answer, or why there was none.
-    static func count(_ outcome: String) { Counter(label: "zvonok_gate_questions_total", dimensions: [("outcome", outcome)]).increment() }
+    static func count(_ outcome: String) { Counter(label: "access_questions_total", dimensions: [("outcome", outcome)]).increment() }
 
     /// Where the card names nobody, anybody counts whose card it may be or was until lately: one of two look-alikes, a pupil who left today.
     private func isInside(_ person: UUID?, orHolderOf number: CardNumber, on day: Day, in tx: borrowing Transaction) throws -> Bool {
