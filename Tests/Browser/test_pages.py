@@ -43,7 +43,7 @@ PAGES = {
         "/notifier/applications", "/notifier/applications/{parent}"],
     "operator": ["/", "/access/devices", "/identity/terminals", "/notifier/news/new"],
     "director": ["/", "/identity/staff", "/identity/transfers", "/journal/periods", "/notifier/announcements/new", "/notifier/messages/new", "/notifier/news/new", "/notifier/events/new",
-                 "/notifier/messages/log", "/notifier/schools/{school}/page"],
+                 "/notifier/messages/log", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
     "deputyHead": [
         "/journal/timetable", "/journal/substitutions", "/journal/schools/{school}/substitutions?class={class}",
         "/journal/schools/{school}/substitution-hours", "/journal/schools/{school}/timetable-files", "/journal/schools/{school}/school-year",

@@ -1,0 +1,203 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Access
+
+@Suite("Leaving before lessons end", .database(AccessService.migrations)) struct EarlyLeaveTests {
+    private typealias Site = SchoolWithOnlineGate
+
+    private let site = Site()
+    private var school: SchoolWithLibrary { site.school }
+    private var childPath: String { "/access/children/\(school.masha.text)/early-leave" }
+    private var classPath: String { "/access/classes/\(school.schoolClass.text)/early-leave" }
+    private var schoolPath: String { "/access/schools/\(school.school.text)/early-leave" }
+
+    private func isHeld(at time: String) async throws -> Bool { try await site.verdict("out", at: time) == .refused(.earlyLeave) }
+
+    /// The rule applies to Masha, whose lessons are from 9:00 to 12:45.
+    private func useRule() async throws {
+        try await site.equip()
+        try await site.setRule(lastGrade: 7)
+        try await site.publish([1: (1...4).map { Site.lesson($0) }])
+    }
+
+    private func permission(in body: String) throws -> String {
+        String(try #require(body.firstMatch(of: /name="permission" value="([^"]+)"/)).1)
+    }
+
+    @Test("Only known lessons of his own hold a pupil, and only in the grades that the school has chosen") func hours() async throws {
+        try await school.open()
+        try await site.equip()
+        try await site.setRule(lastGrade: 7)
+        #expect(try await !isHeld(at: "10:00"), "nothing is known of the day")
+        let (own, other) = (UUID.v7(), UUID.v7())
+        let lessons = [
+            Site.lesson(1), Site.lesson(2), Site.lesson(3, group: own), Site.lesson(4, group: other), Site.lesson(5, isCancelled: true),
+            Site.lesson(6, isClub: true),
+        ]
+        try await site.publish([1: [], 3: lessons, 2: []])
+        try await site.publish([2: []])
+        #expect(
+            try await [isHeld(at: "7:59"), isHeld(at: "8:00"), isHeld(at: "10:44"), isHeld(at: "10:45")] == [false, true, true, false])
+        let groups = [(own, school.masha), (other, school.pupils[1])].map { id, member in
+            GroupChanged(
+                groupID: id, schoolID: school.school, version: 1, kind: .subgroup, title: "Группа", subject: "Чтение",
+                classIDs: [school.schoolClass], members: [GroupMember(personID: member)])
+        }
+        try await site.database.transaction { try Directory.apply(groups.map { Told($0) }, in: $0) }
+        #expect(try await [isHeld(at: "11:44"), isHeld(at: "11:45")] == [true, false])
+
+        #expect(try await site.verdict("in", at: "10:00") == .admitted)
+        #expect(try await site.verdict(nil, at: "10:00") == .admitted, "she comes late")
+        try await site.setInside(true, school.masha)
+        #expect(try await site.verdict(nil, at: "10:00") == .refused(.earlyLeave))
+        try await site.blockMashasCard()
+        #expect(try await isHeld(at: "10:00"), "a blocked card is no way around the rule")
+        for lastGrade in [6, nil] {
+            try await site.setRule(lastGrade: lastGrade)
+            #expect(try await !isHeld(at: "10:00"))
+        }
+        try await site.setRule(lastGrade: 11)
+        try await site.publish([4: []])
+        #expect(try await !isHeld(at: "10:00"), "the day has become a holiday")
+    }
+
+    @Test("JR-17: a parent's note lets the child out for its lessons, until it is withdrawn") func notes() async throws {
+        try await school.story { [self] client in
+            try await useRule()
+            let note = UUID.v7()
+            try await site.publishNote(note, version: 1, first: 3, last: 3)
+            #expect(
+                try await [isHeld(at: "10:44"), isHeld(at: "10:45"), isHeld(at: "11:44"), isHeld(at: "11:45")] == [
+                    true, false, false, true,
+                ])
+            let seen = try await school.browser(client, school.gateGuard).get(schoolPath).body
+            #expect(seen.contains("Белова Маша") && seen.contains("на время 3-го урока"))
+            try await site.publishNote(note, version: 3, first: 3, last: 3, isWithdrawn: true)
+            try await site.publishNote(note, version: 2, first: 2, last: nil)
+            #expect(try await isHeld(at: "11:00"))
+            try await site.publishNote(.v7(), version: 1, first: nil, last: nil)
+            #expect(try await site.verdict("out", at: "9:10") == .permitted)
+        }
+    }
+
+    @Test("The head chooses the grades; the pages name the gates that do not check, and are silent where the rule is off")
+    func rule() async throws {
+        try await school.story { [self] client in
+            try await site.equip()
+            try await site.addGate("yard", place: "Двор")
+            try await site.addGate("lobby", place: "Только вход", direction: .entered)
+            let (head, mother) = (try await school.browser(client, site.head), try await school.browser(client, school.mother))
+            let keeper = try await school.browser(client, school.gateGuard)
+            let form = ["day": school.today.iso, "from": "11:00"]
+            #expect(try await !mother.get("/access/attendance").body.contains(childPath))
+            #expect(try await mother.get(childPath).body.contains("Разрешение не требуется"))
+            #expect(try await mother.post(childPath, form).status == .unprocessableContent)
+            #expect(try await keeper.post(schoolPath, ["grade": "7"]).status == .notFound)
+            #expect(try await head.post(schoolPath, ["grade": "12"]).status == .unprocessableContent)
+
+            let saved = try await head.visit(try #require(try await head.post(schoolPath, ["grade": "7"]).location)).body
+            #expect(saved.contains("По 7-й класс включительно") && saved.contains(#"value="7" selected"#))
+            #expect(try await !keeper.visit("/access/early-leave").body.contains(#"name="grade""#))
+            #expect(try await mother.get("/access/attendance").body.contains(childPath))
+            for body in [saved, try await mother.get(childPath).body] {
+                #expect(body.contains("выпустят и без разрешения: «Двор».") && !body.contains("Только вход"))
+            }
+            try await site.database.execute("update device set ended = true where name = 'gate-1'")
+            #expect(try await mother.get(childPath).body.contains("Ни один турникет школы не проверяет разрешения"))
+            _ = try await head.post(schoolPath, ["grade": ""])
+            #expect(try await site.count("early_leave_rule") == 0)
+        }
+    }
+
+    @Test("ID-30: a parent gives, changes and withdraws a permission; the pupil and the aunt only read it") func family() async throws {
+        try await school.story { [self] client in
+            try await useRule()
+            let mother = try await school.browser(client, school.mother)
+            func form(_ from: String, in days: Int = 0) -> [String: String] { ["day": (school.today + days).iso, "from": from] }
+            for wrong in [form("11:00", in: -1), form("11:00", in: 32), form("25:00"), form("")] {
+                #expect(try await mother.post(childPath, wrong).status == .unprocessableContent)
+            }
+            _ = try await mother.post(childPath, form("9:00", in: 1))
+            #expect(try await isHeld(at: "11:00"), "it is for tomorrow")
+            _ = try await mother.post(childPath, form("10:00"))
+            let replaced = try permission(in: try await mother.get(childPath).body)
+            _ = try await mother.post(childPath, form("11:00"))
+            #expect(try await isHeld(at: "10:59"))
+            #expect(try await site.verdict("out", at: "11:00") == .permitted)
+            #expect(try await mother.get("/access/attendance").body.contains("разрешён сегодня с 11:00"))
+            let guardsPage = try await school.browser(client, school.gateGuard).get(schoolPath).body
+            #expect(guardsPage.contains("Белова Маша, 7Б</b>: сегодня с 11:00") && !guardsPage.contains("с 9:00"))
+
+            let given = try permission(in: try await mother.get(childPath).body)
+            for person in [school.masha, site.aunt, school.otherMother, school.gateGuard] {
+                let other = try await school.browser(client, person)
+                #expect(try await other.post(childPath, form("9:00")).status == .notFound)
+                #expect(try await other.post("\(childPath)/withdrawal", ["permission": given]).status == .notFound)
+                let seen = try await other.get(childPath).body
+                #expect(seen.contains("сегодня с 11:00") == [school.masha, site.aunt].contains(person) && !seen.contains(#"name="from""#))
+            }
+            let ofHerSon = "/access/children/\(school.pupils[1].text)/early-leave/withdrawal"
+            #expect(
+                try await school.browser(client, school.otherMother).post(ofHerSon, ["permission": given]).status == .unprocessableContent)
+            #expect(try await mother.post("\(childPath)/withdrawal", ["permission": replaced]).body.contains("уже отозвали или заменили"))
+            #expect(try await !isHeld(at: "11:00"))
+            #expect(try await mother.post("\(childPath)/withdrawal", ["permission": given]).status == .seeOther)
+            #expect(try await isHeld(at: "11:00"))
+            #expect(try await site.count("leave_permission where withdrawn_by is not null") == 2)
+        }
+    }
+
+    @Test("SC-01: the class teacher permits a pupil or her whole class; a pupil who moves takes no permission along") func teacher()
+        async throws
+    {
+        try await school.story { [self] client in
+            try await useRule()
+            let (teacher, mother) = (try await school.browser(client, school.teacher), try await school.browser(client, school.mother))
+            func form(_ who: UUID, _ from: String) -> [String: String] { ["pupil": who.text, "day": school.today.iso, "from": from] }
+            #expect(try await teacher.visit("/access/early-leave").body.contains("Весь класс"))
+            #expect(try await teacher.post(classPath, form(school.mother, "9:00")).status == .unprocessableContent)
+            _ = try await teacher.post(classPath, form(school.pupils[1], "9:00"))
+            #expect(try await isHeld(at: "10:00"))
+            _ = try await teacher.post(classPath, form(school.schoolClass, "10:00"))
+            let page = try await teacher.get(classPath).body
+            #expect(page.contains("5 учеников, 7Б") && !page.contains("с 9:00"))
+            #expect(try await !isHeld(at: "10:00"))
+            let excursion = try permission(in: page)
+            _ = try await mother.post("\(childPath)/withdrawal", ["permission": excursion])
+            #expect(try await isHeld(at: "10:00"))
+            #expect(try await teacher.get(classPath).body.contains("4 ученика, 7Б"))
+            _ = try await teacher.post("\(classPath)/withdrawal", ["permission": excursion])
+            #expect(try await site.count("leave_permission where withdrawn_at is null") == 0)
+
+            _ = try await teacher.post(classPath, form(school.masha, "10:00"))
+            _ = try await mother.post(childPath, ["day": school.today.iso, "from": "11:00"])
+            #expect(try await !isHeld(at: "10:00"), "the earlier of the two counts")
+            let next = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 7, letter: "А", ended: false)
+            let moved = PupilChanged(
+                personID: school.masha, version: 2, schoolID: school.school, classID: next.classID, accountNumber: "0270000000",
+                pupilCode: "I44F2EUE0", rosterNumber: nil, ended: false)
+            try await site.database.transaction { tx in
+                try Directory.apply([Told(next)], in: tx)
+                try Directory.apply([Told(moved)], in: tx)
+            }
+            try await site.publish([1: (1...4).map { Site.lesson($0) }], of: next.classID)
+            #expect(try await isHeld(at: "11:00"))
+            #expect(try await mother.get(childPath).body.contains("Разрешений на ранний уход нет"))
+
+            try await site.publishNote(.v7(), version: 1, first: nil, last: nil)
+            let sweeper = SweepEarlyLeave(try await AccessService.parts(database: site.database))
+            #expect(try await sweeper.sweep(at: school.now + 8 * 86_400) == 0)
+            #expect(try await sweeper.sweep(at: school.now + 90 * 86_400) == 3, "two days of classes and the note")
+            _ = try await sweeper.sweep(at: school.now + 91 * 86_400)
+            #expect(try await site.count("leave_permission") == 0)
+        }
+    }
+}

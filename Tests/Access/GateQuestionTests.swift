@@ -1,0 +1,167 @@
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import RabbitMQ
+import Service
+import ServiceLifecycle
+import Support
+import Synchronization
+import Testing
+
+@testable import Access
+
+@Suite("The online question", .database(AccessService.migrations)) struct GateQuestionTests {
+    private let site = SchoolWithOnlineGate()
+    private let card = SchoolWithLibrary.card
+    private let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
+
+    /// A desk whose answers are collected.
+    private final class Asker: Sendable {
+        private let answers = Mutex<[GateAnswer]>([])
+
+        func desk(_ database: Database, _ logger: Logger) -> QuestionDesk {
+            QuestionDesk(deciding: database, recording: database, logger: logger, patience: .seconds(60)) { answer, _ in
+                self.answers.withLock { $0.append(answer) }
+            }
+        }
+
+        /// - Returns: the reason of the answer; nil when there is none.
+        func ask(_ desk: QuestionDesk, _ body: String, gate: String = "gate-1", isRedelivered: Bool = false) async -> String? {
+            let delivery = Delivery(
+                tag: 1, generation: 1, isRedelivered: isRedelivered, exchange: "school.edge", routingKey: "device.\(gate).question",
+                body: Array(body.utf8))
+            await desk.handle(delivery, at: Date())
+            return answers.withLock { $0.popLast()?.reason }
+        }
+    }
+
+    private func open() async throws {
+        try await site.school.open()
+        try await site.equip()
+    }
+
+    private func question(_ id: String, _ direction: String?, card: String = SchoolWithLibrary.card) -> String {
+        #"{"id":"\#(id)","card":"\#(card)"\#(direction.map { #","direction":"\#($0)""# } ?? "")}"#
+    }
+
+    @Test("AX-02: a card that opens costs three statements and writes nothing; a refusal is kept once and is no passage")
+    func answers() async throws {
+        try await open()
+        let asked = DecideAtGate(device: try await site.gate(), question: GateQuestion(id: "1", card: card, direction: "in"), now: Date())
+        let log = StatementLog()
+        let decision = try await log.noting { try await site.database.read { try asked.decide(in: $0) } }
+        #expect(decision.verdict == .admitted && log.statements.count == 3, "\(log.statements.map(\.text))")
+        #expect(decision.verdict.answer(to: asked.question) == GateAnswer(id: "1", allow: true, reason: "admitted", text: "Проходите"))
+
+        let (asker, published) = (Asker(), try await site.count("outbox"))
+        let desk = asker.desk(site.database, logger)
+        #expect(await asker.ask(desk, question("1", "in")) == "admitted")
+        #expect(try await site.count("refusal") == 0)
+        try await site.blockMashasCard()
+        for _ in 0..<2 { #expect(await asker.ask(desk, question("2", "in")) == "blocked") }
+        #expect(await asker.ask(desk, question("3", "out")) == "wayOut")
+        #expect(await asker.ask(desk, question("4", "in", card: "0009999999")) == "unknownCard")
+        try await eventually { try await site.count("refusal") == 3 }
+        let kept = try await site.database.rows(
+            "select reason || ' ' || direction || ' ' || was_let_through || ' ' || (person_id is not null) from refusal order by 1",
+            as: String.self)
+        #expect(kept == ["blocked entered false true", "blocked left true true", "unknownCard entered false false"])
+        #expect(try await site.count("passage") + site.count("presence") == 0)
+        #expect(try await site.count("outbox") == published)
+    }
+
+    @Test("BY-09: without a direction, a card that does not open lets out whoever is inside today, and nobody in")
+    func unknownDirection() async throws {
+        try await open()
+        try await site.addGate("exit", place: "Выход", direction: .left)
+        try await site.blockMashasCard()
+        #expect(try await site.verdict(nil, at: "12:00") == .refused(.blocked))
+        #expect(try await site.verdict("in", at: "12:00", gate: "exit") == .letOut(despite: .blocked))
+        #expect(try await site.verdict("out", at: "12:00", card: "—") == .letOut(despite: .unreadable))
+        try await site.setInside(true, site.school.masha, daysAgo: 1)
+        #expect(try await site.verdict(nil, at: "12:00") == .refused(.blocked))
+        try await site.setInside(true, site.school.masha)
+        #expect(try await site.verdict(nil, at: "12:00") == .letOut(despite: .blocked))
+        #expect(try await site.verdict(nil, at: "12:00", card: "0009999999") == .refused(.unknownCard))
+        try await site.database.execute("update card set status = 'ended', changed_at = \(site.at("11:00"))")
+        #expect(try await site.verdict(nil, at: "12:00") == .letOut(despite: .unknownCard))
+    }
+
+    @Test("What cannot be read is noted for the device's page, and the next question is answered") func unreadable() async throws {
+        try await open()
+        let asker = Asker()
+        let desk = asker.desk(site.database, logger)
+        let bodies = [
+            "", "{", "[]", #"{"id":7,"card":"1"}"#, #"{"id":"7"}"#, question("\\u0000", "in"), String(repeating: "[", count: 5000),
+        ]
+        for body in bodies { #expect(await asker.ask(desk, body) == nil, "\(body.prefix(30))") }
+        #expect(await asker.ask(desk, question("8", "in"), isRedelivered: true) == nil)
+        #expect(await asker.ask(desk, question("8", "in"), gate: "nobody") == nil)
+        #expect(await asker.ask(desk, question("9", "in", card: "")) == "unreadable")
+        #expect(await asker.ask(desk, #"{"id":"10","card":"\#(card)","form":"roman"}"#) == "admitted")
+        for id in 11...13 { #expect(await asker.ask(desk, question("\(id)", "in")) == "admitted") }
+        let gate = try await site.gate()
+        let faults = try await site.database.read { try DeviceMessage.last(of: gate, in: $0) }.map(\.fault)
+        #expect(Set(faults) == [nil, .notJSON, .wrongFields, .noText, .unreadableCard, .unknownNotation])
+        #expect(faults.count { $0 == nil } == 1)
+    }
+
+    @Test("BY-09: when the database fails, the way out opens and the way in gets no answer") func failure() async throws {
+        try await open()
+        try await site.addGate("exit", place: "Выход", direction: .left)
+        let asker = Asker()
+        let desk = asker.desk(site.database, logger)
+        #expect(await asker.ask(desk, question("1", "in"), gate: "exit") == "admitted")
+        try await site.database.execute("alter table fire_mode rename to gone")
+        #expect(await asker.ask(desk, question("2", "out")) == "undecided")
+        #expect(await asker.ask(desk, question("3", nil)) == "undecided")
+        #expect(await asker.ask(desk, question("4", "in")) == nil)
+        #expect(await asker.ask(desk, question("5", "in"), gate: "exit") == "undecided")
+
+        let gate = try await site.gate()
+        func direct(_ direction: String) async throws -> GateAnswer {
+            try await DecideAtGate(device: gate, question: GateQuestion(id: "6", card: card, direction: direction), now: Date())
+                .run(in: site.database, logger: logger)
+        }
+        #expect(try await direct("out").allow)
+        await #expect(throws: (any Error).self) { try await direct("in") }
+    }
+
+    @Test("Over the broker a question is answered to its gate, and one that waited too long is not") func overTheBroker() async throws {
+        try await open()
+        let prefix = "ask\(UInt32.random(in: 1...UInt32.max))-"
+        let parts = try await AccessService.parts(
+            database: site.database, settings: ["rabbitmq.url": try TestServers.amqp, "messaging.prefix": prefix],
+            outbox: Outbox(service: "access", prefix: prefix))
+        let (edge, questions, answers) = (prefix + "school.edge", prefix + AnswerQuestions.queue.name, prefix + "answers")
+        let listener = Topology(
+            exchanges: [Topology.Exchange("school.edge")], queues: [Topology.Queue("answers", arguments: ["x-queue-type": "classic"])],
+            bindings: [Topology.Binding(exchange: "school.edge", queue: "answers", key: "gate.gate-1.answer")])
+        let (channel, publisher) = (BrokerChannel(parts.broker), Publisher(parts.broker, logger: logger))
+        try await channel.declare(listener.merging(AnswerQuestions.queue.topology).prefixed(by: prefix))
+        func ask(_ id: String) async throws {
+            let body = Array(question(id, "in").utf8)
+            try await publisher.publish([BrokerMessage(exchange: edge, routingKey: "device.gate-1.question", body: body)])
+        }
+        try await ask("stale")
+        try await eventually { try await channel.state(ofQueue: questions).messages == 0 }
+
+        let group = ServiceGroup(services: [AnswerQuestions(parts: parts)], logger: logger)
+        let running = Task { try await group.run() }
+        var first: Delivery?
+        try await eventually {
+            try await ask("fresh")
+            first = try await channel.get(from: answers)
+            return first != nil
+        }
+        await group.triggerGracefulShutdown()
+        try await running.value
+        let answer = try JSONDecoder().decode(GateAnswer.self, from: Data(try #require(first).body))
+        #expect(answer == GateAnswer(id: "fresh", allow: true, reason: "admitted", text: "Проходите"))
+        try await channel.delete(queues: [questions, answers], exchanges: [edge])
+        await publisher.close()
+        await channel.close()
+    }
+}
