@@ -99,12 +99,12 @@ class Broker:
         return connections.most_common(1)[0][0].partition("@")[2]
 
     def is_whole(self) -> bool:
-        """Whether every node sees every other, and every member of every queue works."""
+        """Whether every node sees every other, and every member of every quorum queue works."""
         for asked in BROKERS:
             nodes = self.ask("nodes", asked)
             if not nodes or not self.answers(asked) or any(not node["running"] or node.get("partitions") for node in nodes):
                 return False
-        queues = self.ask("queues")
+        queues = [queue for queue in self.ask("queues") or [] if queue.get("type") != "classic"]
         return bool(queues) and all(len(queue.get("online", [])) == len(BROKERS) for queue in queues)
 
     def is_partitioned(self) -> bool:

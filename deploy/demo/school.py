@@ -128,7 +128,9 @@ class Demo:
                                          headers={"Authorization": "Basic " + base64.b64encode(user.encode()).decode()})
         with urllib.request.urlopen(request, timeout=20) as answer:
             queues = json.load(answer)
-        counts = {queue["name"]: queue.get("messages", 0) for queue in queues if queue["name"] not in ("unrouted", "unheard")}
+        # Not those that nobody reads, nor the gates' own.
+        others = re.compile(r"unrouted|unheard|mqtt-.*|(.+\.)?gate\.[a-z0-9-]+")
+        counts = {queue["name"]: queue.get("messages", 0) for queue in queues if not others.fullmatch(queue["name"])}
         return (sum(count for name, count in counts.items() if not name.startswith("dead.")),
                 sum(count for name, count in counts.items() if name.startswith("dead.")))
 

@@ -9,6 +9,7 @@ import Synchronization
 /// They live in the broker and, hashed, here; never in the definitions file, which would bring deleted ones back at
 /// the next import. A user gets its rights in the one safe order: no permission at all, then the topic permission that
 /// holds it to its own name, then the permission to write, for a user without a topic permission may say anything.
+/// A device that keeps a list or asks online has a second user, with which it subscribes: see `GateListener`.
 ///
 /// The broker's users are everybody's. Only those that this installation made are changed or taken away: it knows them by its tag, or by
 /// the hash of a password that it gave.
@@ -46,8 +47,8 @@ struct BrokerUsers: RepeatedWork {
         let users = try await management.get("users", as: [Management.User].self)
         let devices = try await database.read { try Device.all(in: $0) }
         let given = Set(devices.map(\.passwordHash))
-        let active = devices.filter { !$0.isEnded }
-        let wanted = Set(active.map(\.brokerUser))
+        let accounts = devices.filter { !$0.isEnded }.flatMap(accounts)
+        let wanted = Set(accounts.map(\.user))
         let rights = try await management.get("permissions", as: [Management.Right].self)
         let topics = try await management.get("topic-permissions", as: [Management.Right].self)
         func isOurs(_ user: Management.User) -> Bool { user.tags.names.contains(broker.tag) || given.contains(user.password_hash) }
@@ -56,8 +57,8 @@ struct BrokerUsers: RepeatedWork {
             try await management.delete("users", user.name)
             changed += 1
         }
-        for device in active {
-            let name = device.brokerUser
+        for account in accounts {
+            let (device, name) = (account.device, account.user)
             if let user = users.first(where: { $0.name == name }) {
                 let places = Set(rights.filter { $0.user == name }.map(\.vhost))
                 guard isOurs(user) || (user.tags.names.contains(Self.formerTag) && places.isSubset(of: [broker.virtualHost])) else {
@@ -66,36 +67,61 @@ struct BrokerUsers: RepeatedWork {
                         metadata: ["device": "\(device.name)", "user": "\(name)"])
                     continue
                 }
-                let isRight =
-                    user.password_hash == device.passwordHash
-                    && rights.contains { $0.user == name && $0.vhost == broker.virtualHost && $0.write == Self.writePattern(edgeExchange) }
-                    && topics.contains { $0.user == name && $0.vhost == broker.virtualHost && $0.write == Self.topicPattern(device.name) }
-                if isRight { continue }
+                func has(_ all: [Management.Right], _ patterns: Patterns) -> Bool {
+                    all.contains { $0.user == name && $0.vhost == broker.virtualHost && ($0.write, $0.read) == patterns }
+                }
+                if user.password_hash == device.passwordHash, has(rights, account.objects), has(topics, account.keys) { continue }
             }
-            try await make(device)
+            try await make(account)
             changed += 1
         }
         return changed
     }
 
-    /// Makes or mends one device's user.
-    private func make(_ device: Device) async throws {
-        let (user, place) = (device.brokerUser, broker.virtualHost)
+    private typealias Patterns = (write: String, read: String)
+    private static let nothing = "^$"
+
+    /// A user of the broker with its rights.
+    private struct Account {
+        let device: Device
+        let user: String
+        /// The queues that it may declare.
+        var configure = BrokerUsers.nothing
+        /// Exchanges and queues.
+        let objects: Patterns
+        /// Routing and binding keys on the edge.
+        let keys: Patterns
+    }
+
+    private func accounts(of device: Device) -> [Account] {
+        let edge = Self.escaped(edgeExchange)
+        let writer = Account(
+            device: device, user: device.brokerUser, objects: ("^\(edge)$", Self.nothing),
+            keys: ("^device\\.\(device.name)\\.[a-z]+$", Self.nothing))
+        guard device.settings.keepsList || device.settings.asksOnline else { return [writer] }
+        let user = GateListener(of: device.name, at: broker).user
+        let queues = "\(Self.escaped(user))|mqtt-subscription-\(Self.escaped(user))qos[01]"
+        // Binding a queue counts as writing to it and reading from the exchange. A wildcard may stand for the last word only.
+        let listener = Account(
+            device: device, user: user, configure: "^(\(queues))$", objects: ("^(\(queues))$", "^(\(queues)|\(edge))$"),
+            keys: (Self.nothing, "^gate\\.\(device.name)\\.[^.]+$"))
+        return [writer, listener]
+    }
+
+    /// Makes or mends one user.
+    private func make(_ account: Account) async throws {
+        let (user, place) = (account.user, broker.virtualHost)
         try await management.put(
             "users", user,
             body: [
-                "password_hash": device.passwordHash, "hashing_algorithm": "rabbit_password_hashing_sha256", "tags": broker.tag,
+                "password_hash": account.device.passwordHash, "hashing_algorithm": "rabbit_password_hashing_sha256", "tags": broker.tag,
             ])
-        try await management.put("permissions", place, user, body: ["configure": "^$", "write": "^$", "read": "^$"])
+        try await management.put("permissions", place, user, body: ["configure": Self.nothing, "write": Self.nothing, "read": Self.nothing])
         try await management.put(
-            "topic-permissions", place, user,
-            body: ["exchange": edgeExchange, "write": Self.topicPattern(device.name), "read": "^$"])
+            "topic-permissions", place, user, body: ["exchange": edgeExchange, "write": account.keys.write, "read": account.keys.read])
         try await management.put(
-            "permissions", place, user, body: ["configure": "^$", "write": Self.writePattern(edgeExchange), "read": "^$"])
+            "permissions", place, user, body: ["configure": account.configure, "write": account.objects.write, "read": account.objects.read])
     }
 
-    private static func topicPattern(_ name: String) -> String { "^device\\.\(name)\\.[a-z]+$" }
-    private static func writePattern(_ exchange: String) -> String {
-        "^\(exchange.replacing(".", with: "\\."))$"
-    }
+    private static func escaped(_ name: String) -> String { name.replacing(/[\\.+*?()\[\]{}|^$]/) { "\\\($0.output)" } }
 }

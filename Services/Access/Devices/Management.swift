@@ -18,11 +18,12 @@ struct Management: Sendable {
         let tags: Tags
     }
 
-    /// What a user may write in a virtual host, all of it or, for a topic permission, under which keys.
+    /// What a user may write and read in a virtual host, all of it or, for a topic permission, under which keys.
     struct Right: Decodable, Sendable {
         let user: String
         let vhost: String
         let write: String
+        let read: String
     }
 
     /// The broker writes tags as a list or, in older answers, as one text.
