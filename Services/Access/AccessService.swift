@@ -23,6 +23,8 @@ import Web
     /// Wakes the live pages.
     static let passagesHeard = CommittedChanges(channel: "access_passages")
 
+    private static let owedReplies = ModeReplies.Owed()
+
     static let settings = SweepGateRecords.settings + [SweepEarlyLeave.term.setting]
 
     static let borrowedMigrations = [ListTables.migrations]
@@ -48,6 +50,7 @@ import Web
                         try ImportCards.applyWaiting(for: people.compactMap(\.event.rosterNumber), in: tx, outbox: outbox)
                     }
                 ]),
+            WhenStatusArrives.hearing(replies: owedReplies),
             Hearing(
                 queue: "access.edge", exchange: .edge, order: .single, prefetch: 600, batch: 300,
                 afterBatch: { await passagesHeard.tellAll($0) },
@@ -73,12 +76,18 @@ import Web
         .of(VisitChanged.self) { tx, after, limit in try Visitor.visits(after: after, limit: limit, in: tx) },
     ]
 
+    static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        try DueLists.startAnew(in: transaction)
+    }
+
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
             HearingChanges(passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
             AnswerQuestions(parts: parts), SendGateModes(parts), SweepEarlyLeave(parts),
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             EndTemporaryCards(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            SendLists(database: parts.database, post: GatePost(parts), logger: parts.logger),
+            ModeReplies(owed: owedReplies, database: parts.database, post: GatePost(parts), logger: parts.logger),
             ForgetVisitors(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             SweepGateRecords(parts), MeasureDevices(database: parts.database, logger: parts.logger),
         ]

@@ -18,7 +18,7 @@ struct GatePost: Sendable {
 
     /// A body with its addressee.
     struct Letter: Sendable {
-        let name: String
+        var name: String
         let kind: Kind
         let body: [UInt8]
 

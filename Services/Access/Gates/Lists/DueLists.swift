@@ -1,0 +1,80 @@
+import Directory
+import Foundation
+import Postgres
+
+/// The database's side of sending lists: which schools need work, and what their gates are sent.
+enum DueLists {
+    /// More cards than a school issues between two backups.
+    private static let lostUsers = 5000
+
+    /// Takes the noted changes, and gives the schools with a review or a repeat that is due. With none it is one look at three indexes.
+    static func schools(at now: Date, in database: Database) async throws -> [UUID] {
+        let due: SQL = """
+            select school_id from list_school where review_at <= \(now) union select school_id from list_delivery where due_at <= \(now)
+            """
+        let found = try await database.rows("\(due) union all (select null::uuid from list_change limit 1)", as: UUID?.self)
+        guard found.contains(nil) else { return found.compactMap(\.self) }
+        try await database.transaction { tx in
+            _ = try tx.execute(
+                """
+                with taken as (delete from list_change returning school_id, card_id),
+                concerned as (
+                    select school_id from taken
+                    union select school_id from list_user where card_id = any(array(select card_id from taken))
+                    union select p.school_id from \(Directory.peopleOfSchools) p
+                    where p.person_id = any(array(select person_id from card where id = any(array(select card_id from taken)))))
+                insert into list_school (school_id, review_at)
+                select school_id, 'epoch'::timestamptz from concerned c
+                where exists (select from device d where d.school_id = c.school_id) order by school_id
+                on conflict (school_id) do update set review_at = excluded.review_at
+                """)
+        }
+        return try await database.rows(due, as: UUID.self)
+    }
+
+    /// Reviews a school's lists if that is due, and gives what its gates are to get. From the commit on it counts as sent.
+    static func letters(of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> [GatePost.Letter] {
+        let isStale = try tx.first(
+            "select coalesce(review_at <= \(now), false) from list_school where school_id = \(school) for update", as: Bool.self)
+        if isStale == true { try ReviewLists(school: school, now: now).run(in: tx) }
+        var letters: [GatePost.Letter] = []
+        var served: [ListKeeper] = []
+        // Gates that lack the same get the same bytes.
+        var written: [UUID: [ListDelivery.Sending: [GatePost.Letter]]] = [:]
+        for var gate in try ListKeeper.all(of: [school], in: tx) {
+            guard let sending = gate.delivery.next(present: gate.list.version, at: now) else { continue }
+            var parts =
+                try written[gate.list.id]?[sending]
+                ?? gate.list.message(since: sending.since, in: tx).map { try GatePost.Letter($0, to: gate.name, kind: .list) }
+            written[gate.list.id, default: [:]][sending] = parts
+            for index in parts.indices { parts[index].name = gate.name }
+            letters += parts
+            served.append(gate)
+        }
+        try ListKeeper.save(served, in: tx)
+        return letters
+    }
+
+    /// Takes the statuses of gates, in their order.
+    static func hear(_ statuses: [(device: Device, list: Int64?)], at now: Date, in tx: borrowing Transaction) throws {
+        let schools = Set(statuses.filter(\.device.settings.keepsList).map(\.device.schoolID)).sorted()
+        guard !schools.isEmpty else { return }
+        try tx.execute("select from list_school where school_id = any(\(schools)) order by school_id for update")
+        let named = Dictionary(grouping: statuses, by: \.device.id)
+        var changed: [ListKeeper] = []
+        for known in try ListKeeper.all(of: schools, in: tx) {
+            guard let own = named[known.id] else { continue }
+            var gate = known
+            gate.delivery.hear(own.compactMap(\.list).last, present: gate.list.version, at: now)
+            if gate != known { changed.append(gate) }
+        }
+        try ListKeeper.save(changed, in: tx)
+        if changed.contains(where: { $0.delivery.dueAt != nil }) { SendLists.wake(after: tx) }
+    }
+
+    /// After the database has gone back in time, gates hold versions and user numbers that it has forgotten.
+    static func startAnew(in tx: borrowing Transaction) throws {
+        try tx.execute("update list_school set last_user = last_user + \(lostUsers)")
+        try tx.execute("update list_delivery set held = null, confirmed_at = null, attempts = 0, requests = 0, due_at = 'epoch'")
+    }
+}

@@ -1,0 +1,67 @@
+import Foundation
+import Logging
+import Postgres
+import Service
+import Synchronization
+
+/// Keeps the allow-lists equal to the cards, and sends gates what they lack.
+///
+/// A commit in this copy that changes a card wakes it. What anybody else writes is noted by triggers, and found by the next round.
+struct SendLists: RepeatedWork {
+    static let name = "allow-lists"
+
+    /// One for each sender in this process.
+    private static let signals = Mutex<[CommitSignal]>([])
+
+    let database: Database
+    let post: GatePost
+    let logger: Logger
+    let pause: Duration
+    private let signal = CommitSignal()
+
+    init(database: Database, post: GatePost, logger: Logger, pause: Duration = .seconds(2)) {
+        self.database = database
+        self.post = post
+        self.logger = logger
+        self.pause = pause
+        Self.signals.withLock { [signal] in $0.append(signal) }
+    }
+
+    /// Starts a round as soon as the transaction is committed.
+    static func wake(after transaction: borrowing Transaction) {
+        transaction.afterCommit { for signal in signals.withLock({ $0 }) { signal.fire() } }
+    }
+
+    func rest(_ pause: Duration) async {
+        await signal.wait(upTo: pause)
+        if Task.isCancelled { await post.close() }
+    }
+
+    /// - Returns: how many messages were sent.
+    func round() async throws -> Int {
+        var count = 0
+        var failure: (any Error)?
+        for school in try await DueLists.schools(at: Date(), in: database) {
+            // One school's trouble keeps no other waiting.
+            do { count += try await send(to: school) } catch { failure = error }
+            try Task.checkCancellation()
+        }
+        if let failure { throw failure }
+        return count
+    }
+
+    private func send(to school: UUID) async throws -> Int {
+        let letters = try await database.transaction { try DueLists.letters(of: school, at: Date(), in: $0) }
+        do {
+            try await post.send(letters)
+        } catch {
+            // Our own failure must not make its gates count as away.
+            let names = Array(Set(letters.map(\.name)))
+            try await database.execute(
+                "update list_delivery set attempts = least(attempts, 1) where device_id in (select id from device where name = any(\(names)))"
+            )
+            throw error
+        }
+        return letters.count
+    }
+}

@@ -1,0 +1,62 @@
+import Foundation
+import Messaging
+import Postgres
+
+/// A gate's status is a sign of life, confirms its list, may start fire mode, and is answered with the school's mode.
+enum WhenStatusArrives {
+    /// A queue of its own, so that a fire input does not wait behind a backlog of readings.
+    static func hearing(replies: ModeReplies.Owed) -> Hearing {
+        Hearing(
+            queue: "access.status", exchange: .edge, order: .single,
+            [.raw(routingKey: "device.*.status") { messages, tx, _ in try react(to: messages, replies: replies, in: tx) }])
+    }
+
+    static func react(to messages: [RawMessage], replies: ModeReplies.Owed, in tx: borrowing Transaction) throws {
+        // device.<name>.status: the broker lets a device speak under its own name only.
+        let names = messages.map { $0.routingKey.split(separator: ".").dropFirst().first.map(String.init) ?? "" }
+        let devices = try Device.named(Set(names), in: tx)
+        let heard = zip(names, messages).compactMap { name, message in
+            devices[name].flatMap {
+                $0.isEnded ? nil : (device: $0, at: message.receivedAt, body: message.body, read: ReadStatus(message.body))
+            }
+        }
+        guard let last = heard.last else { return }
+        try DueLists.hear(heard.map { ($0.device, $0.read.status.list) }, at: last.at, in: tx)
+        for one in heard {
+            if let fire = one.read.status.fire { try FireMode.heard(fire, from: one.device, at: one.at, in: tx) }
+        }
+        try DeviceMessage.note(
+            heard.map { DeviceMessage(device: $0.device.name, kind: .status, receivedAt: $0.at, body: $0.body, fault: $0.read.fault) },
+            in: tx)
+        try Device.noteSeen(heard.map { ($0.device.id, $0.at, $0.device.clockAheadSeconds) }, in: tx)
+        let gates = heard.map(\.device)
+        tx.afterCommit { replies.add(gates) }
+    }
+}
+
+/// As much of a status as can be read: a wrong field must not hide the fire input beside it.
+struct ReadStatus: Sendable, Equatable {
+    private(set) var status = GateStatus()
+    private(set) var fault: DeviceMessage.Fault?
+
+    init(_ body: [UInt8]) {
+        if let read = try? JSONDecoder().decode(Self.self, from: Data(body)) { self = read } else { fault = .notJSON }
+    }
+}
+
+extension ReadStatus: Decodable {
+    private enum Field: String, CodingKey { case list, fire, problem }
+
+    init(from decoder: any Decoder) throws {
+        let fields = try decoder.container(keyedBy: Field.self)
+        var isWrong = false
+        func value<Value: Decodable>(of field: Field) -> Value? {
+            do { return try fields.decodeIfPresent(Value.self, forKey: field) } catch {
+                isWrong = true
+                return nil
+            }
+        }
+        status = GateStatus(list: value(of: .list), fire: value(of: .fire), problem: value(of: .problem))
+        fault = isWrong ? .wrongFields : status.problem?.isEmpty == false ? .reportsProblem : nil
+    }
+}

@@ -1,0 +1,102 @@
+import Events
+import Foundation
+import Kernel
+import Testing
+
+@testable import Access
+
+/// The rules of admission and of sending lists, without a database.
+@Suite struct ListRulesTests {
+    let today = Day(daysSince1970: 20_800)
+    let start = Date(timeIntervalSince1970: 1_800_000_000)
+    let masha = UUID.v7()
+    let egor = UUID.v7()
+
+    private func card(_ hex: String, of person: UUID, _ status: CardStatus = .active, until: Day? = nil) throws -> Card {
+        Card(
+            id: .v7(), personID: person, number: try CardNumber(hex, as: .hex), written: nil, kind: .serviceCard, status: status,
+            validUntil: until, version: 1)
+    }
+
+    @Test("AX-02, AX-04: a card opens while it is active and until its last day") func oneCard() throws {
+        let cases: [(CardStatus, Day?, RefusalReason?)] = [
+            (.active, nil, nil), (.active, today, nil), (.active, today - 1, .expired), (.blocked, nil, .blocked),
+            (.suspended, nil, .suspended), (.ended, nil, .unknownCard),
+        ]
+        for (status, until, reason) in cases {
+            let own = try card("11BC614E", of: masha, status, until: until)
+            #expect(Admission.of(try CardNumber("BC614E", as: .hex), among: [own], on: today).reason == reason)
+        }
+    }
+
+    @Test("cards that a 24-bit reader cannot tell apart open only if they are one person's and all good") func lookAlikes() throws {
+        let own = try card("11BC614E", of: masha)
+        let cases: [(Card, RefusalReason?)] = [
+            (try card("22BC614E", of: egor), .ambiguous), (try card("22BC614E", of: egor, .blocked), .ambiguous),
+            (try card("22BC614E", of: masha, .blocked), .blocked), (try card("22BC614E", of: masha), nil),
+            (try card("22BC614E", of: egor, .ended), nil), (try card("22BD614E", of: egor, .blocked), nil),
+        ]
+        for (other, reason) in cases {
+            let verdict = Admission.of(try CardNumber("BC614E", as: .hex), among: [own, other], on: today)
+            #expect(verdict.reason == reason && verdict.person == (reason == .ambiguous ? nil : masha))
+            let narrow = ListContents(of: [own, other], as: CardFormat(notation: .threeFiveC), on: today)
+            #expect(Array(narrow.opening.keys) == (reason == nil ? ["188,24910"] : []))
+            #expect(narrow.alike.contains(own.id) == (reason != nil))
+            #expect(ListContents(of: [own, other], as: CardFormat(notation: .hex, bits: 32), on: today).opening["11BC614E"] == own)
+        }
+    }
+
+    @Test("a card of which fewer bits are known than the reader sees is left out, and named") func tooShort() throws {
+        let short = try card("BC614E", of: masha)
+        let contents = ListContents(of: [short], as: CardFormat(notation: .dez10), on: today)
+        #expect(contents.opening.isEmpty && contents.tooShort == [short.id])
+    }
+
+    @Test("a gate that is away gets its list at doubling pauses, no changes, and all at once when it is back") func away() {
+        var gate = ListDelivery(dueAt: start)
+        var sentAt: [Int] = []
+        for second in 0..<10_000 {
+            // From the second minute on the list changes all the time.
+            if gate.next(present: Int64(max(120, second)), at: start + Double(second)) != nil { sentAt.append(second) }
+        }
+        #expect(sentAt == [0, 5, 15, 35, 75, 155, 315, 635, 1275, 2555, 5115, 8715] && gate.isAway)
+        gate.hear(nil, present: 9999, at: start + 10_000)
+        #expect(gate.next(present: 9999, at: start + 10_000) == .init(since: nil))
+    }
+
+    @Test("changes follow each other without waiting, and are repeated from what was confirmed") func changes() {
+        var gate = ListDelivery(dueAt: start)
+        gate.hear(10, present: 10, at: start)
+        #expect(gate.next(present: 10, at: start + 1000) == nil)
+        #expect(gate.next(present: 11, at: start + 1000) == .init(since: 10))
+        #expect(gate.next(present: 12, at: start + 1001) == .init(since: 11))
+        #expect(gate.next(present: 12, at: start + 1004) == nil)
+        #expect(gate.next(present: 12, at: start + 1005) == .init(since: 10))
+        gate.hear(12, present: 12, at: start + 1006)
+        #expect(gate.dueAt == nil && gate.confirmedAt == start + 1006)
+    }
+
+    @Test("a gate that keeps asking for a list that it cannot take is answered ever more slowly") func asking() {
+        var gate = ListDelivery(dueAt: start)
+        var count = 0
+        for tenth in 0..<6000 {
+            let now = start + Double(tenth) / 10
+            gate.hear(0, present: 10, at: now)
+            if gate.next(present: 10, at: now) != nil { count += 1 }
+        }
+        #expect((20...30).contains(count))
+    }
+
+    @Test("a wrong field of a status hides no other") func statuses() {
+        let cases: [(String, GateStatus, DeviceMessage.Fault?)] = [
+            ("{}", GateStatus(), nil), (#"{"list":7,"fire":false,"firmware":2}"#, GateStatus(list: 7, fire: false), nil),
+            (#"{"list":"seven","fire":true}"#, GateStatus(fire: true), .wrongFields), (#"{"list":1e40}"#, GateStatus(), .wrongFields),
+            (#"{"problem":"full"}"#, GateStatus(problem: "full"), .reportsProblem), ("", GateStatus(), .notJSON),
+            ("[1]", GateStatus(), .notJSON),
+        ]
+        for (body, status, fault) in cases {
+            let read = ReadStatus(Array(body.utf8))
+            #expect(read.status == status && read.fault == fault, "\(body)")
+        }
+    }
+}
