@@ -12,9 +12,13 @@ extension ListDoor {
         .init(
             title: "Load cards", field: "A list of cards",
             hint: "Whose card it is (surname, name and class, or the number of the lists) and the number that is printed on it."),
+        about: .init(
+            "How the numbers are written", unchosen: "tell by each number",
+            among: CardFormat.ofLists.map { .init($0.value, $0.english) }),
         kind: CardList.cards, example: [("ФИО", "Лосев Фёдор Ильич"), ("Класс", "7Б"), ("Номер карты", "0001234567")]
     ) { table, bringing, tx, outbox in
-        let report = try ImportCards(CardList.withZeros(NamedRows(table)), school: bringing.school)
+        let format = CardFormat.ofLists.first { $0.value == bringing.about }?.format ?? CardFormat()
+        let report = try ImportCards(CardList.withZeros(NamedRows(table), format: format), school: bringing.school, format: format)
             .run(in: tx, outbox: outbox) { bringing.done.add(1) }
         return ListOutcome(
             [

@@ -43,9 +43,13 @@ enum CardList {
     static let logColumns = ["номер в терминале", "дата и время", "", "направление", "", "", "", "", "", ""]
 
     /// Reads a list of cards. Numbers whose zeros a spreadsheet has dropped get them back.
-    static func read(_ path: String) throws -> NamedRows { withZeros(try NamedRows(contentsOfFile: path, as: cards)) }
+    static func read(_ path: String, format: CardFormat = CardFormat()) throws -> NamedRows {
+        withZeros(try NamedRows(contentsOfFile: path, as: cards), format: format)
+    }
 
-    static func withZeros(_ table: NamedRows) -> NamedRows {
+    /// A list whose notation is named needs no guess.
+    static func withZeros(_ table: NamedRows, format: CardFormat = CardFormat()) -> NamedRows {
+        guard format.notation == nil else { return table }
         let numbers = table.rows.map { $0["number"] }.filter { !$0.isEmpty }
         guard let length = lostLength(of: numbers) else { return table }
         return table.mapping("number") { $0.isEmpty ? "" : String(repeating: "0", count: max(0, length - $0.count)) + $0 }
@@ -54,12 +58,14 @@ enum CardList {
     /// How long the numbers were before a spreadsheet took them for quantities; nil where it did not.
     ///
     /// Printed numbers all have one length. Numbers of several lengths, none of which begins with a zero, have therefore lost their zeros.
-    /// Ten digits are printed where one of them needs more than 24 bits, else eight.
+    /// Ten digits are printed where one of them needs more than 24 bits, else eight. Thirteen are written where most need more than ten.
     static func lostLength(of numbers: [String]) -> Int? {
         let isLost =
             Set(numbers.map(\.count)).count > 1
-            && numbers.allSatisfy { $0.count <= 10 && $0.first != "0" && $0.utf8.allSatisfy { (48...57).contains($0) } }
+            && numbers.allSatisfy { $0.count <= 13 && $0.first != "0" && $0.utf8.allSatisfy { (48...57).contains($0) } }
         guard isLost else { return nil }
+        let long = numbers.count { $0.count > 10 }
+        guard long == 0 else { return long * 2 > numbers.count ? 13 : nil }
         return numbers.contains { (UInt64($0) ?? 0) >= 1 << 24 } ? 10 : 8
     }
 }

@@ -3,7 +3,15 @@ import Web
 
 /// The field to which a card is held, or in which its number is typed.
 struct CardNumberInput: ReadableInput, Inputs {
+    /// What is meant by digits that may be decimal or hexadecimal.
+    enum Digits: String, Sendable {
+        /// Sent by our pages: the form comes back with the question. A program that sends nothing gets the usual reading.
+        case ask
+        case decimal, hexadecimal
+    }
+
     let line: Input<String>
+    let digits = Input.choice("digits", .tr("How it is written"), of: [Digits.ask, .decimal, .hexadecimal]).optional
 
     init(_ label: Phrase, hint: Phrase) {
         line = Input.line("number", label, maximumLength: 200, hint: hint).ifEmpty(.tr(CardNumberRefused.empty.english))
@@ -17,6 +25,17 @@ struct CardNumberInput: ReadableInput, Inputs {
 
     func value(in reader: FormReader, noting errors: inout FieldErrors) -> (number: CardNumber, written: String)? {
         guard let written = reader.read(line, noting: &errors) else { return nil }
+        if let both = CardNumber.decimalAndHexadecimal(written), let meant = reader[digits] {
+            switch meant {
+            case .hexadecimal: return (both.hexadecimal, "0x" + both.hexadecimal.text)
+            case .decimal:
+                let usual = CardFormat(notation: both.decimal.mask.nonzeroBitCount == 24 ? .dez8 : .dez13)
+                return (both.decimal, usual.write(both.decimal) ?? written)
+            case .ask:
+                errors[line] = reader.visit.tr("These digits can mean two different cards. Choose below how they are written.")
+                return nil
+            }
+        }
         do throws(CardNumberRefused) {
             let number = try CardNumber(written)
             // What a reader types in the Russian layout is printed on no card.
@@ -33,9 +52,28 @@ struct CardNumberInput: ReadableInput, Inputs {
         return shown.field(line, isFocused: true)
     }
 
+    /// The question whether the digits that were typed are decimal; nil if they can be read in one way only.
+    func question(in form: FormRenderer) -> Field? {
+        guard CardNumber.decimalAndHexadecimal(form.text(line)) != nil else { return nil }
+        let visit = form.visit
+        return form.field(
+            digits,
+            among: [
+                (.ask, visit.tr("choose")), (.decimal, visit.tr("in decimal, as printed on cards")),
+                (.hexadecimal, visit.tr("in hexadecimal, as a reader sends it")),
+            ])
+    }
+
     /// The long number on a bank card, with which one buys. No door reads it.
     private static func isForPaying(_ typed: String) -> Bool {
         let signs = typed.filter { !$0.isWhitespace && $0 != "-" }
         return (15...19).contains(signs.count) && signs.allSatisfy(\.isNumber)
+    }
+}
+
+extension Visit {
+    /// Asks who is meant by a number that fits the cards of several people.
+    func question(aboutCardsOf holders: [Reader]) -> String {
+        tr("This number fits two cards: %@. Whose is it? Find the person by name.", holders.map(name).sorted().joined(separator: "; "))
     }
 }

@@ -45,7 +45,7 @@ struct ImportCards {
     let lines: [Line]
     private let unreadable: [BadLine]
 
-    init(_ table: NamedRows, school: UUID) {
+    init(_ table: NamedRows, school: UUID, format: CardFormat = CardFormat()) {
         var lines: [Line] = []
         var bad = table.damage.map { BadLine(line: $0.line, why: Sentence($0.reason)) }
         if !table.columns.contains("number") {
@@ -53,7 +53,7 @@ struct ImportCards {
         } else {
             for row in table.rows {
                 do throws(Refused) {
-                    lines.append(try Self.read(row))
+                    lines.append(try Self.read(row, format))
                 } catch {
                     bad.append(BadLine(line: row.line, why: error.why))
                 }
@@ -66,7 +66,7 @@ struct ImportCards {
         let why: Sentence
     }
 
-    private static func read(_ row: Table.Row) throws(Refused) -> Line {
+    private static func read(_ row: Table.Row, _ format: CardFormat) throws(Refused) -> Line {
         let (person, name) = (row["person_number"], row["person_name"])
         guard !person.isEmpty || !name.isEmpty else {
             throw Refused(why: Sentence("Whose card is it? Write the number of the lists, or surname, name and class."))
@@ -75,9 +75,12 @@ struct ImportCards {
             throw Refused(why: Sentence("«%@» is no kind of card: card, social, universal or bank card, bracelet, fob.", row["kind"]))
         }
         do throws(CardNumberRefused) {
+            let number = try format.number(row["number"])
+            // A text that means another card without the list's settings would mislead whoever reads or types it.
+            let isPlain = CardFormat().read(row["number"])?.matches(number) == true
             return Line(
                 row: row.line, whose: person.isEmpty ? .name(name, ClassName(row["class"])) : .number(person), kind: kind,
-                number: try CardNumber(row["number"]), written: row["number"])
+                number: number, written: isPlain ? row["number"] : "0x" + number.text)
         } catch {
             throw Refused(why: Sentence(error.english))
         }

@@ -13,17 +13,19 @@ struct ImportCardsCommand: AsyncParsableCommand {
     @OptionGroup var options: ServiceOptions
     @Argument(help: "The list.") var file: String
     @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @OptionGroup var cards: CardFormatOptions
     @Flag(help: "Return when no line waits for its person any more.") var wait = false
     @Option(help: "How long to wait, in seconds.") var waitSeconds = 120
 
     func run() async throws {
-        let table = try CardList.read(file)
+        let format = cards.format()
+        let table = try CardList.read(file, format: format)
         let (name, wait, limit) = (school, wait, waitSeconds)
         let report = try await withParts(of: AccessService.self, options) { parts in
             let id = try await chosenSchool(name, parts.database)
             let outbox = parts.outbox
             var report = try await parts.database.transaction {
-                try ImportCards(table, school: id).run(in: $0, outbox: outbox)
+                try ImportCards(table, school: id, format: format).run(in: $0, outbox: outbox)
             }
             let end = ContinuousClock.now + .seconds(limit)
             while wait, report.waiting > 0, ContinuousClock.now < end {

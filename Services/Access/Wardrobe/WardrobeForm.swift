@@ -20,6 +20,8 @@ struct WardrobeForm {
             let wardrobe = Wardrobe(school: school)
             switch try Reader.find(typed, at: school, in: tx) {
             case .reader(let reader): return (reader.id, try wardrobe.touch(reader.id, at: now, in: tx))
+            case .several(let holders) where typed.contains(where: \.isNumber):
+                throw FieldErrors(Self.who, visit.question(aboutCardsOf: holders))
             case .several: throw several
             case .stoppedCard(let holder, let status): throw FieldErrors(Self.who, visit.refusal(ofCard: status, of: holder))
             case .schoolClass, .nobody:

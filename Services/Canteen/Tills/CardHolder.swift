@@ -31,11 +31,19 @@ struct CardHolder: Sendable, Equatable {
 
     /// Nil when the card is nobody's, or when the text fits the cards of two people.
     static func of(_ text: String, in transaction: borrowing Transaction) throws -> CardHolder? {
-        let found = try CardNumber.lookUp(text) { number in
-            try transaction.records("\(cards) and low16 = \(number.low16)", as: Card.self).filter { $0.number.matches(number) }
-        }
+        let found = try CardNumber.lookUp(text) { try alike($0, in: transaction) }
         guard let holder = found.first?.holder, found.allSatisfy({ $0.holder == holder }) else { return nil }
         return CardHolder(person: holder, isBlocked: !found.contains(where: \.isActive))
+    }
+
+    /// Everybody whose card a cashier may mean by what he has typed.
+    static func all(typed text: String, in transaction: borrowing Transaction) throws -> [CardHolder] {
+        Dictionary(grouping: try CardNumber.lookUp(typed: text) { try alike($0, in: transaction) }, by: \.holder)
+            .map { CardHolder(person: $0.key, isBlocked: !$0.value.contains(where: \.isActive)) }.sorted { $0.person < $1.person }
+    }
+
+    private static func alike(_ number: CardNumber, in transaction: borrowing Transaction) throws -> [Card] {
+        try transaction.records("\(cards) and low16 = \(number.low16)", as: Card.self).filter { $0.number.matches(number) }
     }
 
     /// The numbers of these people's blocked cards, for a till that will have to tell them by itself.

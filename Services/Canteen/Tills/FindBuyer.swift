@@ -19,14 +19,15 @@ enum FindBuyer {
 
     static func find(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
         let digits = text.groupedDigits
-        switch try card(text, school: school, in: transaction) {
+        switch try typedCard(text, school: school, in: transaction) {
         case .one(let holder):
             // Ten digits may be one pupil's card and another's account.
             let owner = try digits.flatMap { try Directory.child(accountNumber: $0, in: transaction) }
             guard let owner, owner.id != holder.id, owner.schoolID == school, !owner.hasLeft else { return .one(holder) }
             return .several([holder, owner])
         case .blocked(let holder): return .blocked(holder)
-        case .several, .nobody: break
+        case .several(let holders): return .several(holders)
+        case .nobody: break
         }
         let words = text.folded.split { $0.isWhitespace || $0 == "." || $0 == "," }
         guard let first = words.first, first.count > 1 || digits != nil else { return .nobody }
@@ -50,6 +51,16 @@ enum FindBuyer {
             child.schoolID == school
         else { return .nobody }
         return holder.isBlocked ? .blocked(child) : .one(child)
+    }
+
+    /// As ``card(_:school:in:)``, but a number that fits the cards of two pupils gives both.
+    private static func typedCard(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
+        let found = try CardHolder.all(typed: text, in: transaction).compactMap { holder in
+            try Directory.child(holder.person, in: transaction).map { (child: $0, isBlocked: holder.isBlocked) }
+        }.filter { $0.child.schoolID == school }
+        guard found.count < 2 else { return .several(found.map(\.child)) }
+        guard let one = found.first else { return .nobody }
+        return one.isBlocked ? .blocked(one.child) : .one(one.child)
     }
 
     /// The owner of a blocked card, as the cashier reads it: «Белова Мария, 3 «Б»».

@@ -191,17 +191,23 @@
     const isBytes = (letters) => /^[^-]{2}(-[^-]{2}){2,}$/.test(letters);
     function hexadecimal(letters) {
       const digits = letters.replaceAll(isBytes(letters) ? "-" : ":", "").replace(/^0X/, "");
-      return [6, 8, 10, 14].includes(digits.length) && /^[\dA-F?]+$/.test(digits) ? hex(digits) : null;
+      if (![6, 8, 10, 12, 14].includes(digits.length) || !/^[\dA-F?]+$/.test(digits)) return null;
+      // The zero bytes before twelve digits only fill up the field.
+      return hex(digits.length === 12 ? digits.replace(/^(00){1,3}/, "") : digits);
     }
     const decimal = (letters, bits) => (/^\d+$/.test(letters) && BigInt(letters) < 1n << bits ? { value: BigInt(letters), mask: (1n << bits) - 1n } : null);
-    function pair(letters, bits) {
+    function pair(letters, bits, shift = 16n) {
       const parts = letters.split(/[,./-]/).filter(Boolean), high = parts.length === 2 && decimal(parts[0], bits), low = high && decimal(parts[1], 16n);
-      return low ? { value: (high.value << 16n) | low.value, mask: (high.mask << 16n) | low.mask } : null;
+      return low ? { value: (high.value << shift) | low.value, mask: (high.mask << shift) | low.mask } : null;
     }
     function frame(letters) {
       const ones = (bits) => bits.replaceAll("0", "").length, half = letters.length / 2;
       if (ones(letters.slice(0, half)) % 2 || ones(letters.slice(half)) % 2 === 0) return null;
       return { value: BigInt(`0b${letters.slice(1, -1)}`), mask: (1n << BigInt(letters.length - 2)) - 1n };
+    }
+    function packed(letters) {
+      const count = /^[\dA-F]+$/.test(letters) && { 8: 26, 10: 34 }[letters.length];
+      return count ? frame(BigInt(`0x${letters}`).toString(2).padStart(letters.length * 4, "0").slice(0, count)) : null;
     }
     function number(letters) {
       // Both numbers that are printed on a card, side by side.
@@ -210,7 +216,7 @@
       const separator = isBytes(letters) ? -1 : letters.search(/[,./-]/);
       if (separator >= 0) return pair(letters, separator <= 3 ? 8n : 16n);
       if (/^([01]{26}|[01]{34})$/.test(letters)) return frame(letters);
-      const bits = /^\d+$/.test(letters) && { 7: 24n, 8: 24n, 9: 32n, 10: 32n, 14: 40n }[letters.length];
+      const bits = /^\d+$/.test(letters) && { 7: 24n, 8: 24n, 9: 32n, 10: 32n, 12: letters[0] !== "0" && 40n, 13: 40n, 14: 40n }[letters.length];
       return bits && !(letters.length === 10 && letters > "4294967295") ? decimal(letters, bits) : hexadecimal(letters);
     }
     const replaced = (text, from, to) => [...text].map((sign) => to[from.indexOf(sign)] ?? sign).join("");
@@ -225,18 +231,21 @@
       const real = (numbers) => numbers.filter((one) => one && one.value), [letters] = spellings(text), usual = real(spellings(text).map(number));
       const bits = { 6: 24n, 8: 32n, 11: 40n, 12: 40n, 13: 40n }[letters.length], [, series, rest] = text.match(/^[\s№#]*(\d{3}|\d{5})\s+(\d{5})\s*$/) || [];
       const spaced = series && pair(`${series},${rest}`, series.length === 3 ? 8n : 16n);
-      return [usual, real([hexadecimal(letters), bits && decimal(letters, bits), !usual.length && pair(letters, 16n), spaced])];
+      const bare = [hexadecimal(letters), bits && decimal(letters, bits)];
+      // No custom says whether six or twelve digits are decimal.
+      if (/^(\d{6}|\d{12})$/.test(letters)) return [real(bare)];
+      return [usual, real([...bare, pair(letters, 8n, 32n), pair(letters, 8n, 24n), packed(letters), !usual.length && pair(letters, 16n), spaced])];
     }
     function isSame(one, other) {
       const shared = one.mask & other.mask;
       return (one.value & shared) === (other.value & shared) && shared.toString(2).replaceAll("0", "").length >= 24;
     }
-    // Whose card it is, and whether it is blocked; nothing when it is nobody's or fits the cards of two pupils.
+    // Whose card it is, and whether it is blocked; all of them when it fits the cards of several pupils, nothing when it is nobody's.
     function holder(text) {
       for (const numbers of readings(text)) {
         const fits = (cards = []) => numbers.some((one) => cards.some((card) => isSame(hex(card), one)));
         const found = supply.pupils.filter((pupil) => fits(pupil.cards) || fits(pupil.blockedCards));
-        if (found.length) return found.length === 1 ? { pupil: found[0], isBlocked: !fits(found[0].cards) } : undefined;
+        if (found.length) return found.length === 1 ? { pupil: found[0], isBlocked: !fits(found[0].cards) } : { several: found };
       }
     }
     // A pupil's code as Kernel's RussianTyping reads it: as typed, by the keys of the Russian layout, and by look-alikes.
@@ -246,6 +255,7 @@
     }
     function find(text) {
       const card = holder(text);
+      if (card?.several) return card.several;
       if (card?.isBlocked) return [];
       // An account's number, however its digits are grouped. Ten digits may be one pupil's card and another's account.
       const meant = [text.replace(/[\s№#.‐‑‒–—−-]/g, ""), ...codes(text)];

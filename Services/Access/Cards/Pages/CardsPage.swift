@@ -109,7 +109,8 @@ extension CardsPage {
         alarm = offer == nil ? errors[temporary.spare] ?? errors[temporary.until] : nil
         spares = lacks && read.free.isEmpty ? Routes.address("/access/schools/{school}/temporary-cards", record.schoolID) : nil
         let kinds = Carrier.own.map { (value: $0, title: visit.tr($0.english)) }
-        fields = [CardForm.inputs.number.field(in: form), form.field(CardForm.inputs.kind, among: kinds)]
+        let question = CardForm.inputs.number.question(in: form)
+        fields = [CardForm.inputs.number.field(in: form), question, form.field(CardForm.inputs.kind, among: kinds)].compactMap(\.self)
     }
 }
 

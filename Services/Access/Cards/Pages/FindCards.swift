@@ -42,7 +42,7 @@ struct FindCards {
     /// Those of them who are meant by what was typed or held to a reader, and one of the staff whose card it is.
     func find(_ typed: String, among pupils: [Holder], in tx: borrowing Transaction) throws -> [Holder] {
         let typed = typed.trimmingCharacters(in: .whitespacesAndNewlines)
-        let holders = Set(try CardNumber.lookUp(typed) { try Self.holders(of: $0, in: tx) })
+        let holders = Set(try CardNumber.lookUp(typed: typed) { try Self.holders(of: $0, in: tx) })
         let words = typed.foldedWords
         guard !words.isEmpty else { return [] }
         let className = ClassName(typed)

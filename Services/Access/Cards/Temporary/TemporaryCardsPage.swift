@@ -28,6 +28,8 @@ struct TemporaryCardsPage: Page {
     let hasCards: Bool
     let nothing: StateBlock
     let number: Field
+    /// Asked when the digits that were typed may be decimal or hexadecimal.
+    var digits: Field?
 }
 
 extension TemporaryCardsPage {
@@ -53,6 +55,7 @@ extension TemporaryCardsPage {
             visit.tr("No temporary cards yet"),
             visit.tr("Add some: whoever has forgotten his card gets one for the day, and his own opens again by itself."))
         number = TemporaryCardsForm.number.field(in: form)
+        digits = TemporaryCardsForm.number.question(in: form)
     }
 }
 

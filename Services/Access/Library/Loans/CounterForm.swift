@@ -45,7 +45,9 @@ struct CounterForm {
             switch try WantedBook.find(typed, at: school, in: tx) {
             case .nothing:
                 // The next one in the row has held his card to the reader.
-                guard let next = try Self.next(Reader.find(typed, at: school, in: tx), Self.inputs.book, visit) else { throw nothing }
+                let found = try Reader.find(typed, at: school, in: tx)
+                if case .several = found, !typed.contains(where: \.isNumber) { throw nothing }
+                guard let next = try Self.next(found, Self.inputs.book, visit) else { throw nothing }
                 return next
             case .writtenOff: throw FieldErrors(Self.inputs.book, visit.tr("This copy is written off."))
             case .several: throw several
@@ -61,11 +63,12 @@ struct CounterForm {
         return answer(outcome, .lent, at: school)
     }
 
-    /// - Throws: `FieldErrors` for a card that is blocked or suspended.
+    /// - Throws: `FieldErrors` for a card that is blocked or suspended, and for a number that fits two cards.
     private static func next(_ found: Reader.Found?, _ field: Input<String>, _ visit: Visit) throws -> Outcome? {
         switch found {
         case .reader(let reader): .next(reader.id)
         case .stoppedCard(let reader, let status): throw FieldErrors(field, visit.refusal(ofCard: status, of: reader))
+        case .several(let holders): throw FieldErrors(field, visit.question(aboutCardsOf: holders))
         default: nil
         }
     }

@@ -71,12 +71,12 @@ struct Reader: Sendable, Equatable {
     /// So many people of one name are shown.
     private static let maximumMatches = 30
 
-    /// The holder of the card that a text names; nil if it names no card of this school's readers, or the cards of two people.
+    /// The holder of the card that a text names, or several if it fits their cards; nil if it names no card of this school's readers.
     static func find(card typed: String, at school: UUID, in tx: borrowing Transaction) throws -> Found? {
-        let cards = try CardNumber.lookUp(typed) { try Card.alike($0, in: tx) }
-        guard let card = cards.first, cards.allSatisfy({ $0.personID == card.personID }),
-            let reader = try reader(card.personID, at: school, in: tx)
-        else { return nil }
+        let found = Dictionary(grouping: try CardNumber.lookUp(typed: typed) { try Card.alike($0, in: tx) }, by: \.personID)
+        let holders = try found.keys.sorted().compactMap { try reader($0, at: school, in: tx) }
+        guard holders.count < 2 else { return .several(holders) }
+        guard let reader = holders.first, let cards = found[reader.id], let card = cards.first else { return nil }
         return cards.contains { $0.status == .active } ? .reader(reader) : .stoppedCard(reader, card.status)
     }
 
