@@ -35,21 +35,7 @@ struct AccessRoutes {
         book.live("/access/schools/{school}/inside/live", .watchGate, about: .school(parameter: "school")) { visit in
             Self.live(visit, "inside/list", pages) { try await InsideList(for: visit, database) }
         }
-        let devices = DeviceForm(database: database, outbox: outbox, broker: broker, users: users)
-        book.get("/access/devices", .manageDevices, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, .manageDevices, in: $0) }
-            guard let school = schools.first else { throw Problem.notFound }
-            return .seeOther(Routes.address("/access/schools/{school}/devices", school.id))
-        }
-        book.page("/access/schools/{school}/devices", .manageDevices, about: .school(parameter: "school")) {
-            try await DevicesPage(for: $0, database)
-        }
-        book.post("/access/schools/{school}/devices", .manageDevices, about: .school(parameter: "school")) {
-            try await devices.register($0)
-        }
-        book.post("/access/devices/{device}/end", .manageDevices, about: .resolved { visit, tx in
-            try Device.school(of: visit.uuid("device"), in: tx).map(Subject.school)
-        }) { try await devices.end($0) }
+        DeviceDesk(database: database, outbox: outbox, addresses: DeviceAddresses(parts), broker: broker, users: users).add(to: &book)
         CardRoutes(parts: parts).add(to: &book)
         for door in [ListDoor.cards, .terminalUsers, .terminalLogs] { door.add(to: &book, database, outbox, pages) }
         FireRoutes(database: database).add(to: &book)

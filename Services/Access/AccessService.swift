@@ -25,7 +25,7 @@ import Web
 
     private static let owedReplies = ModeReplies.Owed()
 
-    static let settings = SweepGateRecords.settings + [SweepEarlyLeave.term.setting]
+    static let settings = SweepGateRecords.settings + DeviceAddresses.settings + [SweepEarlyLeave.term.setting]
 
     static let borrowedMigrations = [ListTables.migrations]
 
@@ -66,12 +66,8 @@ import Web
 
     static let republications: [Republication] = [
         .of(CardChanged.self) { tx, after, limit in try Card.page(after: after, limit: limit, in: tx).map(\.changed) },
-        .of(DeviceChanged.self) { tx, after, limit in
-            try Device.page(after: after, limit: limit, in: tx).map {
-                DeviceChanged(
-                    deviceID: $0.id, version: $0.version, schoolID: $0.schoolID, name: $0.name, place: $0.place, ended: $0.isEnded)
-            }
-        },
+        .of(DeviceChanged.self) { tx, after, limit in try Device.page(after: after, limit: limit, in: tx).map(\.changed) },
+        .of(SilenceChanged.self) { tx, after, limit in try Silence.page(after: after, limit: limit, in: tx) },
         .of(LoanChanged.self) { tx, after, limit in try Loan.page(after: after, limit: limit, in: tx).map(\.changed) },
         .of(VisitChanged.self) { tx, after, limit in try Visitor.visits(after: after, limit: limit, in: tx) },
     ]
@@ -84,6 +80,8 @@ import Web
         var work: [any ServiceLifecycle.Service] = [
             HearingChanges(passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
             AnswerQuestions(parts: parts), SendGateModes(parts), SweepEarlyLeave(parts),
+            NoticeSilentDevices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            ReviewDeviceMessages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             EndTemporaryCards(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             SendLists(database: parts.database, post: GatePost(parts), logger: parts.logger),

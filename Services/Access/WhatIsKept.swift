@@ -5,7 +5,12 @@ import Postgres
 
 /// What Access keeps about people (ID-38): when one is forgotten, all of it goes. Whoever else knows his cards hears it too.
 enum WhatIsKept {
-    static let book = KeptBook(tables, traces: ForgetReadings.of)
+    static let book = KeptBook(
+        tables,
+        traces: { person, tx in
+            try DeviceMessage.forget(person, in: tx)
+            try ForgetReadings.of(person, in: tx)
+        })
 
     private static let tables: [KeptTable] = [
         KeptTable("passage", about: ["person_id"], .deleted),

@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -20,16 +21,31 @@ struct Device: Sendable, Equatable {
     let isEnded: Bool
     var settings = DeviceSettings()
 
+    /// The device as everyone else hears of it.
+    var changed: DeviceChanged {
+        DeviceChanged(deviceID: id, version: version, schoolID: schoolID, name: name, place: place, ended: isEnded)
+    }
+
     private static let columns: SQL = """
         select id, school_id, name, coalesce(broker_user, name) as broker_user, place, direction, password_hash, version, last_seen_at,
             clock_ahead_seconds, ended, settings
         from device
         """
 
-    /// The devices of these names, ended ones too.
+    /// The devices of these names, ended ones too. For an hour a renamed device is also found by its former name, unless another has
+    /// taken that: the broker may still hold what it has sent.
     static func named(_ names: Set<String>, in transaction: borrowing Transaction) throws -> [String: Device] {
         let devices = try transaction.records("\(columns) where name = any(\(Array(names)))", as: Device.self)
-        return Dictionary(devices.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
+        var found = Dictionary(devices.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
+        let unknown = names.subtracting(found.keys)
+        guard !unknown.isEmpty else { return found }
+        let renamed = try transaction.rows(
+            """
+            select former_name, id from device
+            where former_name = any(\(Array(unknown))) and renamed_at > now() - interval '1 hour' order by renamed_at
+            """, as: String.self, UUID.self)
+        for (name, id) in renamed { found[name] = try device(id, in: transaction) }
+        return found
     }
 
     /// One device, in service or not.

@@ -79,6 +79,12 @@ struct DeviceMessage: Sendable, Equatable {
         }.compactMap(\.self)
     }
 
+    /// Empties all texts when the holder of a card is forgotten: each device spells a number its own way.
+    static func forget(_ person: UUID, in transaction: borrowing Transaction) throws {
+        guard try !Card.all(of: person, in: transaction).isEmpty else { return }
+        try transaction.execute("update device_message set body = '' where body <> ''")
+    }
+
     /// Deletes what newer messages have replaced or what is past its term, and empties old texts.
     static func sweep(at now: Date, in transaction: borrowing Transaction) throws {
         try transaction.execute(

@@ -34,7 +34,7 @@ extension DeviceSettings {
             "This notation leaves out bytes, so their order cannot be reversed.")
         try require(Self.pollRange.contains(pollSeconds), .pollSeconds, "From 2 to 60 seconds.")
         try require(
-            addresses.count <= 20 && addresses.allSatisfy(Self.isAddress), .addresses,
+            addresses.count <= 20 && addresses.allSatisfy { !$0.hasZero && AddressRange($0) != nil }, .addresses,
             "Write up to 20 IP addresses or networks, such as 203.0.113.7 or 192.168.1.0/24.")
         if make == .zkTeco {
             try require(serial?.wholeMatch(of: /[A-Za-z0-9_-]{1,40}/) != nil, .serial, "Write the serial number: Latin letters and digits.")
@@ -48,14 +48,5 @@ extension DeviceSettings {
             devices.contains { $0.name == server && $0.settings.server == nil }, .server,
             "Choose a Sigur device of this school that signs in by itself.")
         try require(!devices.contains { $0.settings.server == name }, .server, "Other access points sign in through this one.")
-    }
-
-    /// Whether a text is an IPv4 or IPv6 address, with or without the length of a network's prefix.
-    private static func isAddress(_ text: String) -> Bool {
-        let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
-        guard (1...2).contains(parts.count), !text.hasZero else { return false }
-        var bytes = [UInt8](repeating: 0, count: 16)
-        let bits = inet_pton(AF_INET, parts[0], &bytes) == 1 ? 32 : inet_pton(AF_INET6, parts[0], &bytes) == 1 ? 128 : 0
-        return bits > 0 && parts.dropFirst().allSatisfy { UInt8($0).map { $0 <= bits } ?? false }
     }
 }

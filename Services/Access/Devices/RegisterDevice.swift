@@ -36,10 +36,14 @@ struct RegisterDevice {
         let routingKey: String
     }
 
+    static func check(name: String, place: String) throws(Refused) {
+        guard name.wholeMatch(of: /[a-z0-9][a-z0-9-]{1,40}/) != nil else { throw .unfitName }
+        guard !place.isEmpty else { throw .noPlace }
+    }
+
     /// - Throws: ``Refused``, or ``DeviceSettings/Refused``.
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Credentials {
-        guard name.wholeMatch(of: /[a-z0-9][a-z0-9-]{1,40}/) != nil else { throw Refused.unfitName }
-        guard !place.isEmpty else { throw Refused.noPlace }
+        try Self.check(name: name, place: place)
         try settings.check(for: name, at: school, in: transaction)
         let password = BrokerPassword.make()
         let id = UUID.v7()

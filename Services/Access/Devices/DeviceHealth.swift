@@ -1,0 +1,40 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// When a device was last heard, and what about it needs its operator.
+struct DeviceHealth: Sendable, Equatable {
+    /// Its last message of any kind; nil before the first.
+    var heardAt: Date?
+    /// Whether it was found silent and has said nothing since.
+    var isSilent = false
+    /// What is wrong with its newest message of some kind, if that came within a day. A card of nobody is no fault of the device.
+    var fault: DeviceMessage.Fault?
+
+    /// When the row `device` was last heard. A call that was not let in may be anybody's.
+    static let heard: SQL = """
+        greatest(device.last_seen_at, (
+            select max(received_at) from device_message m
+            where m.device_id = device.id and coalesce(m.fault, '') not in ('wrongPassword', 'wrongAddress')))
+        """
+
+    /// Of each device of a school that is in service.
+    static func all(of school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> [UUID: DeviceHealth] {
+        let rows = try transaction.records(
+            """
+            select device.id, \(heard) as heard_at,
+                (select since from device_silence s where s.device_id = device.id and not s.ended) as silent_since,
+                (select fault from (
+                    select distinct on (kind) fault, received_at from device_message m
+                    where m.device_id = device.id and m.received_at > \(now - 86_400) order by kind, received_at desc, id desc
+                ) newest where fault not in ('unknownCard', 'unknownUser') order by received_at desc limit 1) as fault
+            from device where school_id = \(school) and not ended
+            """
+        ) { row -> (UUID, DeviceHealth) in
+            let (heardAt, since): (Date?, Date?) = try (row["heard_at"], row["silent_since"])
+            let fault = try row["fault", as: String?.self].flatMap(DeviceMessage.Fault.init(rawValue:))
+            return try (row["id"], DeviceHealth(heardAt: heardAt, isSilent: since.map { heardAt ?? $0 <= $0 } ?? false, fault: fault))
+        }
+        return Dictionary(rows) { first, _ in first }
+    }
+}

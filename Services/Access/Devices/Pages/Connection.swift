@@ -1,0 +1,104 @@
+import Foundation
+import Kernel
+import Web
+
+/// What an installer types into a device, and commands that try it out.
+struct Connection: Encodable, Sendable, Equatable {
+    struct Fact: Encodable, Sendable, Equatable {
+        let label: String
+        let value: String
+    }
+
+    var facts: [Fact] = []
+    /// Lines for a shell. Each sends one reading of a card that is nobody's.
+    var commands: [String] = []
+    var notes: [String] = []
+
+    /// - Parameter password: right after it was made; otherwise the commands take it from the variable `PASSWORD`.
+    init(of device: Device, password: String?, _ addresses: DeviceAddresses, _ broker: BrokerPlace, _ visit: Visit) {
+        if device.settings.make == .own {
+            describeBroker(device, password, addresses, broker, visit)
+        } else {
+            describeBridge(device, password, addresses.bridge, visit)
+        }
+    }
+
+    /// `mosquitto_pub` and `amqp-publish`, with all that they need.
+    static func commands(for device: Device, password: String?, _ addresses: DeviceAddresses, _ broker: BrokerPlace) -> [String] {
+        let (mqtt, amqp, secret) = (addresses.mqtt, addresses.amqp, password ?? #""$PASSWORD""#)
+        let width = device.settings.cards.bits ?? 40
+        let card = device.settings.cards.write(CardNumber(value: .max, mask: ~(UInt64.max << max(40, width)))) ?? "FFFFFF"
+        let body = #"'{"at":"'$(date -Iseconds)'","card":"\#(card)","direction":"in"}'"#
+        let user = broker.mqttUser(device.brokerUser) ?? device.brokerUser
+        let first = [
+            "mosquitto_pub -h \(quoted(mqtt.host)) -p \(mqtt.port)", mqtt.usesTLS ? "--capath /etc/ssl/certs" : nil,
+            "-u \(quoted(user)) -P \(secret) -q 1 -t device/\(device.name)/reading -m \(body)",
+        ]
+        let second = [
+            "amqp-publish --server \(quoted(amqp.host)) --port \(amqp.port)",
+            amqp.usesTLS ? "--ssl --cacert /etc/ssl/certs/ca-certificates.crt" : nil,
+            "--vhost \(quoted(broker.virtualHost)) --username \(quoted(device.brokerUser)) --password \(secret)",
+            "-e \(broker.prefix)school.edge -r device.\(device.name).reading -p -b \(body)",
+        ]
+        return [first, second].map { $0.compactMap(\.self).joined(separator: " ") }
+    }
+
+    private static func quoted(_ word: String) -> String {
+        word.wholeMatch(of: /[A-Za-z0-9.:_\/-]+/) != nil ? word : "'" + word.replacing("'", with: #"'\''"#) + "'"
+    }
+
+    private mutating func add(_ label: String, _ value: String?) {
+        if let value { facts.append(Fact(label: label, value: value)) }
+    }
+
+    private mutating func describeBroker(
+        _ device: Device, _ password: String?, _ addresses: DeviceAddresses, _ broker: BrokerPlace, _ visit: Visit
+    ) {
+        func address(_ listener: DeviceAddresses.Listener) -> String {
+            "\(listener.host):\(listener.port)" + (listener.usesTLS ? ", TLS" : "")
+        }
+        add(visit.tr("User"), device.brokerUser)
+        add(visit.tr("Password"), password)
+        add("MQTT", address(addresses.mqtt))
+        add(visit.tr("User over MQTT"), broker.mqttUser(device.brokerUser))
+        add(visit.tr("Topic of readings"), "device/\(device.name)/reading, QoS 1")
+        add(visit.tr("Topics that it may read"), "gate/\(device.name)/+")
+        add("AMQP", address(addresses.amqp))
+        add(visit.tr("Virtual host"), broker.virtualHost == "/" ? nil : broker.virtualHost)
+        add(visit.tr("Exchange and key"), "\(broker.prefix)school.edge, device.\(device.name).reading")
+        commands = Self.commands(for: device, password: password, addresses, broker)
+        notes = [visit.tr("Each of these commands sends a card that is nobody's. It appears among the device's last messages.")]
+        if password == nil { notes.append(visit.tr("First put the device's password into the variable PASSWORD.")) }
+    }
+
+    private mutating func describeBridge(_ device: Device, _ password: String?, _ bridge: String?, _ visit: Visit) {
+        let (settings, base) = (device.settings, bridge ?? "http://" + visit.tr("BRIDGE:PORT"))
+        if bridge == nil {
+            notes.append(visit.tr("This server runs no bridge. Write the address of the bridge that runs beside the gates."))
+        }
+        switch settings.make {
+        case .own: break
+        case .ironLogic:
+            add(visit.tr("Mode of the controller"), "WEB-JSON")
+            add(visit.tr("Address of the server"), base + "/ironlogic")
+            add(visit.tr("User"), device.name)
+            add(visit.tr("Password"), password)
+        case .sigur:
+            add(visit.tr("Address for decisions"), settings.asksOnline ? base + "/sigur/decision" : nil)
+            add(visit.tr("Address for passages"), base + "/sigur/passages")
+            add(visit.tr("Access point"), settings.serial)
+            add(visit.tr("User"), settings.server ?? device.name)
+            add(visit.tr("Password"), settings.server == nil ? password : nil)
+            if let server = settings.server { notes.append(visit.tr("The Sigur server signs in with the password of %@.", server)) }
+        case .zkTeco:
+            let parts = bridge.flatMap(URLComponents.init(string:))
+            add(visit.tr("Mode of the controller"), "ADMS (Cloud Server)")
+            add(visit.tr("Address of the server"), parts?.host ?? base)
+            add(visit.tr("Port"), parts.map { "\($0.port ?? ($0.scheme == "https" ? 443 : 80))" })
+            add("HTTPS", parts.map { $0.scheme == "https" ? visit.tr("switched on") : visit.tr("switched off") })
+            add(visit.tr("Serial number"), settings.serial)
+            notes.append(visit.tr("The terminal has no password: it is known by its serial number and its address."))
+        }
+        if settings.make == .zkTeco || settings.server != nil { add(visit.tr("Password for a bridge beside the gates"), password) }
+    }
+}

@@ -1,0 +1,89 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// One device for its installer: what it has sent, how far its list is, how it connects, and its settings.
+struct DevicePage: Page {
+    struct Message: Encodable, Sendable, Equatable {
+        let time: String
+        let kind: String
+        /// Empty after a day.
+        let body: String
+        let fault: String?
+    }
+
+    static let template = "devices/device"
+    let title: String
+    let section = "devices"
+    let address: String
+    let back: String
+    let name: String
+    let make: String
+    let seen: String
+    let warnings: [Tag]
+    let done: String?
+    /// Whether `connection` holds a new password, which is shown this once.
+    let isPasswordNew: Bool
+    let connection: Connection
+    /// How far it has got with the cards that open; empty for a device without a list.
+    let list: [String]
+    let messages: [Message]
+    let earlier: [Message]
+    let settings: DeviceInputs.Shown
+    let isRefused: Bool
+    let renew: Confirmation
+    let retire: Confirmation
+}
+
+extension DevicePage {
+    /// The others are folded.
+    private static let openMessages = 4
+
+    /// - Parameter notice: what has just been done.
+    init(
+        for visit: Visit, _ desk: DeviceDesk, errors: FieldErrors = FieldErrors(), password: String? = nil, notice: String? = nil
+    ) async throws {
+        let (id, now) = (try visit.uuid("device"), visit.now)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let read = try await desk.database.read { tx in
+            guard let device = try Device.device(id, in: tx), !device.isEnded else { throw Problem.notFound }
+            return (
+                device: device, others: try Device.all(of: device.schoolID, in: tx),
+                health: try DeviceHealth.all(of: device.schoolID, at: now, in: tx)[id], messages: try DeviceMessage.last(of: device, in: tx)
+            )
+        }
+        let device = read.device
+        title = device.place
+        address = Routes.address("/access/devices/{device}", id)
+        back = Routes.address("/access/schools/{school}/devices", device.schoolID)
+        name = device.name
+        make = visit.title(of: device.settings.make)
+        seen = visit.lastHeard(read.health)
+        warnings = visit.warnings(about: device, read.health, among: read.others) + [visit.clock(of: device)].compactMap { $0.map(Tag.wait) }
+        done = notice ?? (visit.isAsked(.saved) ? visit.tr("The settings are saved.") : nil)
+        isPasswordNew = password != nil
+        connection = Connection(of: device, password: password, desk.addresses, desk.broker, visit)
+        list = []
+        let all = read.messages.map { message in
+            Message(
+                time: visit.format.moment(message.receivedAt, now: now), kind: visit.title(of: message.kind), body: message.body,
+                fault: message.fault.map(visit.explanation))
+        }
+        // Signs of life come so often that only the last of them is shown unfolded.
+        var kinds: Set<DeviceMessage.Kind> = []
+        let open = read.messages.indices.filter { index in
+            let message = read.messages[index]
+            return message.fault != nil || message.kind == .reading || message.kind == .question || kinds.insert(message.kind).inserted
+        }.prefix(Self.openMessages)
+        messages = open.map { all[$0] }
+        earlier = all.indices.filter { !open.contains($0) }.map { all[$0] }
+        settings = DeviceDesk.inputs.shown(device, of: device.settings.make, among: read.others, in: form)
+        isRefused = form.typed != nil
+        renew = Confirmation(
+            id: "renew", button: visit.tr("New password"), heading: visit.tr("Give %@ a new password?", device.name),
+            sentence: visit.tr("The old one stops working, and the device is cut off until the new one is typed into it."),
+            action: Routes.address("/access/devices/{device}/password", id), decision: visit.tr("Change the password"))
+        retire = visit.retirement(of: device)
+    }
+}

@@ -1,0 +1,80 @@
+import Foundation
+import Kernel
+import Web
+
+extension Visit {
+    func title(of make: DeviceMake) -> String {
+        switch make {
+        case .own: tr("MQTT or AMQP")
+        case .ironLogic: "IronLogic"
+        case .sigur: "Sigur"
+        case .zkTeco: "ZKTeco"
+        }
+    }
+
+    func title(of kind: DeviceMessage.Kind) -> String {
+        switch kind {
+        case .reading: tr("reading of a card")
+        case .status: tr("status of the device")
+        case .question: tr("question about a card")
+        case .call: tr("call to the bridge")
+        }
+    }
+
+    /// What was wrong, and what the installer can do about it.
+    func explanation(of fault: DeviceMessage.Fault) -> String {
+        switch fault {
+        case .notJSON: tr("This is no JSON, or a field is of another type: «card» is text, «seq» and «boot» are numbers.")
+        case .noReading: tr("The batch «readings» is empty.")
+        case .noCard: tr("A reading has neither «card» nor «user».")
+        case .noText: tr("A text in it is longer than 200 bytes or has the character 0.")
+        case .tampered: tr("The field «device» names another device.")
+        case .wrongFields: tr("A field is missing or of another type.")
+        case .unreadableCard: tr("The number of the card cannot be read. Check in the settings how the device writes cards.")
+        case .unknownNotation: tr("The field «form» names no known notation.")
+        case .unknownCard: tr("Nobody has this card. If somebody does, check its notation and the order of its bytes in the settings.")
+        case .unknownUser: tr("Nobody has this user number. Load the list of the terminal's users.")
+        case .unreadableTime: tr("The time cannot be read, so that of its arrival counts. Write it as 2026-12-01T08:05:11+03:00.")
+        case .wrongClock: tr("The device's clock is wrong; the time was put right.")
+        case .unknownResult: tr("The field «result» is none of passed, refused and abandoned.")
+        case .reportsProblem: tr("The device reports a problem.")
+        case .wrongPassword: tr("The password is wrong.")
+        case .wrongAddress: tr("The call came from an address that is not allowed.")
+        case .unknownAccessPoint: tr("No device is this access point. Register one with its number.")
+        }
+    }
+
+    func lastHeard(_ health: DeviceHealth?) -> String {
+        health?.heardAt.map { tr("last heard %@", format.moment($0, now: now)) } ?? tr("never heard")
+    }
+
+    func clock(of device: Device) -> String? {
+        device.clockAheadSeconds.map { $0 > 0 ? tr("its clock is %@ s ahead", $0) : tr("its clock is %@ s behind", -$0) }
+    }
+
+    /// What needs the operator, in a few words each.
+    ///
+    /// - Parameter others: the devices of its school.
+    func warnings(about device: Device, _ health: DeviceHealth?, among others: [Device]) -> [Tag] {
+        var tags: [Tag] = []
+        if health?.isSilent == true { tags.append(.alarm(tr("is silent"))) }
+        if let server = device.settings.server, !others.contains(where: { $0.name == server && !$0.isEnded }) {
+            tags.append(.alarm(tr("its server is out of service")))
+        }
+        switch health?.fault {
+        case nil, .wrongClock: break
+        case .reportsProblem: tags.append(.wait(tr("reports a problem")))
+        case .wrongPassword, .wrongAddress: tags.append(.wait(tr("is not let in")))
+        default: tags.append(.wait(tr("its last message was wrong")))
+        }
+        return tags
+    }
+
+    /// Taken out of service a device is known no more, so it is asked twice.
+    func retirement(of device: Device) -> Confirmation {
+        Confirmation(
+            id: "end-\(device.id.text)", button: tr("Take out of service"), heading: tr("Take %@ out of service?", device.name),
+            sentence: tr("What it sends will be refused. To come back it is registered anew."),
+            action: Routes.address("/access/devices/{device}/end", device.id), decision: tr("Take out of service"))
+    }
+}

@@ -1,0 +1,114 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// A device says nothing at a time when it should. Each silence is published once when it begins, and once when it ends.
+///
+/// A device that sends signs of life is silent after a quarter of an hour without any. The others speak only when somebody passes, so
+/// they are silent after an hour without a message only if the same hour was busy a week ago, and today is a school day by the calendar
+/// or the school's other devices are busy.
+enum Silence {
+    static let withoutSigns: TimeInterval = 15 * 60
+    static let withoutPassages: TimeInterval = 3600
+    /// Passages in an hour.
+    static let busy = 20
+
+    private struct Quiet {
+        let device: UUID
+        let school: UUID
+        let isAlwaysHeard: Bool
+        let since: Date
+    }
+
+    /// Finds the devices that have fallen silent; gives how many. One that was never heard is still being installed.
+    static func begin(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+        let quiet = try transaction.records(
+            """
+            select id, school_id, settings, since from (select *, \(DeviceHealth.heard) as since from device where not ended) d
+            where since < \(now - withoutSigns) and not exists (select from device_silence s where s.device_id = d.id and not s.ended)
+            """
+        ) { row in
+            try Quiet(
+                device: row["id"], school: row["school_id"],
+                isAlwaysHeard: row["settings", as: JSON<DeviceSettings>.self].value.isAlwaysHeard, since: row["since"])
+        }
+        var silent = quiet.filter(\.isAlwaysHeard)
+        let idle = quiet.filter { !$0.isAlwaysHeard && $0.since < now - withoutPassages }
+        for (school, devices) in Dictionary(grouping: idle, by: \.school) {
+            let expected = try expected(at: school, now, in: transaction)
+            silent += devices.filter { expected.contains($0.device) }
+        }
+        guard !silent.isEmpty else { return 0 }
+        silent.sort { $0.device < $1.device }
+        let begun = try transaction.rows(
+            """
+            insert into device_silence as known (device_id, id, since)
+            select * from unnest(\(silent.map(\.device)), \(silent.map { _ in UUID.v7() }), \(silent.map(\.since)))
+            on conflict (device_id) do update set id = excluded.id, since = excluded.since, version = 1, ended = false where known.ended
+            returning id
+            """, as: UUID.self)
+        return try publish(begun, in: transaction, outbox: outbox)
+    }
+
+    /// Ends the silences of devices that have spoken or left service; gives how many.
+    static func end(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+        let ended = try transaction.rows(
+            """
+            update device_silence s set ended = true, version = s.version + 1 from device
+            where device.id = s.device_id and not s.ended and (device.ended or \(DeviceHealth.heard) > s.since)
+            returning s.id
+            """, as: UUID.self)
+        return try publish(ended, in: transaction, outbox: outbox)
+    }
+
+    /// A page of the last silence of each device, for republishing.
+    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SilenceChanged] {
+        try found("\(after)::uuid is null or s.id > \(after)::uuid order by s.id limit \(limit)", in: transaction)
+    }
+
+    /// The devices of a school through which people should have passed in the last hour.
+    private static func expected(at school: UUID, _ now: Date, in transaction: borrowing Transaction) throws -> Set<UUID> {
+        let zone = try Directory.zone(of: school, in: transaction)
+        let usual = try passages(at: school, inHourBefore: now - 7 * 86_400, zone, in: transaction).filter { $0.value >= busy }
+        guard !usual.isEmpty else { return [] }
+        if try Directory.schoolDays(of: school, in: transaction).byCalendar(zone.day(of: now)) == true { return Set(usual.keys) }
+        return try passages(at: school, inHourBefore: now, zone, in: transaction).values.reduce(0, +) >= busy ? Set(usual.keys) : []
+    }
+
+    /// By device, those that were told as they happened: a terminal whose log is brought as a file is never silent.
+    private static func passages(
+        at school: UUID, inHourBefore end: Date, _ zone: SchoolZone, in transaction: borrowing Transaction
+    ) throws -> [UUID: Int] {
+        let start = end - withoutPassages
+        let counts = try transaction.rows(
+            """
+            select device_id, count(*) from passage
+            where school_id = \(school) and day between \(zone.day(of: start)) and \(zone.day(of: end))
+                and occurred_at > \(start) and received_at <= \(end) and occurred_at <= \(end)
+            group by device_id
+            """, as: UUID.self, Int.self)
+        return Dictionary(counts) { first, _ in first }
+    }
+
+    private static func publish(_ ids: [UUID], in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+        guard !ids.isEmpty else { return 0 }
+        try outbox.publish(try found("s.id = any(\(ids)) order by s.id", in: transaction), in: transaction)
+        return ids.count
+    }
+
+    private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [SilenceChanged] {
+        try transaction.records(
+            """
+            select s.id, s.version, s.since, s.ended, s.device_id, d.school_id, d.name, d.place
+            from device_silence s join device d on d.id = s.device_id where \(condition)
+            """
+        ) { row in
+            try SilenceChanged(
+                silenceID: row["id"], version: row["version"], schoolID: row["school_id"], deviceID: row["device_id"], name: row["name"],
+                place: row["place"], since: row["since"], ended: row["ended"])
+        }
+    }
+}
