@@ -166,6 +166,22 @@ import Testing
         }
     }
 
+    @Test("Six digits that fit two cards let the cashier choose; a till's own reader keeps the hexadecimal reading")
+    func sixDigits() async throws {
+        try await Counter.story(canteen) { _ in
+            try await canteen.database.transaction { [canteen] tx in
+                for (person, number) in [(canteen.timur, "654321"), (canteen.masha, "09FBF1")] {
+                    let card = CardChanged(cardID: .v7(), version: 1, personID: person, number: number, kind: .fob, status: .active)
+                    try KnownCard.remember([Received(card)], in: tx)
+                }
+                var offered: Set<UUID> = []
+                if case .several(let pupils) = try FindBuyer.find("654321", school: canteen.school, in: tx) { offered = Set(pupils.map(\.id)) }
+                let held = try CardHolder.of("654321", in: tx)
+                #expect(offered == [canteen.timur, canteen.masha] && held?.person == canteen.timur)
+            }
+        }
+    }
+
     @Test("The till reads a card in the Russian layout and with a dot, and says whose a blocked card is")
     func cards() async throws {
         try await Counter.story(canteen) { counter in

@@ -13,7 +13,7 @@ import Testing
 /// What the canteen wants of families and staff.
 @Suite("What the canteen asks", .database(NotifierService.migrations)) struct ErrandTests {
     let school = SchoolOfTests()
-    let teacher = UUID.v7(), otherTeacher = UUID.v7(), cook = UUID.v7()
+    let teacher = UUID.v7(), otherTeacher = UUID.v7(), cook = UUID.v7(), keeper = UUID.v7()
     private var today: Day { SchoolZone.moscow.day(of: Date()) }
 
     private func open() async throws {
@@ -21,6 +21,7 @@ import Testing
         try await school.database.transaction { [self] tx in
             for (person, role, place) in [
                 (teacher, Role.classTeacher, school.schoolClass as UUID?), (otherTeacher, .classTeacher, UUID.v7()), (cook, .kitchen, nil),
+                (keeper, .operatorOfSystem, nil),
             ] {
                 let held = RoleHeld(schoolID: school.school, role: role, classID: place)
                 try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [held], children: []))], in: tx)
@@ -156,6 +157,30 @@ import Testing
         #expect(try await !announcements(teacher).contains("Лосев Фёдор"))
         #expect(try await errands.tell(at: Date()) == 0)
         #expect(try await school.database.rows("select count(about) from staff_errand", as: Int.self) == [0])
+    }
+
+    @Test("a silent turnstile is told once to the operator, until it speaks; its next silence is told again")
+    func silentDevice() async throws {
+        try await open()
+        let (first, second, device) = (UUID.v7(), UUID.v7(), UUID.v7())
+        func hear(_ id: UUID, _ version: Int64) async throws {
+            let silence = SilenceChanged(
+                silenceID: id, version: version, schoolID: school.school, deviceID: device, name: "gate-1", place: "Двор",
+                since: Date() - 3 * 86_400, ended: version > 1)
+            try await school.database.transaction { try WhenDeviceIsSilent.remember([Received(silence)], in: $0) }
+        }
+        for _ in 1...2 {
+            try await hear(first, 1)
+            _ = try await tellErrands()
+        }
+        #expect(try await letters() == [keeper])
+        #expect(try await announcements(keeper).contains("Двор (gate-1)"))
+        #expect(try await !announcements(teacher).contains("gate-1"))
+        for version: Int64 in [2, 1] { try await hear(first, version) }
+        #expect(try await !announcements(keeper).contains("gate-1"))
+        try await hear(second, 1)
+        #expect(try await tellErrands() == 1)
+        #expect(try await letters() == [keeper, keeper])
     }
 
     @Test("CA-10: the family reads the answer to its complaint at home, with the way to the purchase; the pupil does not")

@@ -1,0 +1,133 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Support
+import Testing
+
+@testable import Access
+
+@Suite("The installer's pages", .serialized, .database(AccessService.migrations)) struct DevicePageTests {
+    private let school = SchoolWithLibrary()
+    private var devices: String { "/access/schools/\(school.school.text)/devices" }
+
+    private func story(_ tell: @escaping @Sendable (Browser) async throws -> Void) async throws {
+        try await school.story { [school] client in
+            let (person, role) = (UUID.v7(), RoleHeld(schoolID: school.school, role: .operatorOfSystem))
+            try await school.database.transaction {
+                _ = try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [role], children: []))], in: $0)
+            }
+            try await tell(school.browser(client, person))
+        }
+    }
+
+    private func device(_ name: String) async throws -> Device {
+        try #require(try await school.database.read { try Device.named([name], in: $0)[name] })
+    }
+
+    private func send(_ body: String, as name: String) async throws {
+        let message = RawMessage(routingKey: "device.\(name).reading", body: Array(body.utf8), receivedAt: Date())
+        try await school.database.transaction { [school] in try WhenReadingArrives.react(to: [message], in: $0, outbox: school.outbox) }
+    }
+
+    @Test("a device's page tells where it connects and what was wrong; it is renamed and gets a new password")
+    func ownDevice() async throws {
+        try await story { [self] installer in
+            let made = try await installer.post(devices, ["name": "gate-1", "place": "Двор", "list": "yes"])
+            #expect(made.status == .created && made.body.contains("mosquitto_pub -h localhost -p 8883") && !made.body.contains("$PASSWORD"))
+            let first = try await device("gate-1")
+            let path = "/access/devices/\(first.id.text)"
+            try await send("<script>", as: "gate-1")
+            let page = try await installer.get(path).body
+            for text in ["amqp-publish --server localhost --port 5671 --ssl", "$PASSWORD", "Это не JSON", "&lt;script&gt;", "gate.gate-1"] {
+                #expect(page.contains(text), "\(text)")
+            }
+            for text in ["[[", "{{", #"name="serial""#, #"name="poll""#] { #expect(!page.contains(text), "\(text)") }
+            #expect(try await installer.get(devices).body.contains("ошибка в последнем сообщении"))
+
+            let form = ["name": "gate-2", "place": "Крыльцо", "notation": "hex", "reversed": "yes", "direction": "entered"]
+            #expect(try await installer.post(path, form.merging(["name": "Ворота"]) { $1 }).status == .unprocessableContent)
+            #expect(try await installer.post(path, form).status == .seeOther)
+            let renamed = try await device("gate-2")
+            #expect(renamed.id == first.id && renamed.brokerUser == "device.gate-2" && renamed.passwordHash == first.passwordHash)
+            #expect(renamed.settings == DeviceSettings(cards: CardFormat(notation: .hex, isReversed: true)))
+            // What the broker still held under the former name is not lost.
+            try await send(#"{"at":"\#(Date().iso8601)","card":"87D61200"}"#, as: "gate-1")
+            #expect(try await school.database.rows("select person_id from passage", as: UUID.self) == [school.masha])
+
+            let renewed = try await installer.post(path + "/password")
+            #expect(renewed.body.contains(/-P [a-z2-9]{32} /) && renewed.body.contains("Брокер не ответил"))
+            #expect(try await device("gate-2").passwordHash != first.passwordHash)
+            _ = try await installer.post(path + "/end")
+            for answer in [try await installer.get(path), try await installer.post(path, form), try await installer.post(path + "/password")] {
+                #expect(answer.status == .notFound)
+            }
+        }
+    }
+
+    @Test("each make is asked for its own settings, and none can be taken for another device") func makes() async throws {
+        try await story { [self] installer in
+            for make in DeviceMake.allCases {
+                let page = try await installer.get("\(devices)?make=\(make.rawValue)").body
+                let fields: [String: DeviceSettings.Key] = ["serial": .serial, "list": .keepsList, "poll": .pollSeconds, "server": .server]
+                for (name, setting) in fields { #expect(page.contains(#"name="\#(name)""#) == make.has(setting), "\(make) \(name)") }
+            }
+            let terminal = ["make": "zkteco", "serial": "ABC123", "addresses": "192.168.1.40, 10.0.0.0/8"]
+            let cases: [(name: String, form: [String: String], wrong: String?)] = [
+                ("door", terminal, nil), ("door-2", terminal, "serial"), ("door-3", terminal.filter { $0.key != "serial" }, "serial"),
+                ("door-4", ["make": "ironlogic", "addresses": "школа"], "addresses"), ("door-5", ["make": "ironlogic", "poll": "1"], "poll"),
+                ("hall", ["make": "sigur", "serial": "1"], nil), ("gym", ["make": "sigur", "serial": "2", "server": "hall"], nil),
+                ("yard", ["make": "sigur", "serial": "1", "server": "hall"], "serial"),
+                ("yard", ["make": "sigur", "serial": "3", "server": "gym"], "server"), ("hall", [:], "name"),
+            ]
+            for (name, form, wrong) in cases {
+                let answer = try await installer.post(devices, form.merging(["name": name, "place": "Вход"]) { $1 })
+                #expect(wrong.map { answer.body.contains("\($0)-wrong") } ?? (answer.status == .created), "\(name) \(form)")
+            }
+            let door = try await device("door").settings
+            #expect(door == DeviceSettings(make: .zkTeco, serial: "ABC123", addresses: ["192.168.1.40", "10.0.0.0/8"]))
+            let hall = "/access/devices/\(try await device("hall").id.text)"
+            #expect(try await installer.get(hall).body.contains("passages"))
+            #expect(try await installer.post(hall, ["name": "lobby", "place": "Вход", "serial": "1"]).status == .seeOther)
+            #expect(try await device("gym").settings.server == "lobby")
+            _ = try await installer.post(hall + "/end")
+            #expect(try await installer.get(devices).body.contains("его сервер выведен из работы"))
+        }
+    }
+
+    @Test("few messages are kept, a fault outlasts signs of life, and their texts go after a day or with a card's holder")
+    func keptMessages() async throws {
+        try await story { [self] installer in
+            _ = try await installer.post(devices, ["name": "gate-1", "place": "Двор"])
+            let (gate, now, masha) = (try await device("gate-1"), Date(), school.masha)
+            try await school.database.transaction { tx in
+                let wrong = DeviceMessage(device: "gate-1", kind: .status, receivedAt: now - 90_000, body: [0, 255], fault: .notJSON)
+                try DeviceMessage.note([wrong], in: tx)
+                for second in 0..<12 {
+                    let body = repeatElement(UInt8(ascii: "7"), count: 5000)
+                    try DeviceMessage.note([DeviceMessage(device: "gate-1", kind: .status, receivedAt: now - Double(second), body: body)], in: tx)
+                }
+                try DeviceMessage.sweep(at: now, in: tx)
+                let kept = try DeviceMessage.last(of: gate, in: tx)
+                #expect(kept.map(\.body.count) == [401, 401, 401, 401, 401, 0] && kept.last?.fault == .notJSON)
+                try DeviceMessage.forget(masha, in: tx)
+            }
+            #expect(try await school.database.rows("select body from device_message", as: String.self) == Array(repeating: "", count: 6))
+        }
+    }
+
+    @Test("the broker is where the settings say, or else at the public host with TLS") func addresses() {
+        func listener(_ address: String?) -> String {
+            let mqtt = DeviceAddresses(publicAddress: "https://cabinet.example:8443", mqtt: address).mqtt
+            return "\(mqtt.host) \(mqtt.port) \(mqtt.usesTLS)"
+        }
+        let expected: [String?: String] = [
+            nil: "cabinet.example 8883 true", "mq.school": "mq.school 8883 true", "10.0.0.5:1883": "10.0.0.5 1883 false",
+            "mqtts://mq.school:443": "mq.school 443 true", "mqtt://mq.school": "mq.school 1883 false",
+        ]
+        for (address, meant) in expected { #expect(listener(address) == meant) }
+    }
+}

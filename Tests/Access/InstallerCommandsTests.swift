@@ -1,0 +1,94 @@
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import RabbitMQ
+import Service
+import Support
+import Testing
+
+@testable import Access
+
+/// What a device's page prints is run against the broker, in a virtual host of the test's own.
+@Suite(.database(AccessService.migrations)) struct InstallerCommandsTests {
+    private struct Known: Decodable {}
+
+    private let database = TestDatabase.current.database
+    private let outbox = Outbox(service: "access")
+    private let place = BrokerPlace(virtualHost: "installer-\(UUID().uuidString.prefix(8).lowercased())")
+
+    private func start(_ line: String, password: String) throws -> Process {
+        let shell = Process()
+        shell.executableURL = URL(fileURLWithPath: "/bin/sh")
+        shell.arguments = ["-c", "exec timeout 30 " + line]
+        shell.environment = ["PATH": "/usr/bin:/bin", "PASSWORD": password]
+        shell.standardInput = Pipe()
+        shell.standardError = FileHandle.nullDevice
+        try shell.run()
+        return shell
+    }
+
+    private func succeeds(_ line: String, password: String) async throws -> Bool {
+        let shell = try start(line, password: password)
+        try await eventually("the command has ended") { !shell.isRunning }
+        return shell.terminationStatus == 0
+    }
+
+    @Test("both commands of a device's page deliver a reading; a new password shuts out the old one and its open connections")
+    func commands() async throws {
+        let management = Management(hosts: try BrokerManagement(address: TestServers.management))
+        let users = BrokerUsers(database: database, management: management, broker: place, edgeExchange: "school.edge", logger: Logger(label: "test"))
+        try await management.put("vhosts", place.virtualHost)
+        let result: Result<Void, any Error>
+        do { result = .success(try await tryOut(users)) } catch { result = .failure(error) }
+        try await management.delete("users", place.user(of: "gate-1"))
+        try await management.delete("vhosts", place.virtualHost)
+        try result.get()
+    }
+
+    private func tryOut(_ users: BrokerUsers) async throws {
+        var broker = try BrokerConfiguration(url: TestServers.amqp, name: "test")
+        broker.virtualHost = place.virtualHost
+        let channel = BrokerChannel(broker)
+        defer { Task { await channel.close() } }
+        let binding = Topology.Binding(exchange: "school.edge", queue: "heard", key: "device.gate-1.reading")
+        try await channel.declare(Topology(exchanges: [.init("school.edge")], queues: [.init("heard")], bindings: [binding]))
+        let register = RegisterDevice(school: .v7(), name: "gate-1", place: "Двор", direction: nil, broker: place)
+        let made = try await database.transaction { [outbox] in try register.run(in: $0, outbox: outbox) }
+        try await users.reconcile()
+        let device = try #require(try await database.read { try Device.device(made.deviceID, in: $0) })
+        let amqp = try #require(URLComponents(string: try TestServers.amqp))
+        let addresses = DeviceAddresses(
+            publicAddress: "https://localhost", mqtt: try TestServers.mqtt, amqp: "\(amqp.host ?? ""):\(amqp.port ?? 5672)")
+        let lines = Connection.commands(for: device, password: nil, addresses, place)
+        for line in Connection.commands(for: device, password: made.password, addresses, place) {
+            #expect(try await succeeds(line, password: ""), "\(line)")
+        }
+        var bodies: [[UInt8]] = []
+        try await eventually("both readings have arrived") {
+            if let delivery = try await channel.get(from: "heard") { bodies.append(delivery.body) }
+            return bodies.count == 2
+        }
+        for body in bodies {
+            let sent = try JSONDecoder().decode([String: String].self, from: Data(body))
+            #expect(sent["card"] == "FFFFFFFFFF" && sent["at"]?.hasPrefix("20") == true)
+        }
+
+        // Both stay connected and wait for lines to send.
+        let open = try lines.map { try start($0.replacing(/ -[mb] '.*/, with: " -l"), password: made.password) }
+        defer { for shell in open where shell.isRunning { shell.terminate() } }
+        func connections() async throws -> Int {
+            try await users.management.get("connections", "username", made.user, as: [Known].self).count
+        }
+        try await eventually("both are connected") { try await connections() == 2 }
+        let renew = RenewPassword(device: device.id)
+        let password = try #require(try await database.transaction { [outbox] in try renew.run(in: $0, outbox: outbox) })
+        try await users.reconcile()
+        try await eventually("both are cut off") { try await connections() == 0 }
+        for line in lines {
+            #expect(try await !succeeds(line, password: made.password), "\(line)")
+            #expect(try await succeeds(line, password: password), "\(line)")
+        }
+    }
+}
