@@ -21,7 +21,8 @@ import Testing
         let cards = try rows.map { try CardNumber($0["id40_hex"], as: .hex) }
         #expect(cards.count == 6)
         for (row, card) in zip(rows, cards) {
-            let printed = Self.columns.map { (row[$0], $1) } + [("00" + row["id40_hex"], .hex12), (String(row["dez14"].suffix(13)), .dez13)]
+            let printed =
+                Self.columns.map { (row[$0], $1) } + [("00" + row["id40_hex"], .hex12), (String(row["dez14"].suffix(13)), .dez13)]
             for (text, notation) in printed {
                 let format = CardFormat(notation: notation)
                 #expect(format.write(card)?.replacing(",", with: ".") == text)
@@ -37,7 +38,9 @@ import Testing
         var written = 0
         for _ in 0..<12 {
             // Some bytes are zero, for those are what padding is confused with.
-            let bytes = (0..<7).map { $0 > 0 && Int.random(in: 0..<4, using: &generator) == 0 ? 0 : UInt64.random(in: 1...255, using: &generator) }
+            let bytes = (0..<7).map {
+                $0 > 0 && Int.random(in: 0..<4, using: &generator) == 0 ? 0 : UInt64.random(in: 1...255, using: &generator)
+            }
             let card = CardNumber(value: bytes.reversed().reduce(0) { $0 << 8 | $1 }, mask: 0xFF_FFFF_FFFF_FFFF)
             let other = CardNumber(value: card.value ^ 0x1000, mask: card.mask)
             for notation in CardNumber.Notation.allCases {
@@ -92,7 +95,9 @@ import Testing
     @Test("AX-06: whoever gives a card by six digits is asked how they are written, and every desk asks whose card is meant")
     func sixDigits() async throws {
         try await school.story { [self] client in
-            let (librarian, keeper) = (try await school.browser(client, school.librarian), try await school.browser(client, school.gateGuard))
+            let (librarian, keeper) = (
+                try await school.browser(client, school.librarian), try await school.browser(client, school.gateGuard)
+            )
             let (egor, anna) = (school.pupils[1], school.pupils[2])
             let cards = "/access/children/\(egor.text)/cards"
             for path in [cards, "\(place)/temporary-cards"] {

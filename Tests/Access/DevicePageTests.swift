@@ -59,7 +59,7 @@ import Testing
             #expect(try await school.database.rows("select person_id from passage", as: UUID.self) == [school.masha])
 
             let renewed = try await installer.post(path + "/password")
-            #expect(renewed.body.contains(/-P [a-z2-9]{32} /) && renewed.body.contains("Брокер не ответил"))
+            #expect(renewed.body.contains(/-P\s[a-z2-9]{32}\s/) && renewed.body.contains("Брокер не ответил"))
             #expect(try await device("gate-2").passwordHash != first.passwordHash)
             _ = try await installer.post(path + "/end")
             for answer in [try await installer.get(path), try await installer.post(path, form), try await installer.post(path + "/password")] {

@@ -18,27 +18,16 @@ import Testing
     private let outbox = Outbox(service: "access")
     private let place = BrokerPlace(virtualHost: "installer-\(UUID().uuidString.prefix(8).lowercased())")
 
-    private func start(_ line: String, password: String) throws -> Process {
-        let shell = Process()
-        shell.executableURL = URL(fileURLWithPath: "/bin/sh")
-        shell.arguments = ["-c", "exec timeout 30 " + line]
-        shell.environment = ["PATH": "/usr/bin:/bin", "PASSWORD": password]
-        shell.standardInput = Pipe()
-        shell.standardError = FileHandle.nullDevice
-        try shell.run()
-        return shell
-    }
-
     private func succeeds(_ line: String, password: String) async throws -> Bool {
-        let shell = try start(line, password: password)
-        try await eventually("the command has ended") { !shell.isRunning }
-        return shell.terminationStatus == 0
+        try await ChildProcess.outcome("sh", ["-c", "exec " + line], environment: ["PASSWORD": password], within: .seconds(30)).end
+            == .exited(0)
     }
 
     @Test("both commands of a device's page deliver a reading; a new password shuts out the old one and its open connections")
     func commands() async throws {
         let management = Management(hosts: try BrokerManagement(address: TestServers.management))
-        let users = BrokerUsers(database: database, management: management, broker: place, edgeExchange: "school.edge", logger: Logger(label: "test"))
+        let users = BrokerUsers(
+            database: database, management: management, broker: place, edgeExchange: "school.edge", logger: Logger(label: "test"))
         try await management.put("vhosts", place.virtualHost)
         let result: Result<Void, any Error>
         do { result = .success(try await tryOut(users)) } catch { result = .failure(error) }
@@ -66,7 +55,7 @@ import Testing
             #expect(try await succeeds(line, password: ""), "\(line)")
         }
         var bodies: [[UInt8]] = []
-        try await eventually("both readings have arrived") {
+        try await eventually(within: .seconds(20), "both readings have arrived") {
             if let delivery = try await channel.get(from: "heard") { bodies.append(delivery.body) }
             return bodies.count == 2
         }
@@ -76,16 +65,19 @@ import Testing
         }
 
         // Both stay connected and wait for lines to send.
-        let open = try lines.map { try start($0.replacing(/ -[mb] '.*/, with: " -l"), password: made.password) }
-        defer { for shell in open where shell.isRunning { shell.terminate() } }
+        let open = try lines.map { line in
+            let waiting = "exec " + line.replacing(/\ -[mb] '.*/, with: " -l")
+            return try ChildProcess("sh", ["-c", waiting], environment: ["PASSWORD": made.password], input: .held)
+        }
+        defer { for child in open { child.kill9() } }
         func connections() async throws -> Int {
             try await users.management.get("connections", "username", made.user, as: [Known].self).count
         }
-        try await eventually("both are connected") { try await connections() == 2 }
+        try await eventually(within: .seconds(20), "both are connected") { try await connections() == 2 }
         let renew = RenewPassword(device: device.id)
         let password = try #require(try await database.transaction { [outbox] in try renew.run(in: $0, outbox: outbox) })
         try await users.reconcile()
-        try await eventually("both are cut off") { try await connections() == 0 }
+        try await eventually(within: .seconds(20), "both are cut off") { try await connections() == 0 }
         for line in lines {
             #expect(try await !succeeds(line, password: made.password), "\(line)")
             #expect(try await succeeds(line, password: password), "\(line)")

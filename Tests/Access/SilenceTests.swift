@@ -18,7 +18,8 @@ import Testing
     private let week: TimeInterval = 7 * 86_400
 
     private func register(_ name: String, _ settings: DeviceSettings = DeviceSettings(), in tx: borrowing Transaction) throws -> UUID {
-        try RegisterDevice(school: school, name: name, place: "Вход", direction: nil, settings: settings).run(in: tx, outbox: outbox).deviceID
+        try RegisterDevice(school: school, name: name, place: "Вход", direction: nil, settings: settings).run(in: tx, outbox: outbox)
+            .deviceID
     }
 
     private func hear(_ name: String, at time: Date, fault: DeviceMessage.Fault? = nil, in tx: borrowing Transaction) throws {
@@ -73,7 +74,8 @@ import Testing
             for name in ["entrance", "exit", "wall"] { try hear(name, at: morning - 86_400, in: tx) }
             let today = SchoolZone.moscow.day(of: morning)
             func calendar(_ version: Int64, daysOff: [Day]) throws {
-                let days = SchoolDaysChanged(schoolID: school, version: version, terms: [.init(first: today - 30, last: today)], daysOff: daysOff)
+                let days = SchoolDaysChanged(
+                    schoolID: school, version: version, terms: [.init(first: today - 30, last: today)], daysOff: daysOff)
                 try Directory.apply([Told(days)], in: tx)
             }
             try calendar(1, daysOff: [today])

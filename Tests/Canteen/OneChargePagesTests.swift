@@ -175,7 +175,9 @@ import Testing
                     try KnownCard.remember([Received(card)], in: tx)
                 }
                 var offered: Set<UUID> = []
-                if case .several(let pupils) = try FindBuyer.find("654321", school: canteen.school, in: tx) { offered = Set(pupils.map(\.id)) }
+                if case .several(let pupils) = try FindBuyer.find("654321", school: canteen.school, in: tx) {
+                    offered = Set(pupils.map(\.id))
+                }
                 let held = try CardHolder.of("654321", in: tx)
                 #expect(offered == [canteen.timur, canteen.masha] && held?.person == canteen.timur)
             }

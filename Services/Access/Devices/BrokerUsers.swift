@@ -71,6 +71,7 @@ struct BrokerUsers: RepeatedWork {
                     all.contains { $0.user == name && $0.vhost == broker.virtualHost && ($0.write, $0.read) == patterns }
                 }
                 if user.password_hash == device.passwordHash, has(rights, account.objects), has(topics, account.keys) { continue }
+                if user.password_hash != device.passwordHash || has(rights, (Self.nothing, Self.nothing)) { try await shutOut(account) }
             }
             try await make(account)
             changed += 1
@@ -108,15 +109,33 @@ struct BrokerUsers: RepeatedWork {
         return [writer, listener]
     }
 
-    /// Makes or mends one user.
-    private func make(_ account: Account) async throws {
-        let (user, place) = (account.user, broker.virtualHost)
+    /// Ends what was signed in with the former password: the broker checks a password only when a connection opens.
+    ///
+    /// The rights go first, so that a user without any shows that this was broken off.
+    private func shutOut(_ account: Account) async throws {
+        try await removeRights(account)
+        try await putPassword(account)
+        try await management.delete("connections", "username", account.user)
+    }
+
+    private func putPassword(_ account: Account) async throws {
         try await management.put(
-            "users", user,
+            "users", account.user,
             body: [
                 "password_hash": account.device.passwordHash, "hashing_algorithm": "rabbit_password_hashing_sha256", "tags": broker.tag,
             ])
-        try await management.put("permissions", place, user, body: ["configure": Self.nothing, "write": Self.nothing, "read": Self.nothing])
+    }
+
+    private func removeRights(_ account: Account) async throws {
+        try await management.put(
+            "permissions", broker.virtualHost, account.user, body: ["configure": Self.nothing, "write": Self.nothing, "read": Self.nothing])
+    }
+
+    /// Makes or mends one user.
+    private func make(_ account: Account) async throws {
+        let (user, place) = (account.user, broker.virtualHost)
+        try await putPassword(account)
+        try await removeRights(account)
         try await management.put(
             "topic-permissions", place, user, body: ["exchange": edgeExchange, "write": account.keys.write, "read": account.keys.read])
         try await management.put(

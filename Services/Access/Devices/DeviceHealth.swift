@@ -10,6 +10,8 @@ struct DeviceHealth: Sendable, Equatable {
     var isSilent = false
     /// What is wrong with its newest message of some kind, if that came within a day. A card of nobody is no fault of the device.
     var fault: DeviceMessage.Fault?
+    /// Whether it was sent changes of its list again and again, and has confirmed none.
+    var isListBehind = false
 
     /// When the row `device` was last heard. A call that was not let in may be anybody's.
     static let heard: SQL = """
@@ -20,6 +22,10 @@ struct DeviceHealth: Sendable, Equatable {
 
     /// Of each device of a school that is in service.
     static func all(of school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> [UUID: DeviceHealth] {
+        let deliveries = try transaction.records(
+            "select device_id, held, confirmed_at, sent, attempts, requests, repeated_at, due_at from list_delivery where school_id = \(school)"
+        ) { row in try (device: row["device_id", as: UUID.self], isAway: ListDelivery(row: row).isAway) }
+        let behind = Set(deliveries.filter(\.isAway).map(\.device))
         let rows = try transaction.records(
             """
             select device.id, \(heard) as heard_at,
@@ -33,7 +39,8 @@ struct DeviceHealth: Sendable, Equatable {
         ) { row -> (UUID, DeviceHealth) in
             let (heardAt, since): (Date?, Date?) = try (row["heard_at"], row["silent_since"])
             let fault = try row["fault", as: String?.self].flatMap(DeviceMessage.Fault.init(rawValue:))
-            return try (row["id"], DeviceHealth(heardAt: heardAt, isSilent: since.map { heardAt ?? $0 <= $0 } ?? false, fault: fault))
+            let (id, isSilent): (UUID, Bool) = (try row["id"], since.map { (heardAt ?? $0) <= $0 } ?? false)
+            return (id, DeviceHealth(heardAt: heardAt, isSilent: isSilent, fault: fault, isListBehind: behind.contains(id)))
         }
         return Dictionary(rows) { first, _ in first }
     }

@@ -62,10 +62,16 @@ struct Connection: Encodable, Sendable, Equatable {
         add("MQTT", address(addresses.mqtt))
         add(visit.tr("User over MQTT"), broker.mqttUser(device.brokerUser))
         add(visit.tr("Topic of readings"), "device/\(device.name)/reading, QoS 1")
-        add(visit.tr("Topics that it may read"), "gate/\(device.name)/+")
         add("AMQP", address(addresses.amqp))
         add(visit.tr("Virtual host"), broker.virtualHost == "/" ? nil : broker.virtualHost)
         add(visit.tr("Exchange and key"), "\(broker.prefix)school.edge, device.\(device.name).reading")
+        if device.settings.keepsList || device.settings.asksOnline {
+            let listener = GateListener(of: device.name, at: broker)
+            add(visit.tr("User that subscribes, with the same password"), listener.user)
+            add(visit.tr("Its name over MQTT"), listener.mqttUser)
+            add(visit.tr("Its MQTT client identifier or AMQP queue"), listener.user)
+            add(visit.tr("Its topic or binding key"), "\(listener.mqttTopic), \(listener.bindingKey)")
+        }
         commands = Self.commands(for: device, password: password, addresses, broker)
         notes = [visit.tr("Each of these commands sends a card that is nobody's. It appears among the device's last messages.")]
         if password == nil { notes.append(visit.tr("First put the device's password into the variable PASSWORD.")) }

@@ -33,7 +33,9 @@ struct DeviceDesk {
             try await DevicePage(for: $0, desk)
         }
         let again: @Sendable (Visit, FieldErrors) async throws -> DevicePage = { try await DevicePage(for: $0, desk, errors: $1) }
-        book.form("/access/devices/{device}", .manageDevices, about: device, inputs: Self.inputs, again: again) { try await desk.change($0) }
+        book.form("/access/devices/{device}", .manageDevices, about: device, inputs: Self.inputs, again: again) {
+            try await desk.change($0)
+        }
         book.post("/access/devices/{device}/password", .manageDevices, about: device) { try await desk.renewPassword($0) }
         book.post("/access/devices/{device}/end", .manageDevices, about: device) { try await desk.end($0) }
     }
@@ -58,21 +60,22 @@ struct DeviceDesk {
         let (id, sent) = (try visit.uuid("device"), try await visit.formReader())
         guard let known = try await database.read({ try Device.device(id, in: $0) }), !known.isEnded else { throw Problem.notFound }
         let new = try Self.inputs.read(sent, of: known.settings.make)
-        let change = ChangeDevice(device: id, name: new.name, place: new.place, direction: new.direction, settings: new.settings, broker: broker)
+        let change = ChangeDevice(
+            device: id, name: new.name, place: new.place, direction: new.direction, settings: new.settings, broker: broker)
         do {
-            guard try await database.transaction({ [outbox] in try change.run(in: $0, outbox: outbox) }) else { throw Problem.notFound }
+            let isChanged = try await database.transaction { [outbox] in try change.run(in: $0, outbox: outbox) }
+            guard isChanged else { throw Problem.notFound }
         } catch {
             throw Self.inputs.explained(error, visit)
         }
-        if new.name != known.name { _ = await tellBroker() }
+        _ = await tellBroker()
         return .seeOther(Routes.address("/access/devices/{device}", id, query: ["saved": 1]))
     }
 
     private func renewPassword(_ visit: Visit) async throws -> Answer {
         let renew = RenewPassword(device: try visit.uuid("device"))
-        guard let password = try await database.transaction({ [outbox] in try renew.run(in: $0, outbox: outbox) }) else {
-            throw Problem.notFound
-        }
+        let password = try await database.transaction { [outbox] in try renew.run(in: $0, outbox: outbox) }
+        guard let password else { throw Problem.notFound }
         let notice =
             await tellBroker()
             ? visit.tr("The old password works no more.")

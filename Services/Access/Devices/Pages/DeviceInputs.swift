@@ -56,7 +56,8 @@ struct DeviceInputs: Inputs {
         let (serial, server, addresses) = try sent.read(serial, server, addresses)
         func isTicked(_ tick: Input<Bool>, _ setting: DeviceSettings.Key) -> Bool { make.has(setting) && sent[tick] == true }
         let cards = CardFormat(
-            notation: sent.has(self.notation) ? notation : make.usualCards.notation, bits: sent.has(self.bits) ? bits : make.usualCards.bits,
+            notation: sent.has(self.notation) ? notation : make.usualCards.notation,
+            bits: sent.has(self.bits) ? bits : make.usualCards.bits,
             isReversed: isTicked(reversed, .cards))
         var settings = DeviceSettings(
             make: make, cards: cards, keepsList: isTicked(list, .keepsList), asksOnline: isTicked(online, .asksOnline),

@@ -50,7 +50,9 @@ extension DevicePage {
             guard let device = try Device.device(id, in: tx), !device.isEnded else { throw Problem.notFound }
             return (
                 device: device, others: try Device.all(of: device.schoolID, in: tx),
-                health: try DeviceHealth.all(of: device.schoolID, at: now, in: tx)[id], messages: try DeviceMessage.last(of: device, in: tx)
+                health: try DeviceHealth.all(of: device.schoolID, at: now, in: tx)[id],
+                messages: try DeviceMessage.last(of: device, in: tx),
+                list: try AllowList.state(of: device, in: tx)
             )
         }
         let device = read.device
@@ -60,11 +62,12 @@ extension DevicePage {
         name = device.name
         make = visit.title(of: device.settings.make)
         seen = visit.lastHeard(read.health)
-        warnings = visit.warnings(about: device, read.health, among: read.others) + [visit.clock(of: device)].compactMap { $0.map(Tag.wait) }
+        warnings =
+            visit.warnings(about: device, read.health, among: read.others) + [visit.clock(of: device)].compactMap { $0.map(Tag.wait) }
         done = notice ?? (visit.isAsked(.saved) ? visit.tr("The settings are saved.") : nil)
         isPasswordNew = password != nil
         connection = Connection(of: device, password: password, desk.addresses, desk.broker, visit)
-        list = []
+        list = device.settings.keepsList ? visit.sentences(about: read.list) : []
         let all = read.messages.map { message in
             Message(
                 time: visit.format.moment(message.receivedAt, now: now), kind: visit.title(of: message.kind), body: message.body,

@@ -52,12 +52,37 @@ extension Visit {
         device.clockAheadSeconds.map { $0 > 0 ? tr("its clock is %@ s ahead", $0) : tr("its clock is %@ s behind", -$0) }
     }
 
+    /// How far a device has got with its list, in sentences.
+    func sentences(about list: AllowList.State?) -> [String] {
+        guard let list else { return [tr("The list is being made.")] }
+        var said = [tr("Cards in the list: %@. Its version: %@.", list.cards, "\(list.version)")]
+        if list.isConfirmed, let time = list.confirmedAt {
+            said.append(tr("The device holds it; confirmed %@.", format.moment(time, now: now)))
+        } else if let held = list.held, held > 0 {
+            said.append(tr("The device holds version %@. Until it confirms the new one, a card that was blocked may open.", "\(held)"))
+        } else {
+            said.append(tr("The device has not confirmed any list yet."))
+        }
+        func numbers(_ cards: [Card]) -> String {
+            cards.prefix(10).map { $0.written ?? $0.number.text }.joined(separator: "; ") + (cards.count > 10 ? " … (\(cards.count))" : "")
+        }
+        if !list.alike.isEmpty {
+            said.append(tr("Left out, because its reader cannot tell them from another card: %@. Replace them.", numbers(list.alike)))
+        }
+        if !list.tooShort.isEmpty {
+            said.append(
+                tr("Left out, because only a part of their number is known: %@. Give them anew by the whole one.", numbers(list.tooShort)))
+        }
+        return said
+    }
+
     /// What needs the operator, in a few words each.
     ///
     /// - Parameter others: the devices of its school.
     func warnings(about device: Device, _ health: DeviceHealth?, among others: [Device]) -> [Tag] {
         var tags: [Tag] = []
         if health?.isSilent == true { tags.append(.alarm(tr("is silent"))) }
+        if health?.isListBehind == true { tags.append(.alarm(tr("has not confirmed its list"))) }
         if let server = device.settings.server, !others.contains(where: { $0.name == server && !$0.isEnded }) {
             tags.append(.alarm(tr("its server is out of service")))
         }

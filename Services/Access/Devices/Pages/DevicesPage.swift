@@ -57,7 +57,9 @@ struct DevicesPage: Page {
 }
 
 extension DevicesPage {
-    init(for visit: Visit, _ desk: DeviceDesk, errors: FieldErrors = FieldErrors(), credentials: RegisterDevice.Credentials? = nil) async throws {
+    init(for visit: Visit, _ desk: DeviceDesk, errors: FieldErrors = FieldErrors(), credentials: RegisterDevice.Credentials? = nil)
+        async throws
+    {
         let (school, now) = (try visit.uuid("school"), visit.now)
         let form = try await FormRenderer(for: visit, errors: errors)
         let (all, health, mayLoadCards) = try await desk.database.read { tx in
