@@ -5,6 +5,7 @@ import HTTPTypes
 import Kernel
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -62,7 +63,9 @@ import Testing
             #expect(renewed.body.contains(/-P\s[a-z2-9]{32}\s/) && renewed.body.contains("Брокер не ответил"))
             #expect(try await device("gate-2").passwordHash != first.passwordHash)
             _ = try await installer.post(path + "/end")
-            for answer in [try await installer.get(path), try await installer.post(path, form), try await installer.post(path + "/password")] {
+            for answer in [
+                try await installer.get(path), try await installer.post(path, form), try await installer.post(path + "/password"),
+            ] {
                 #expect(answer.status == .notFound)
             }
         }
@@ -78,7 +81,8 @@ import Testing
             let terminal = ["make": "zkteco", "serial": "ABC123", "addresses": "192.168.1.40, 10.0.0.0/8"]
             let cases: [(name: String, form: [String: String], wrong: String?)] = [
                 ("door", terminal, nil), ("door-2", terminal, "serial"), ("door-3", terminal.filter { $0.key != "serial" }, "serial"),
-                ("door-4", ["make": "ironlogic", "addresses": "школа"], "addresses"), ("door-5", ["make": "ironlogic", "poll": "1"], "poll"),
+                ("door-4", ["make": "ironlogic", "addresses": "школа"], "addresses"),
+                ("door-5", ["make": "ironlogic", "poll": "1"], "poll"),
                 ("hall", ["make": "sigur", "serial": "1"], nil), ("gym", ["make": "sigur", "serial": "2", "server": "hall"], nil),
                 ("yard", ["make": "sigur", "serial": "1", "server": "hall"], "serial"),
                 ("yard", ["make": "sigur", "serial": "3", "server": "gym"], "server"), ("hall", [:], "name"),
@@ -108,7 +112,8 @@ import Testing
                 try DeviceMessage.note([wrong], in: tx)
                 for second in 0..<12 {
                     let body = repeatElement(UInt8(ascii: "7"), count: 5000)
-                    try DeviceMessage.note([DeviceMessage(device: "gate-1", kind: .status, receivedAt: now - Double(second), body: body)], in: tx)
+                    try DeviceMessage.note(
+                        [DeviceMessage(device: "gate-1", kind: .status, receivedAt: now - Double(second), body: body)], in: tx)
                 }
                 try DeviceMessage.sweep(at: now, in: tx)
                 let kept = try DeviceMessage.last(of: gate, in: tx)

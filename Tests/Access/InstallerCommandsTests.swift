@@ -75,7 +75,8 @@ import Testing
         }
         try await eventually(within: .seconds(20), "both are connected") { try await connections() == 2 }
         let renew = RenewPassword(device: device.id)
-        let password = try #require(try await database.transaction { [outbox] in try renew.run(in: $0, outbox: outbox) })
+        let renewed = try await database.transaction { [outbox] in try renew.run(in: $0, outbox: outbox) }
+        let password = try #require(renewed)
         try await users.reconcile()
         try await eventually(within: .seconds(20), "both are cut off") { try await connections() == 0 }
         for line in lines {

@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -34,6 +35,12 @@ import Testing
                 \(SchoolZone.moscow.day(of: time)), false
             from generate_series(1, 20)
             """)
+    }
+
+    private func calendar(_ version: Int64, daysOff: [Day], in tx: borrowing Transaction) throws {
+        let today = SchoolZone.moscow.day(of: morning)
+        let terms = [TermDays(first: today - 30, last: today)]
+        try Directory.apply([Told(SchoolDaysChanged(schoolID: school, version: version, terms: terms, daysOff: daysOff))], in: tx)
     }
 
     /// Who is silent after both rounds at a time.
@@ -73,14 +80,9 @@ import Testing
             try crowd(wall, at: morning - week - 1800, delay: 86_400, in: tx)
             for name in ["entrance", "exit", "wall"] { try hear(name, at: morning - 86_400, in: tx) }
             let today = SchoolZone.moscow.day(of: morning)
-            func calendar(_ version: Int64, daysOff: [Day]) throws {
-                let days = SchoolDaysChanged(
-                    schoolID: school, version: version, terms: [.init(first: today - 30, last: today)], daysOff: daysOff)
-                try Directory.apply([Told(days)], in: tx)
-            }
-            try calendar(1, daysOff: [today])
+            try calendar(1, daysOff: [today], in: tx)
             var seen = [try silent(at: morning, in: tx)]
-            if byCalendar { try calendar(2, daysOff: []) } else { try crowd(register("side", in: tx), at: morning - 600, in: tx) }
+            if byCalendar { try calendar(2, daysOff: [], in: tx) } else { try crowd(register("side", in: tx), at: morning - 600, in: tx) }
             seen += [try silent(at: morning - 5 * 3600, in: tx), try silent(at: morning, in: tx)]
             #expect(seen == [[], [], ["entrance"]])
         }

@@ -51,6 +51,7 @@ def values(layout: Layout, service: str, secrets: dict[str, str]) -> dict[str, o
         "health.port": ports.health[service],
         "log.format": "json",
         "bridge.port": ports.bridge,
+        "bridge.address": f"http://127.0.0.1:{ports.bridge}",
         "amqp.address": f"127.0.0.1:{ports.amqp}",
         "mqtt.address": f"127.0.0.1:{ports.mqtt}",
         **({} if letters_wait(layout) else {"mail.url": f"smtp://127.0.0.1:{ports.smtp}"}),

@@ -22,6 +22,7 @@ struct DeviceAddresses: Sendable, Equatable {
     static let settings = [
         Setting("mqtt.address", "where turnstiles reach the broker over MQTT, for their pages; else the public host, port 8883"),
         Setting("amqp.address", "where turnstiles reach the broker over AMQP, for their pages; else the public host, port 5671"),
+        Setting("bridge.address", "where controllers reach the bridge, for their pages; else http://, the public host and bridge.port"),
     ]
 
     let mqtt: Listener
@@ -29,16 +30,18 @@ struct DeviceAddresses: Sendable, Equatable {
     /// Without a slash at its end; nil where Access runs no bridge.
     let bridge: String?
 
-    init(publicAddress: String, mqtt: String? = nil, amqp: String? = nil, bridge: String? = nil) {
+    init(publicAddress: String, mqtt: String? = nil, amqp: String? = nil, bridge: String? = nil, bridgePort: Int? = nil) {
         let host = URLComponents(string: publicAddress)?.host ?? "localhost"
         self.mqtt = Listener(mqtt, scheme: "mqtt", ports: (1883, 8883), otherwise: host)
         self.amqp = Listener(amqp, scheme: "amqp", ports: (5672, 5671), otherwise: host)
-        self.bridge = bridge
+        let named = bridge.map { ($0.contains("://") ? "" : "http://") + ($0.hasSuffix("/") ? String($0.dropLast()) : $0) }
+        self.bridge = named ?? bridgePort.map { "http://\(host):\($0)" }
     }
 
     init(_ parts: Parts) {
         let reader = parts.configuration
         self.init(
-            publicAddress: parts.publicAddress, mqtt: reader.string(forKey: "mqtt.address"), amqp: reader.string(forKey: "amqp.address"))
+            publicAddress: parts.publicAddress, mqtt: reader.string(forKey: "mqtt.address"), amqp: reader.string(forKey: "amqp.address"),
+            bridge: reader.string(forKey: "bridge.address"), bridgePort: reader.int(forKey: "bridge.port"))
     }
 }
