@@ -16,14 +16,17 @@ struct AccessRoutes {
     var book: RouteBook {
         let (database, outbox, pages, users) = (parts.database, parts.outbox, parts.pages, users)
         var book = RouteBook(service: "/access")
-        book.page("/access/attendance", .seeAttendance, about: .oneself) { try await AttendancePage(for: $0, children: nil, database) }
-        book.page("/access/children/{child}/attendance", .seeAttendance, about: .child(parameter: "child")) {
+        book.page("/access/attendance", .seeAttendance, about: .oneself, inputs: AttendanceMonth.asked) {
+            try await AttendancePage(for: $0, children: nil, database)
+        }
+        book.page("/access/children/{child}/attendance", .seeAttendance, about: .child(parameter: "child"), inputs: AttendanceMonth.asked) {
             try await AttendancePage(for: $0, children: [$0.uuid("child")], database)
         }
         book.live("/access/children/{child}/attendance/live", .seeAttendance, about: .child(parameter: "child")) { visit in
             let child = try visit.uuid("child")
             return Self.live(visit, "attendance/today", pages) { try await ChildToday(of: child, for: visit, database) }
         }
+        PassageForm(database: database, outbox: outbox).add(to: &book)
         book.get("/access/inside", .watchGate, about: .anySchool) { visit in
             let schools = try await database.read { try Directory.schools(of: visit.viewer, .watchGate, in: $0) }
             guard let school = schools.first else { throw Problem.notFound }

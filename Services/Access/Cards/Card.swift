@@ -20,16 +20,6 @@ struct Card: Sendable, Equatable {
     /// Only the school opens it again.
     var isBlockedBySchool: Bool { status == .blocked && !isLost }
 
-    /// Whose card a number is: of the cards that agree with it the one that agrees on the most bits.
-    ///
-    /// A 26-bit reader sees too little to tell two cards with the same low bits apart; then nobody is named rather
-    /// than the wrong child.
-    static func holder(of number: CardNumber, among cards: [Card], at time: Date) -> UUID? {
-        let possible = cards.filter { $0.status == .active && $0.number.matches(number) }
-        let people = Set(possible.map(\.personID))
-        return people.count == 1 ? people.first : nil
-    }
-
     /// The cards that could be one of these numbers, by their low 16 bits.
     static func candidates(
         for numbers: [CardNumber], in transaction: borrowing Transaction

@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 
 /// What a device's clock is worth.
 ///
@@ -44,8 +45,22 @@ enum DeviceClock {
         return Verdict(occurredAt: min(deviceTime, receivedAt), isRepaired: false, aheadSeconds: nil)
     }
 
-    /// Reads a time as devices write it: ISO 8601 with an offset, with or without fractions of a second.
-    static func time(_ text: String) -> Date? {
+    /// Reads a time as devices write it: ISO 8601, with or without fractions of a second, and with `T` or a space before the hour.
+    ///
+    /// - Parameter zone: whose clock it shows when it has no offset.
+    static func time(_ text: String, in zone: SchoolZone = .moscow) -> Date? {
+        let bytes = text.utf8
+        guard bytes.count > 11 else { return nil }
+        let hasOffset = bytes.dropFirst(11).contains { "Zz+-".utf8.contains($0) }
+        let whole = bytes.dropFirst(10).first == UInt8(ascii: " ") ? text.replacing(" ", with: "T", maxReplacements: 1) : text
+        guard !hasOffset else { return moment(whole) }
+        guard let wall = moment(whole + "Z")?.timeIntervalSince1970, abs(wall) < 1e11 else { return nil }
+        let days = (wall / 86_400).rounded(.down)
+        let minutes = ((wall - days * 86_400) / 60).rounded(.down)
+        return zone.date(Day(daysSince1970: Int(days)), .midnight.adding(minutes: Int(minutes))) + (wall - days * 86_400 - minutes * 60)
+    }
+
+    private static func moment(_ text: String) -> Date? {
         (try? Date(text, strategy: Date.ISO8601FormatStyle(includingFractionalSeconds: true)))
             ?? (try? Date(text, strategy: .iso8601))
     }

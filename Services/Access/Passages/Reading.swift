@@ -5,7 +5,7 @@ import Kernel
 struct Reading: Sendable, Equatable {
     /// The device, taken from the routing key that the broker guards; never from the body.
     let device: String
-    /// What makes a repeat recognisable: boot and sequence number, or card and time for devices that count nothing.
+    /// What makes a repeat recognisable: boot and sequence number, the device's own key, or card and time for devices that count nothing.
     let key: String
     /// The device's own time, which may be wrong; nil when it has none or it cannot be read.
     let deviceTime: Date?
@@ -16,6 +16,22 @@ struct Reading: Sendable, Equatable {
     let direction: Direction?
     /// Someone the sender names himself (a stored log with user numbers); nil for cards.
     var person: UUID?
+    /// The number by which the device knows a card or a person, when it sends no card; then also in `cardText`.
+    var user: String?
+    var result = Result.passed
+    /// The online question that it followed.
+    var question: String?
+    var slips: Set<Slip> = []
+
+    /// What the gate did.
+    enum Result: String, Sendable {
+        case passed, refused
+        /// It opened and nobody went.
+        case abandoned
+    }
+
+    /// A field that was not understood and counts as absent.
+    enum Slip: Sendable { case unknownNotation, unreadableTime, unknownResult }
 }
 
 /// Which way somebody went.
@@ -45,6 +61,8 @@ struct ReadingMessage: Sendable, Equatable {
     /// Why nothing can be understood of a message. The body is kept all the same.
     enum Refused: Error, Equatable {
         case notJSON
+        /// It is JSON, but no object, or a field has another type.
+        case wrongFields
         case noReading
         case noCard
         /// A text in it is longer than any name, card or time, or has the character 0.
@@ -56,23 +74,49 @@ struct ReadingMessage: Sendable, Equatable {
     /// Of one text in a message.
     private static let mostBytes = 200
 
-    private struct Wire: Decodable {
-        let device: String?
-        let boot: Int64?
-        let sentAt: String?
-        let readings: [One]?
+    /// A field that is a text or a whole number. Anything else counts as absent: a device may have had a field of this name for itself.
+    private struct Word: Decodable {
+        let text: String?
+
+        init(from decoder: any Decoder) throws {
+            let value = try decoder.singleValueContainer()
+            let found = (try? value.decode(String.self)) ?? (try? value.decode(Int64.self)).map(String.init)
+            text = found?.isEmpty == false ? found : nil
+        }
+    }
+
+    /// One reading as it is sent.
+    private struct Sent: Decodable {
         let seq: Int64?
         let at: String?
         let card: String?
         let form: String?
         let direction: String?
+        let result: Word?
+        let key: Word?
+        let user: Word?
+        let question: Word?
 
-        struct One: Decodable {
-            let seq: Int64?
-            let at: String?
-            let card: String?
-            let form: String?
-            let direction: String?
+        var texts: [String?] { [at, card, key?.text, user?.text, question?.text] }
+    }
+
+    private struct Wire: Decodable {
+        private enum CodingKeys: CodingKey { case device, boot, sentAt, readings }
+
+        let device: String?
+        let boot: Int64?
+        let sentAt: String?
+        let readings: [Sent]
+        let isBatch: Bool
+
+        init(from decoder: any Decoder) throws {
+            let fields = try decoder.container(keyedBy: CodingKeys.self)
+            device = try fields.decodeIfPresent(String.self, forKey: .device)
+            boot = try fields.decodeIfPresent(Int64.self, forKey: .boot)
+            sentAt = try fields.decodeIfPresent(String.self, forKey: .sentAt)
+            let batch = try fields.decodeIfPresent([Sent].self, forKey: .readings)
+            readings = try batch ?? [Sent(from: decoder)]
+            isBatch = batch != nil
         }
     }
 
@@ -82,28 +126,49 @@ struct ReadingMessage: Sendable, Equatable {
     ///   - body: JSON: `{"boot":3,"seq":17,"at":"2026-11-20T08:09:12+03:00","card":"188,24910","direction":"in"}`, or
     ///     `{"boot":3,"sentAt":"…","readings":[{"seq":17,"at":…,"card":…}, …]}`.
     ///   - device: the name in the routing key.
-    init(_ body: some DataProtocol, from device: String) throws(Refused) {
+    ///   - zone: of its school, for times without an offset.
+    ///   - cards: reads a card as the device writes it, given the notation that the reading names.
+    init(
+        _ body: some DataProtocol, from device: String, zone: SchoolZone = .moscow,
+        cards: (String, CardNumber.Notation?) -> CardNumber? = { try? CardNumber($0, as: $1) }
+    ) throws(Refused) {
         let wire: Wire
-        do { wire = try JSONDecoder().decode(Wire.self, from: Data(body)) } catch { throw .notJSON }
-        let texts: [String?] = [wire.device, wire.sentAt, wire.at, wire.card] + (wire.readings ?? []).flatMap { [$0.at, $0.card] }
+        do {
+            wire = try JSONDecoder().decode(Wire.self, from: Data(body))
+        } catch DecodingError.typeMismatch, DecodingError.valueNotFound {
+            throw .wrongFields
+        } catch {
+            throw .notJSON
+        }
+        let texts: [String?] = [wire.device, wire.sentAt] + wire.readings.flatMap(\.texts)
         guard texts.compactMap(\.self).allSatisfy({ $0.utf8.count <= Self.mostBytes && !$0.hasZero }) else { throw .noText }
         if let claimed = wire.device, claimed != device { throw .tampered(claims: claimed) }
-        let ones = wire.readings
-            ?? [Wire.One(seq: wire.seq, at: wire.at, card: wire.card, form: wire.form, direction: wire.direction)]
-        guard !ones.isEmpty else { throw .noReading }
+        guard !wire.readings.isEmpty else { throw .noReading }
         var readings: [Reading] = []
-        for one in ones {
-            guard let text = one.card, !text.isEmpty else { throw .noCard }
+        for one in wire.readings {
+            let card = one.card?.isEmpty == false ? one.card : nil
+            guard let text = card ?? one.user?.text else { throw .noCard }
             let notation = one.form.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) }
-            let number = try? CardNumber(text, as: notation)
-            let key = if let boot = wire.boot, let sequence = one.seq { "\(boot)/\(sequence)" } else { "\(text)@\(one.at ?? "")" }
-            readings.append(
-                Reading(
-                    device: device, key: key, deviceTime: one.at.flatMap(DeviceClock.time), card: number, cardText: text,
-                    direction: one.direction.flatMap(Direction.init(sent:)), person: nil))
+            let result = one.result?.text.flatMap { Reading.Result(rawValue: $0.lowercased()) }
+            var reading = Reading(
+                device: device, key: Self.key(of: one, text, boot: wire.boot, result ?? .passed),
+                deviceTime: one.at.flatMap { DeviceClock.time($0, in: zone) }, card: card.flatMap { cards($0, notation) }, cardText: text,
+                direction: one.direction.flatMap(Direction.init(sent:)), person: nil, user: card == nil ? text : nil,
+                result: result ?? .passed, question: one.question?.text)
+            if one.form != nil, notation == nil { reading.slips.insert(.unknownNotation) }
+            if one.at != nil, reading.deviceTime == nil { reading.slips.insert(.unreadableTime) }
+            if one.result != nil, result == nil { reading.slips.insert(.unknownResult) }
+            readings.append(reading)
         }
         self.readings = readings
-        sentAt = wire.sentAt.flatMap(DeviceClock.time)
-        isStored = wire.readings != nil
+        sentAt = wire.sentAt.flatMap { DeviceClock.time($0, in: zone) }
+        isStored = wire.isBatch
+    }
+
+    private static func key(of one: Sent, _ card: String, boot: Int64?, _ result: Reading.Result) -> String {
+        if let boot, let sequence = one.seq { return "\(boot)/\(sequence)" }
+        if let key = one.key?.text { return key }
+        // A card may be refused and let through within one second.
+        return "\(card)@\(one.at ?? "")" + (result == .passed ? "" : " \(result.rawValue)")
     }
 }

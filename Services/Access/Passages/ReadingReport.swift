@@ -42,7 +42,8 @@ struct ReadingReport: Sendable {
     private func count(_ result: RecordReadings.Result) {
         let outcomes = [
             "passage": result.passages, "repeat": result.repeats, "double_touch": result.doubleTouches,
-            "unknown_card": result.unknownCards, "unknown_device": result.unknownDevices,
+            "unknown_card": result.unknownCards, "unknown_device": result.unknownDevices, "refused": result.refused,
+            "abandoned": result.abandoned,
         ]
         for (outcome, count) in outcomes {
             Counter(label: "access_readings_total", dimensions: [("outcome", outcome)], factory: metrics).increment(by: count)

@@ -29,153 +29,74 @@ struct RecordReadings {
         var doubleTouches = 0
         var unknownCards = 0
         var unknownDevices = 0
+        var refused = 0
+        var abandoned = 0
+        /// What the installer should know of an arrival, by its index.
+        var faults: [Int: DeviceMessage.Fault] = [:]
     }
 
-    func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Result {
-        var result = Result()
-        let devices = try Device.named(Set(arrivals.map(\.reading.device)), in: transaction)
-        var dated: [Dated] = []
-        for arrival in arrivals {
-            guard let device = devices[arrival.reading.device], !device.isEnded else {
-                result.unknownDevices += 1
-                continue
-            }
-            dated.append(Dated(arrival, device: device))
-        }
-        dated = try unrepeated(dated, in: transaction)
-        result.repeats = arrivals.count - result.unknownDevices - dated.count
-        guard !dated.isEmpty else { return result }
+    /// Devices by their names, and the zones of their schools.
+    struct Senders {
+        let devices: [String: Device]
+        private(set) var zones: [UUID: SchoolZone] = [:]
 
-        let people = try whose(dated, in: transaction)
-        let zones = try zones(of: Set(dated.map(\.device.schoolID)), in: transaction)
-        var last = try Presence.locked(of: Set(people.compactMap { $0 }), in: transaction)
-        let before = last
-        var passages: [PassageRecorded] = []
-        var outcomes: [String] = []
-        // In the order in which things happened, for a batch may bring them in any.
-        let order = dated.indices.sorted { dated[$0].occurredAt < dated[$1].occurredAt }
-        outcomes = Array(repeating: "unknownCard", count: dated.count)
-        let lateDays = zip(people, dated).compactMap { person, one -> (person: UUID, day: Day)? in
-            guard let person, let newest = before[person]?.readingAt, one.occurredAt < newest else { return nil }
-            return (person, (zones[one.device.schoolID] ?? .moscow).day(of: one.occurredAt))
+        init(_ names: Set<String>, in transaction: borrowing Transaction) throws {
+            devices = try Device.named(names, in: transaction)
+            for school in try Directory.schools(Array(Set(devices.values.map(\.schoolID))), in: transaction) { zones[school.id] = school.zone }
         }
-        var late = try LateTouches(lateDays, in: transaction)
-        for index in order {
-            let one = dated[index]
-            guard let person = people[index] else {
-                result.unknownCards += 1
-                continue
-            }
-            let zone = zones[one.device.schoolID] ?? .moscow
-            let day = zone.day(of: one.occurredAt)
-            func judge(_ known: inout LastSeen?) -> WayThrough.Outcome {
-                WayThrough.outcome(
-                    at: one.occurredAt, day: day, device: one.device.id, sent: one.reading.direction,
-                    fixed: one.device.direction, desk: EnterByHand.desk(of: one.device.schoolID), last: &known)
-            }
-            var outcome = judge(&last[person])
-            if outcome != .doubleTouch, let newest = before[person]?.readingAt, one.occurredAt < newest {
-                outcome = late.outcome(of: person, at: one.occurredAt, judge: judge)
-            }
-            switch outcome {
-            case .doubleTouch:
-                outcomes[index] = "doubleTouch"
-                result.doubleTouches += 1
-            case .passage(let direction, let isRepaired):
-                outcomes[index] = "passage"
-                passages.append(
-                    PassageRecorded(
-                        passageID: .derived(from: one.device.id, one.reading.key), personID: person,
-                        schoolID: one.device.schoolID, deviceID: one.device.id, place: one.device.place,
-                        direction: direction == .entered ? .entered : .left, occurredAt: one.occurredAt,
-                        receivedAt: one.receivedAt, day: day, repaired: isRepaired || one.isTimeRepaired))
+
+        func zone(of device: Device?) -> SchoolZone { device.flatMap { zones[$0.schoolID] } ?? .moscow }
+    }
+
+    func run(from senders: Senders? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws -> Result {
+        var result = Result()
+        let senders = try senders ?? Senders(Set(arrivals.map(\.reading.device)), in: transaction)
+        var all = arrivals.enumerated().compactMap { index, arrival -> JudgedReading? in
+            guard let device = senders.devices[arrival.reading.device], !device.isEnded else { return nil }
+            return JudgedReading(arrival, index: index, device: device, zone: senders.zone(of: device))
+        }
+        result.unknownDevices = arrivals.count - all.count
+        guard !all.isEmpty else { return result }
+        try JudgedReading.findHolders(&all, in: transaction)
+        for one in all { result.faults[one.index] = one.fault }
+        let new = try unrepeated(all, in: transaction)
+        result.repeats = all.count - new.count
+        guard !new.isEmpty else { return result }
+
+        try Refusal.record(new.compactMap(\.refusal), in: transaction)
+        var (settling, touches) = (SettlePassages(today: today, zones: senders.zones), 0)
+        for one in new {
+            switch one.outcome {
+            case .passage:
+                touches += 1
+                if let person = one.person { settling.add(person, at: one.occurredAt) }
+            case .unknownCard: result.unknownCards += 1
+            case .refused: result.refused += 1
+            case .abandoned: result.abandoned += 1
             }
         }
-        try keep(dated, people: people, outcomes: outcomes, in: transaction)
-        try Passage.insert(passages, in: transaction)
-        try Presence.save(
-            last.filter { before[$0.key] != $0.value }, school: schools(of: passages, people: people, dated),
-            in: transaction)
-        try Device.noteSeen(dated.map { ($0.device.id, $0.receivedAt, $0.aheadSeconds) }, in: transaction)
-        let isHistory = { (passage: PassageRecorded) in today.map { passage.day < $0 } ?? false }
-        try outbox.publish(history: passages.filter(isHistory), in: transaction)
-        try outbox.publish(passages.filter { !isHistory($0) }, in: transaction)
-        result.passages = passages.count
+        result.passages = min(try settling.run(in: transaction, outbox: outbox).count, touches)
+        result.doubleTouches = touches - result.passages
+        try Device.noteSeen(new.map { ($0.device.id, $0.receivedAt, $0.clock.aheadSeconds) }, in: transaction)
         return result
     }
 
-    /// A reading of a known device with the time it really happened.
-    private struct Dated {
-        let reading: Reading
-        let device: Device
-        let receivedAt: Date
-        let occurredAt: Date
-        let isTimeRepaired: Bool
-        let aheadSeconds: Int64?
-
-        init(_ arrival: Arrival, device: Device) {
-            let verdict = DeviceClock.verdict(
-                deviceTime: arrival.reading.deviceTime, sentAt: arrival.sentAt, receivedAt: arrival.receivedAt,
-                isStored: arrival.isStored)
-            reading = arrival.reading
-            self.device = device
-            receivedAt = arrival.receivedAt
-            occurredAt = verdict.occurredAt
-            isTimeRepaired = verdict.isRepaired
-            aheadSeconds = verdict.aheadSeconds
-        }
-    }
-
-    /// Drops what a device said before, in this batch or an earlier one.
-    private func unrepeated(_ dated: [Dated], in transaction: borrowing Transaction) throws -> [Dated] {
+    /// Keeps the readings, and drops what a device said before, in this batch or an earlier one.
+    private func unrepeated(_ all: [JudgedReading], in transaction: borrowing Transaction) throws -> [JudgedReading] {
         var seen: Set<ReadingKey> = []
-        let once = dated.filter { seen.insert(ReadingKey(device: $0.device.id, key: $0.reading.key)).inserted }
+        let once = all.filter { seen.insert(ReadingKey(device: $0.device.id, key: $0.reading.key)).inserted }
+        let directions = once.map { $0.outcome == .passage ? $0.direction?.rawValue ?? "unknown" : nil }
         let fresh = try transaction.records(
             """
-            insert into reading (device_id, key, card, person_id, occurred_at, received_at, outcome)
-            select device_id, key, card, null, occurred_at, received_at, 'arrived'
-            from unnest(\(once.map(\.device.id)), \(once.map(\.reading.key)), \(once.map(\.reading.cardText)),
-                \(once.map(\.occurredAt)), \(once.map(\.receivedAt)))
-                as arrived (device_id, key, card, occurred_at, received_at)
+            insert into reading (device_id, key, card, person_id, occurred_at, received_at, outcome, direction, is_time_repaired)
+            select * from unnest(\(once.map(\.device.id)), \(once.map(\.reading.key)), \(once.map(\.reading.cardText)), \(once.map(\.person)),
+                \(once.map(\.occurredAt)), \(once.map(\.receivedAt)), \(once.map(\.outcome.rawValue)), \(directions),
+                \(once.map(\.clock.isRepaired)))
             on conflict do nothing
             returning device_id, key
             """, as: ReadingKey.self)
         let swept = try SweptReadings.removeRepeats(among: fresh, in: transaction)
         let new = Set(fresh).subtracting(swept)
         return once.filter { new.contains(ReadingKey(device: $0.device.id, key: $0.reading.key)) }
-    }
-
-    private func whose(_ dated: [Dated], in transaction: borrowing Transaction) throws -> [UUID?] {
-        let numbers = dated.compactMap(\.reading.card)
-        let cards = try Card.candidates(for: numbers, in: transaction)
-        return dated.map { one in
-            if let person = one.reading.person { return person }
-            guard let number = one.reading.card else { return nil }
-            return Card.holder(of: number, among: cards[number.low16] ?? [], at: one.occurredAt)
-        }
-    }
-
-    private func zones(of schools: Set<UUID>, in transaction: borrowing Transaction) throws -> [UUID: SchoolZone] {
-        var zones: [UUID: SchoolZone] = [:]
-        for school in schools { zones[school] = try Directory.zone(of: school, in: transaction) }
-        return zones
-    }
-
-    private func schools(of passages: [PassageRecorded], people: [UUID?], _ dated: [Dated]) -> [UUID: UUID] {
-        var schools: [UUID: UUID] = [:]
-        for (person, one) in zip(people, dated) { if let person { schools[person] = one.device.schoolID } }
-        return schools
-    }
-
-    private func keep(
-        _ dated: [Dated], people: [UUID?], outcomes: [String], in transaction: borrowing Transaction
-    ) throws {
-        try transaction.execute(
-            """
-            update reading set outcome = understood.outcome, person_id = understood.person_id
-            from unnest(\(dated.map(\.device.id)), \(dated.map(\.reading.key)), \(outcomes), \(people))
-                as understood (device_id, key, outcome, person_id)
-            where reading.device_id = understood.device_id and reading.key = understood.key
-            """)
     }
 }

@@ -16,6 +16,18 @@ enum TerminalUser {
             uniquingKeysWith: { first, _ in first })
     }
 
+    /// Whom devices mean by some of their numbers, each given as the key of a `ReadingKey`.
+    static func people(_ users: [ReadingKey], in transaction: borrowing Transaction) throws -> [ReadingKey: UUID] {
+        guard !users.isEmpty else { return [:] }
+        let rows = try transaction.rows(
+            """
+            select device_id, sent, person_id from terminal_user
+            join unnest(\(users.map(\.device)), \(users.map(\.key)), \(users.map { key($0.key) })) as asked (device_id, sent, number)
+                using (device_id, number)
+            """, as: UUID.self, String.self, UUID.self)
+        return Dictionary(rows.map { (ReadingKey(device: $0, key: $1), $2) }, uniquingKeysWith: { first, _ in first })
+    }
+
     /// - Returns: how many of them are new or somebody else's now.
     static func put(_ people: [String: UUID], of device: UUID, in transaction: borrowing Transaction) throws -> Int {
         let people = people.sorted { $0.key < $1.key }

@@ -1,54 +1,152 @@
 import Foundation
 import Kernel
 
-/// Where somebody was left by what we last heard of him.
-struct LastSeen: Sendable, Equatable {
-    var isInside: Bool
-    var since: Date
-    var day: Day
-    var readingAt: Date
-    var device: UUID
-}
-
-/// What one reading of a known card means.
-///
-/// Terminals without a turnstile do not know the direction, people hold their card twice, and a batch arrives an hour
-/// late; the rule makes one passage of each real one.
-enum WayThrough {
-    /// Two touches at the same device within this time are one: real logs are full of them.
-    static let doubleTouchSeconds: TimeInterval = 60
-
-    enum Outcome: Equatable, Sendable {
-        case passage(Direction, isRepaired: Bool)
-        /// A second touch of the same passage.
-        case doubleTouch
+/// A card held to a reader, or the guard's button, by somebody who then went through.
+struct Touch: Sendable, Equatable {
+    /// What is fixed of a passage, whatever touches arrive later: a guard has said so, or its readings are gone.
+    struct Ruling: Sendable, Equatable {
+        var direction: Direction
+        var time: Date
+        var isTakenBack = false
+        /// The first and the last touch that it was made about.
+        var touched: ClosedRange<Date>
+        var madeAt = Date.distantFuture
     }
 
-    /// Decides the outcome and carries `last` on.
+    /// A passage has the identifier of one of its touches.
+    var id: UUID
+    var schoolID: UUID
+    var deviceID: UUID
+    /// As the device counts; it orders the touches of one moment.
+    var key: String
+    var time: Date
+    var receivedAt: Date
+    /// What the device names or stands for; nil at a wall terminal.
+    var direction: Direction?
+    var isTimeRepaired = false
+    var isByHand = false
+    /// Whether others know a passage by this identifier.
+    var isKnown = false
+    var ruling: Ruling?
+}
+
+/// Makes one passage of each real one: terminals without a turnstile do not know the direction, and people hold their card twice.
+///
+/// The result depends on the touches alone, not on the order in which they are given.
+struct WayThrough {
+    /// Two touches at the same device within this time are one: real logs are full of them.
+    static let doubleTouchSeconds: TimeInterval = 60
+    /// Whoever comes at this hour or later may stay for the night. An earlier entry without an exit ends with its day.
+    private static let eveningHour = 18
+    /// When the night is over: before the first pupils come, and for a guard after the change of shifts.
+    private static let morningHour = 7
+    private static let guardsMorningHour = 9
+
+    /// Where a passage left somebody.
+    struct Step: Sendable, Equatable {
+        let schoolID: UUID
+        let direction: Direction
+        let time: Date
+    }
+
+    /// The touches of one passage, oldest first, and what they mean.
+    struct Crossing: Sendable, Equatable {
+        let touches: [Touch]
+        /// The touch whose identifier the passage has.
+        let named: Touch
+        let step: Step
+        /// Whether the direction or the time is ours and not the device's.
+        let isRepaired: Bool
+    }
+
+    var zones: [UUID: SchoolZone] = [:]
+    var isGuard = false
+
+    func zone(of school: UUID) -> SchoolZone { zones[school] ?? .moscow }
+
+    /// Until when somebody who entered counts as inside without another touch.
+    func endOfStay(begunAt time: Date, at school: UUID) -> Date {
+        let zone = zone(of: school)
+        let hour = zone.timeOfDay(of: time).minutes < Self.eveningHour * 60 ? 0 : isGuard ? Self.guardsMorningHour : Self.morningHour
+        return zone.date(zone.day(of: time) + 1, .midnight.adding(minutes: hour * 60))
+    }
+
+    /// One person's passages in their order, those that were taken back included.
     ///
-    /// - Parameters:
-    ///   - sent: the direction that the hardware names, which a turnstile does and a wall terminal does not.
-    ///   - fixed: the direction the device stands for, when it has only one; it wins.
-    ///   - desk: where passages are written down by hand: whoever is let in there and then finds his card has come once.
-    ///   - last: what is known of the person, nil for someone never seen; updated unless the reading is older than
-    ///     what is known, because a late batch must not put somebody back inside.
-    static func outcome(
-        at time: Date, day: Day, device: UUID, sent: Direction?, fixed: Direction?, desk: UUID? = nil, last: inout LastSeen?
-    ) -> Outcome {
-        let named = fixed ?? sent
-        if let known = last, known.device == device || known.device == desk || device == desk,
-            abs(time.timeIntervalSince(known.readingAt)) < doubleTouchSeconds
-        {
-            let repeats = named == nil || (named == .entered) == known.isInside
-            if repeats {
-                last?.readingAt = max(known.readingAt, time)
-                return .doubleTouch
+    /// - Parameter before: his last passage before these touches.
+    func crossings(of touches: [Touch], after before: Step? = nil) -> [Crossing] {
+        let groups = Self.groups(of: touches).enumerated().map { place, touches in
+            (place: place, touches: touches, named: touches.first { $0.ruling != nil } ?? touches.first(where: \.isKnown) ?? touches[0])
+        }
+        let ordered = groups.sorted { one, other in
+            let (first, second) = (one.named.ruling?.time ?? one.touches[0].time, other.named.ruling?.time ?? other.touches[0].time)
+            guard first == second else { return first < second }
+            return switch (one.named.ruling, other.named.ruling) {
+            case (nil, nil): one.place < other.place
+            case (.some, .some): one.named.id < other.named.id
+            default: one.named.ruling != nil
             }
         }
-        let wasInside = last.map { $0.isInside && $0.day == day } ?? false
-        let direction = named ?? (wasInside ? .left : .entered)
-        if let known = last, time < known.readingAt { return .passage(direction, isRepaired: named == nil) }
-        last = LastSeen(isInside: direction == .entered, since: time, day: day, readingAt: time, device: device)
-        return .passage(direction, isRepaired: named == nil)
+        var last = before
+        return ordered.map { _, touches, named in
+            if let ruling = named.ruling {
+                let step = Step(schoolID: named.schoolID, direction: ruling.direction, time: ruling.time)
+                // A guard may have moved it to before the passage that these touches follow.
+                if !ruling.isTakenBack, step.time >= before?.time ?? .distantPast { last = step }
+                return Crossing(touches: touches, named: named, step: step, isRepaired: false)
+            }
+            let (first, told) = (touches[0], touches.lazy.compactMap(\.direction).first)
+            // Passages of one moment, as a device without a clock sends them, stand a millisecond apart: every reader sorts by time.
+            let time = last.map { max(first.time, $0.time + 0.001) } ?? first.time
+            let step = Step(schoolID: first.schoolID, direction: told ?? (isInside(first, after: last) ? .left : .entered), time: time)
+            last = step
+            return Crossing(touches: touches, named: named, step: step, isRepaired: told == nil || first.isTimeRepaired)
+        }
+    }
+
+    private func isInside(_ touch: Touch, after last: Step?) -> Bool {
+        guard let last, last.direction == .entered, last.schoolID == touch.schoolID else { return false }
+        return touch.time < endOfStay(begunAt: last.time, at: last.schoolID)
+    }
+
+    /// The touches of each passage; no group is empty, and none has two rulings.
+    private static func groups(of touches: [Touch]) -> [[Touch]] {
+        let ordered = touches.sorted { ($0.time, $0.deviceID, $0.key.utf8.count, $0.key) < ($1.time, $1.deviceID, $1.key.utf8.count, $1.key) }
+        return chains(of: ordered).flatMap { chain -> [[Touch]] in
+            let ruled = chain.filter { $0.ruling != nil }
+            guard !ruled.isEmpty else { return [chain] }
+            // A ruling takes in the double touches of its passage, but does not spread along the chain to another passage.
+            let owners = Dictionary(grouping: chain) { touch in touch.ruling == nil ? ruled.first { covers($0, touch) }?.id : touch.id }
+            return ruled.compactMap { owners[$0.id] } + chains(of: owners[nil] ?? [])
+        }
+    }
+
+    /// Runs of touches of which each repeats the one before.
+    private static func chains(of ordered: [Touch]) -> [[Touch]] {
+        var chains: [[Touch]] = []
+        var (last, direction): (Touch?, Direction?) = (nil, nil)
+        for touch in ordered {
+            defer { last = touch }
+            if let last, repeats(touch, last), direction == nil || touch.direction == nil || direction == touch.direction {
+                chains[chains.count - 1].append(touch)
+                direction = direction ?? touch.direction
+            } else {
+                chains.append([touch])
+                direction = touch.direction
+            }
+        }
+        return chains
+    }
+
+    /// Whoever is let in by hand and then finds his card has come once.
+    private static func repeats(_ touch: Touch, _ last: Touch) -> Bool {
+        touch.time.timeIntervalSince(last.time) < doubleTouchSeconds && touch.schoolID == last.schoolID
+            && (touch.deviceID == last.deviceID || touch.isByHand || last.isByHand)
+    }
+
+    /// What happens after the guard has spoken is a new passage.
+    private static func covers(_ ruled: Touch, _ touch: Touch) -> Bool {
+        guard let ruling = ruled.ruling, (touch.isByHand ? touch.receivedAt : touch.time) <= ruling.madeAt else { return false }
+        return ruling.touched.lowerBound - doubleTouchSeconds < touch.time && touch.time < ruling.touched.upperBound + doubleTouchSeconds
     }
 }

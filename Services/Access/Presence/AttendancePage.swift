@@ -22,6 +22,8 @@ struct ChildToday: Encodable, Sendable, Equatable {
     let isInside: Bool
     let passages: [Pass]
     let hasPassages: Bool
+    /// The family may have been told of a passage that the guard has taken back since.
+    let takenBack: [String]
     let liveAddress: String
 }
 
@@ -29,13 +31,19 @@ extension ChildToday {
     init(of child: UUID, for visit: Visit, _ database: Database) async throws {
         let today = visit.today
         let (record, passages) = try await database.read(keepingPlans: true) { tx in
-            (try Directory.child(child, in: tx), try Passage.of([child], from: today, to: today, in: tx))
+            (try Directory.child(child, in: tx), try Passage.withTakenBack(of: [child], on: [today], in: tx))
         }
         guard let record else { throw Problem.notFound }
         self.init(record, passages, for: visit)
     }
 
-    init(_ child: ChildRecord, _ passages: [Passage], for visit: Visit) {
+    init(_ child: ChildRecord, _ all: [Passage], for visit: Visit) {
+        let passages = all.filter { !$0.isEnded }
+        takenBack = all.filter(\.isEnded).map {
+            let time = visit.format.time($0.occurredAt)
+            return $0.direction == .left
+                ? visit.tr("The guard has taken back the exit at %@.", time) : visit.tr("The guard has taken back the entry at %@.", time)
+        }
         let isGirl = child.gender == .female
         func said(_ passage: Passage) -> String {
             let entered = isGirl ? visit.tr("She came in, %@", passage.place) : visit.tr("He came in, %@", passage.place)
@@ -60,26 +68,31 @@ extension ChildToday {
         self.passages = passages.reversed().map {
             Pass(
                 time: visit.format.time($0.occurredAt), what: said($0),
-                repaired: $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
+                repaired: $0.isCorrected ? visit.tr("corrected by the guard") : $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
         }
         hasPassages = !passages.isEmpty
         liveAddress = Routes.address("/access/children/{child}/attendance/live", child.id)
     }
 }
 
-/// «Посещаемость»: when the child came and went (AX-01), today live and week by week.
+/// «Посещаемость»: when the child came and went (AX-01), today live, week by week, and the month.
 struct AttendancePage: Page {
     struct DayRow: Encodable, Sendable, Equatable {
         let day: String
         let entered: String
         let left: String
         let inside: String
+        /// Why the time is not whole.
+        let note: String?
     }
 
     struct Kid: Encodable, Sendable, Equatable {
         let today: ChildToday
         let days: [DayRow]
         let hasDays: Bool
+        /// The time of the week's days together; nil for a single day.
+        let weekSum: String?
+        let month: AttendanceMonth
         /// Where Journal shows the week's notes of absence; nil for the pupil, who does not read them.
         let notesPath: String?
         /// Where the school asks him for a permission to leave early.
@@ -101,7 +114,11 @@ extension AttendancePage {
     init(for visit: Visit, children: [UUID]?, _ database: Database) async throws {
         let today = visit.today
         let monday = (visit.day("week") ?? today).monday
-        let (records, passages, earlyLeave) = try await database.read(keepingPlans: true) { tx in
+        let asked = visit.query(AttendanceMonth.asked)
+        let month = AttendanceMonth.days(around: asked ?? (monday < today.monday ? monday + 3 : today))
+        // With the days on either side, for a stay may reach over midnight.
+        let shown = [month, monday...(monday + 6), today...today].flatMap { ($0.lowerBound - 1)...($0.upperBound + 1) }
+        let (records, passages, calendars, earlyLeave) = try await database.read(keepingPlans: true) { tx in
             var records: [ChildRecord]
             if let children {
                 records = try Directory.children(children, in: tx)
@@ -111,56 +128,51 @@ extension AttendancePage {
                 records = try Directory.children(of: visit.viewer, .seeAttendance, at: visit.now, in: tx)
             }
             records.removeAll(where: \.hasLeft)
-            let ids = records.map(\.id)
-            var passages = try Passage.of(ids, from: monday, to: monday + 6, in: tx)
-            if !(monday...(monday + 6)).contains(today) { passages += try Passage.of(ids, from: today, to: today, in: tx) }
-            return (records, passages, try EarlyLeaveLink.of(records, for: visit, in: tx))
+            let passages = try Passage.withTakenBack(of: records.map(\.id), on: Set(shown).sorted(), in: tx)
+            var calendars: [UUID: SchoolDays] = [:]
+            for school in Set(records.map(\.schoolID)) { calendars[school] = try Directory.schoolDays(of: school, in: tx) }
+            return (records, passages, calendars, try EarlyLeaveLink.of(records, for: visit, in: tx))
         }
-        func week(_ monday: Day) -> String {
-            guard let child = children?.first else { return Routes.address("/access/attendance", query: ["week": monday]) }
-            return Routes.address("/access/children/{child}/attendance", child, query: ["week": monday])
+        func address(week: Day?, month: Day?, _ fragment: String?) -> String {
+            let query: KeyValuePairs<String, (any AddressValue)?> = ["week": week, "month": month.map(AttendanceMonth.text)]
+            guard let child = children?.first else { return Routes.address("/access/attendance", query: query, fragment: fragment) }
+            return Routes.address("/access/children/{child}/attendance", child, query: query, fragment: fragment)
         }
+        func week(_ monday: Day) -> String { address(week: monday, month: nil, nil) }
         title = visit.tr("Attendance")
         weeks = Pager(
             visit.tr("Week"), visit.format.days(monday, monday + 6), before: week(monday - 7), visit.tr("The week before"),
             after: monday + 7 <= today ? week(monday + 7) : nil, visit.tr("The week after"))
         kids = records.map { child in
-            let own = passages.filter { $0.personID == child.id }
+            let all = passages.filter { $0.personID == child.id }
+            let own = all.filter { !$0.isEnded }
+            let zones = Dictionary(own.map { ($0.schoolID, visit.zone) }, uniquingKeysWith: { first, _ in first })
+            let times = TimeAtSchool.byDay(own, WayThrough(zones: zones), at: visit.now)
+            let ofWeek = (monday...(monday + 6)).compactMap { times[$0] }
+            let weekSum = visit.duration(ofWeek.map(\.minutes).reduce(0, +), isAtLeast: ofWeek.contains(where: \.isIncomplete))
             let days = (0..<7).compactMap { offset -> DayRow? in
                 let day = monday + offset
                 let events = own.filter { $0.day == day }
                 guard !events.isEmpty else { return nil }
+                let time = times[day] ?? TimeAtSchool()
                 let entered = events.first { $0.direction == .entered }?.occurredAt
                 let left = events.last?.direction == .left ? events.last?.occurredAt : nil
-                let minutes = Self.minutesInside(events)
                 return DayRow(
                     day: visit.format.longDate(day), entered: entered.map(visit.format.time) ?? "—",
                     left: left.map(visit.format.time) ?? "—",
-                    inside: minutes == 0 ? "" : visit.tr("%@ h %@ min", minutes / 60, minutes % 60))
+                    inside: visit.duration(time.minutes), note: visit.note(on: time))
             }
             return Kid(
-                today: ChildToday(child, own.filter { $0.day == today }, for: visit), days: days.reversed(), hasDays: !days.isEmpty,
+                today: ChildToday(child, all.filter { $0.day == today }, for: visit), days: days.reversed(), hasDays: !days.isEmpty,
+                weekSum: days.count > 1 && !weekSum.isEmpty ? weekSum : nil,
+                month: AttendanceMonth(
+                    month, of: child, times, calendars[child.schoolID] ?? SchoolDays(), isOpen: asked != nil || records.count == 1, for: visit,
+                    address: address),
                 notesPath: visit.viewer.isPupil
                     ? nil : Routes.address("/journal/children/{child}/absence-in-short", child.id, query: ["week": monday]),
                 earlyLeave: earlyLeave[child.id])
         }
         isEmpty = records.isEmpty
         isPresentWeek = monday == today.monday
-    }
-
-    /// Minutes between each entering and the leaving after it.
-    static func minutesInside(_ passages: [Passage]) -> Int {
-        var entered: Date?
-        var seconds: TimeInterval = 0
-        for passage in passages {
-            switch passage.direction {
-            case .entered: entered = entered ?? passage.occurredAt
-            case .left:
-                if let since = entered { seconds += passage.occurredAt.timeIntervalSince(since) }
-                entered = nil
-            case nil: break
-            }
-        }
-        return Int(seconds / 60)
     }
 }

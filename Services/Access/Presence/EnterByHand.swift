@@ -32,29 +32,14 @@ struct EnterByHand: Sendable {
             insert into device (id, school_id, name, place, password_hash, ended)
             values (\(desk), \(school), \("desk-\(desk.text)"), \(place), 'none', true) on conflict do nothing
             """)
-        // Two guards wait here for each other, also about somebody who has never been seen.
-        try tx.execute("select from device where id = \(desk) for update")
-        // What is known of him now says nothing of an earlier hour.
-        if now.timeIntervalSince(time) >= WayThrough.doubleTouchSeconds, try isKnown(at: time, in: tx) { return .known }
-        var seen = try Presence.locked(of: [person], in: tx)[person]
-        let day = try Directory.zone(of: school, in: tx).day(of: time)
-        let outcome = WayThrough.outcome(at: time, day: day, device: desk, sent: direction, fixed: nil, desk: desk, last: &seen)
-        if let seen { try Presence.save([person: seen], school: [person: school], in: tx) }
-        guard case .passage = outcome else { return .known }
-        let passage = PassageRecorded(
-            passageID: .v7(at: now), personID: person, schoolID: school, deviceID: desk, place: place,
-            direction: direction == .entered ? .entered : .left, occurredAt: time, receivedAt: now, day: day, repaired: false, byHand: true)
-        try Passage.insert([passage], in: tx)
-        try outbox.publish(passage, in: tx)
-        return direction == .entered ? .entered : .left
-    }
-
-    private func isKnown(at time: Date, in tx: borrowing Transaction) throws -> Bool {
-        let (from, until) = (time - WayThrough.doubleTouchSeconds, time + WayThrough.doubleTouchSeconds)
-        return try tx.first(
+        try tx.execute(
             """
-            select id from passage
-            where person_id = \(person) and direction = \(direction.rawValue) and occurred_at > \(from) and occurred_at < \(until) limit 1
-            """, as: UUID.self) != nil
+            insert into reading (device_id, key, person_id, occurred_at, received_at, outcome, direction)
+            values (\(desk), \(UUID.v7(at: now).text), \(person), \(time), \(now), 'passage', \(direction.rawValue))
+            """)
+        var settling = SettlePassages()
+        settling.add(person, at: time)
+        guard try !settling.run(in: tx, outbox: outbox).isEmpty else { return .known }
+        return direction == .entered ? .entered : .left
     }
 }

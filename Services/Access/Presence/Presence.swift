@@ -1,41 +1,76 @@
+import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
 
-/// Who is inside: the last thing known of everyone who ever passed a door.
-enum Presence {
-    /// What is known of these people; their rows stay locked, in one order, until the transaction ends.
-    static func locked(of people: Set<UUID>, in transaction: borrowing Transaction) throws -> [UUID: LastSeen] {
-        guard !people.isEmpty else { return [:] }
-        let rows = try transaction.records(
-            """
-            select person_id, is_inside, since, day, last_reading_at, last_device_id from presence
-            where person_id = any(\(Array(people))) order by person_id for update
-            """
-        ) { row -> (UUID, LastSeen) in
-            let seen = try LastSeen(
-                isInside: row["is_inside"], since: row["since"], day: row["day"], readingAt: row["last_reading_at"], device: row["last_device_id"])
-            return (try row["person_id"], seen)
-        }
-        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
+/// Where somebody's last passage has left him; kept for everyone who ever passed a door.
+struct Presence: Sendable, Equatable {
+    let schoolID: UUID
+    let deviceID: UUID
+    let isInside: Bool
+    let since: Date
+    let day: Day
+    /// Until when he counts as inside without another touch.
+    let staysUntil: Date?
+}
+
+extension Presence {
+    init(after passage: Passage, _ way: WayThrough) {
+        let isInside = passage.direction == .entered
+        self.init(
+            schoolID: passage.schoolID, deviceID: passage.deviceID, isInside: isInside, since: passage.occurredAt, day: passage.day,
+            staysUntil: isInside ? way.endOfStay(begunAt: passage.occurredAt, at: passage.schoolID) : nil)
     }
 
-    /// Writes what is known now.
-    static func save(
-        _ changed: [UUID: LastSeen], school: [UUID: UUID], in transaction: borrowing Transaction
-    ) throws {
-        let known = changed.compactMap { person, seen in school[person].map { (person: person, school: $0, seen: seen) } }
-            .sorted { $0.person.uuidString < $1.person.uuidString }
-        guard !known.isEmpty else { return }
+    /// What is known of these people, and who of them is a guard. Their rows stay locked, in one order, until the transaction ends:
+    /// whoever changes a person's passages holds his row.
+    ///
+    /// Somebody who was never seen gets a row to hold, which ``save(_:in:)`` must fill or remove.
+    static func locked(
+        of people: Set<UUID>, in transaction: borrowing Transaction
+    ) throws -> (known: [UUID: Presence], guards: Set<UUID>) {
+        guard !people.isEmpty else { return ([:], []) }
+        let (people, nowhere) = (people.sorted(), UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)))
+        // The update never happens, and still locks the row that is there.
         try transaction.execute(
             """
             insert into presence (person_id, school_id, is_inside, since, day, last_reading_at, last_device_id)
-            select * from unnest(\(known.map(\.person)), \(known.map(\.school)), \(known.map(\.seen.isInside)),
-                \(known.map(\.seen.since)), \(known.map(\.seen.day)), \(known.map(\.seen.readingAt)),
-                \(known.map(\.seen.device)))
+            select person, \(nowhere)::uuid, false, 'epoch', 'epoch', 'epoch', \(nowhere)::uuid from unnest(\(people)) as person
+            on conflict (person_id) do update set is_inside = false where false
+            """)
+        let rows = try transaction.records(
+            """
+            select person_id, school_id, last_device_id, is_inside, since, day, stays_until, person_id = any(array(
+                select held.person_id from \(Directory.rolesHeld) held
+                where held.person_id = any(\(people)) and held.role = \(Role.gateGuard.rawValue))) as is_guard
+            from presence where person_id = any(\(people))
+            """
+        ) { row -> (person: UUID, presence: Presence, isGuard: Bool) in
+            let presence = try Presence(
+                schoolID: row["school_id"], deviceID: row["last_device_id"], isInside: row["is_inside"], since: row["since"], day: row["day"],
+                staysUntil: row["stays_until"])
+            return try (row["person_id"], presence, row["is_guard"])
+        }
+        let known = rows.filter { $0.presence.schoolID != nowhere }.map { ($0.person, $0.presence) }
+        return (Dictionary(known, uniquingKeysWith: { first, _ in first }), Set(rows.filter(\.isGuard).map(\.person)))
+    }
+
+    /// Writes what is known now of people whose rows are locked; nil for somebody without any passage.
+    static func save(_ changed: [UUID: Presence?], in transaction: borrowing Transaction) throws {
+        let gone = Array(changed.filter { $0.value == nil }.keys)
+        if !gone.isEmpty { try transaction.execute("delete from presence where person_id = any(\(gone))") }
+        let known = changed.compactMap { person, presence in presence.map { (person: person, now: $0) } }
+        guard !known.isEmpty else { return }
+        try transaction.execute(
+            """
+            insert into presence (person_id, school_id, is_inside, since, day, last_reading_at, last_device_id, stays_until)
+            select * from unnest(\(known.map(\.person)), \(known.map(\.now.schoolID)), \(known.map(\.now.isInside)),
+                \(known.map(\.now.since)), \(known.map(\.now.day)), \(known.map(\.now.since)), \(known.map(\.now.deviceID)),
+                \(known.map(\.now.staysUntil)))
             on conflict (person_id) do update set school_id = excluded.school_id, is_inside = excluded.is_inside,
                 since = excluded.since, day = excluded.day, last_reading_at = excluded.last_reading_at,
-                last_device_id = excluded.last_device_id
+                last_device_id = excluded.last_device_id, stays_until = excluded.stays_until
             """)
     }
 

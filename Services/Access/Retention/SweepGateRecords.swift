@@ -6,7 +6,8 @@ import Logging
 import Postgres
 import Service
 
-/// Deletes raw readings, readings and passages that are past their terms. Who is inside is a table of its own, and stays.
+/// Deletes raw readings, readings with refusals, and passages with their corrections when they are past their terms. Who is inside is a
+/// table of its own, and stays.
 struct SweepGateRecords: RepeatedWork {
     static let name = "old readings and passages"
 
@@ -46,7 +47,10 @@ struct SweepGateRecords: RepeatedWork {
         var count = 0
         if let rawReadingDays { count += try await sweepRawReadings(before: now - Double(rawReadingDays) * 86_400) }
         if let readingDays { count += try await sweepReadings(before: now - Double(readingDays) * 86_400) }
-        if let passageDays { count += try await sweepPassages(olderThanDays: passageDays, at: now) }
+        if let readingDays { count += try await sweep(["refusal"], olderThanDays: readingDays, at: now) }
+        if let passageDays {
+            count += try await sweep(["passage", "ended_passage", "passage_correction"], olderThanDays: passageDays, at: now)
+        }
         return count
     }
 
@@ -67,17 +71,19 @@ struct SweepGateRecords: RepeatedWork {
     }
 
     /// Whole days go, by the clock of each school.
-    private func sweepPassages(olderThanDays days: Int, at now: Date) async throws -> Int {
+    private func sweep(_ tables: [String], olderThanDays days: Int, at now: Date) async throws -> Int {
         var count = 0
         for school in try await database.rows("select distinct school_id from device", as: UUID.self) {
             let firstKept = try await database.read { try Directory.zone(of: school, in: $0) }.day(of: now) - days
-            count += try await batches.run { limit in
-                try await database.execute(
-                    """
-                    delete from passage where id in (
-                        select id from passage where school_id = \(school) and day < \(firstKept)
-                        order by day limit \(limit) for update skip locked)
-                    """)
+            for table in tables {
+                count += try await batches.run { limit in
+                    try await database.execute(
+                        """
+                        delete from \(unescaped: table) where ctid = any(array(
+                            select ctid from \(unescaped: table) where school_id = \(school) and day < \(firstKept)
+                            order by day limit \(limit) for update skip locked))
+                        """)
+                }
             }
         }
         return count

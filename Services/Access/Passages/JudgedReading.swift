@@ -1,0 +1,111 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// A reading of a device in service, with the time at which it really happened and whose card it was then.
+struct JudgedReading {
+    /// As `reading.outcome` keeps it.
+    enum Outcome: String {
+        /// Somebody known went through. `SettlePassages` calls it a double touch if it repeats another.
+        case passage
+        /// Somebody went through with a card that does not open.
+        case unknownCard
+        case refused, abandoned
+    }
+
+    /// Among the arrivals of its batch.
+    let index: Int
+    let reading: Reading
+    let device: Device
+    let receivedAt: Date
+    let clock: DeviceClock.Verdict
+    let day: Day
+    /// When the card is judged. For a live reading our own clock says best whether it was blocked a second ago.
+    private let judgedAt: Date
+    private var number: CardNumber?
+    /// Nil for a card that is nobody's at this school.
+    private(set) var person: UUID?
+    /// Why the card does not open; nil when it does.
+    private var reason: RefusalReason?
+
+    init(_ arrival: RecordReadings.Arrival, index: Int, device: Device, zone: SchoolZone) {
+        clock = DeviceClock.verdict(
+            deviceTime: arrival.reading.deviceTime, sentAt: arrival.sentAt, receivedAt: arrival.receivedAt, isStored: arrival.isStored)
+        self.index = index
+        self.device = device
+        reading = arrival.reading
+        receivedAt = arrival.receivedAt
+        day = zone.day(of: clock.occurredAt)
+        judgedAt = arrival.isStored ? clock.occurredAt : arrival.receivedAt
+        number = reading.card
+        person = reading.person
+    }
+
+    var occurredAt: Date { clock.occurredAt }
+
+    /// The direction that the device stands for wins over the one that it names.
+    var direction: Direction? { device.direction ?? reading.direction }
+
+    var outcome: Outcome {
+        switch reading.result {
+        case .passed: reason == nil ? .passage : .unknownCard
+        case .refused: .refused
+        case .abandoned: .abandoned
+        }
+    }
+
+    /// What the guard is shown: the gate stayed shut, or let through a card that does not open.
+    var refusal: Refusal? {
+        guard outcome == .refused || outcome == .unknownCard else { return nil }
+        let id = reading.question.map { Refusal.id(ofQuestion: $0, card: number, at: device.id, on: day) }
+        return Refusal(
+            id: id ?? .derived(from: device.id, reading.key), schoolID: device.schoolID, deviceID: device.id, personID: person,
+            card: number.flatMap { reading.user == nil ? nil : $0.text } ?? reading.cardText, reason: (reason ?? .byGate).rawValue,
+            direction: direction, occurredAt: occurredAt, day: day, wasLetThrough: reading.result == .passed)
+    }
+
+    /// What may be wrong with how the device is set up.
+    var fault: DeviceMessage.Fault? {
+        if reading.slips.contains(.unknownNotation) { return .unknownNotation }
+        if reading.slips.contains(.unknownResult) { return .unknownResult }
+        if reason == .unreadable { return .unreadableCard }
+        if reason == .unknownCard { return number == nil ? .unknownUser : .unknownCard }
+        if reading.slips.contains(.unreadableTime) { return .unreadableTime }
+        return clock.aheadSeconds == nil ? nil : .wrongClock
+    }
+
+    /// Finds whose each was, with one statement for all cards.
+    static func findHolders(_ all: inout [JudgedReading], in tx: borrowing Transaction) throws {
+        try findUsers(&all, in: tx)
+        var (asked, questions): ([Int], [PastCards.Question]) = ([], [])
+        for (index, one) in all.enumerated() where one.person == nil {
+            guard let number = one.number else {
+                all[index].reason = one.reading.user == nil ? .unreadable : .unknownCard
+                continue
+            }
+            asked.append(index)
+            questions.append(
+                .init(
+                    number: number, schoolID: one.device.schoolID, time: one.judgedAt, day: one.day,
+                    hasPassed: one.reading.result == .passed))
+        }
+        for (index, admission) in zip(asked, try PastCards.admissions(of: questions, in: tx)) {
+            (all[index].person, all[index].reason) = (admission.person, admission.reason)
+        }
+    }
+
+    /// A user number is the one that our list gave a card, if the device keeps our list; otherwise the terminal's own.
+    private static func findUsers(_ all: inout [JudgedReading], in tx: borrowing Transaction) throws {
+        let numbered = all.indices.filter { all[$0].reading.user != nil }
+        for (school, indices) in Dictionary(
+            grouping: numbered.filter { all[$0].device.settings.keepsList }, by: { all[$0].device.schoolID })
+        {
+            let users = indices.map { index in all[index].reading.user.flatMap { Int32($0) }.map(Int.init) }
+            let cards = try AllowList.cards(ofUsers: users.compactMap(\.self), school: school, in: tx)
+            for (index, user) in zip(indices, users) { all[index].number = user.flatMap { cards[$0] }?.number }
+        }
+        let left = numbered.filter { all[$0].number == nil }
+        let people = try TerminalUser.people(left.map { ReadingKey(device: all[$0].device.id, key: all[$0].reading.user ?? "") }, in: tx)
+        for index in left { all[index].person = people[ReadingKey(device: all[index].device.id, key: all[index].reading.user ?? "")] }
+    }
+}

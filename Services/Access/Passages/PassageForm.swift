@@ -1,0 +1,59 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// The guard corrects a passage or takes it back.
+struct PassageForm {
+    struct Fields: Inputs {
+        let direction = Input.choice("direction", .tr("Entry or exit"), of: [Direction.entered, .left]) {
+            $0 == .entered ? .tr("Entry") : .tr("Exit")
+        }
+        let time = Input.time("at", .tr("At what time"))
+        let reason = Input.line(
+            "reason", .tr("Why it is corrected"), maximumLength: 200,
+            hint: .tr("It is kept with your name. The family sees that the guard has corrected it.")
+        ).ifEmpty(.tr("Write why."))
+        /// With it, direction and time are not read.
+        let takeBack = Input.tick("take-back")
+    }
+
+    static let inputs = Fields()
+    let database: Database
+    let outbox: Outbox
+
+    func save(_ visit: Visit) async throws -> Answer {
+        let (school, passage, reader) = (try visit.uuid("school"), try visit.uuid("passage"), try await visit.formReader())
+        let (inputs, outbox, now) = (Self.inputs, outbox, visit.now)
+        let change: CorrectPassage.Change
+        if try reader.read(inputs.takeBack) {
+            change = .takeBack
+        } else {
+            let (direction, time, _) = try reader.read(inputs.direction, inputs.time, inputs.reason)
+            change = .set(direction, time)
+        }
+        let correction = CorrectPassage(
+            passage: passage, school: school, change: change, reason: try reader.read(inputs.reason), by: visit.viewer.personID)
+        let outcome: CorrectPassage.Outcome
+        do {
+            outcome = try await database.transaction { try correction.run(at: now, in: $0, outbox: outbox) }
+        } catch CorrectPassage.Refused.unknown {
+            throw Problem.notFound
+        } catch CorrectPassage.Refused.notYet {
+            throw FieldErrors(inputs.time, visit.tr("Write a time that has passed today."))
+        }
+        await AccessService.passagesHeard.tellAll(database)
+        return .seeOther(Routes.address("/access/schools/{school}/passages/{passage}", school, passage, query: ["done": outcome.rawValue]))
+    }
+
+    func add(to book: inout RouteBook) {
+        let (form, database, school) = (self, database, RouteSubject.school(parameter: "school"))
+        let path = "/access/schools/{school}/passages/{passage}"
+        book.page(path, .watchGate, about: school, inputs: PassagePage.done) { try await PassagePage(for: $0, database) }
+        book.form(path, .watchGate, about: school, inputs: Self.inputs, again: { try await PassagePage(for: $0, database, errors: $1) }) {
+            try await form.save($0)
+        }
+    }
+}

@@ -1,0 +1,115 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// The cards that some numbers may be, as they were at any moment: a reading may have waited in its device for weeks, while its card was
+/// blocked or went to somebody else.
+struct PastCards {
+    private struct Known {
+        let card: Card
+        let givenAt: Date
+        /// Oldest first.
+        let former: [(status: CardStatus, until: Date)]
+        /// Where its owner learns or works now.
+        let schools: [UUID]
+
+        func card(at time: Date) -> Card {
+            guard let status = former.first(where: { time < $0.until })?.status else { return card }
+            return Card(
+                id: card.id, personID: card.personID, number: card.number, written: card.written, kind: card.kind, status: status,
+                validUntil: card.validUntil, version: card.version)
+        }
+    }
+
+    /// A number that was seen at a school.
+    struct Question {
+        let number: CardNumber
+        let schoolID: UUID
+        let time: Date
+        let day: Day
+        /// Whether somebody has gone through with it.
+        let hasPassed: Bool
+    }
+
+    private let byLowBits: [Int: [Known]]
+
+    /// What `Admission` would have said of each, with one statement; three more if a card is of somebody who is not at the school now.
+    static func admissions(of questions: [Question], in tx: borrowing Transaction) throws -> [Admission] {
+        guard !questions.isEmpty else { return [] }
+        let past = try PastCards(lowBits: Set(questions.map(\.number.low16)), in: tx)
+        let found = questions.map { past.cards(of: $0.number, at: $0.time) }
+        let away = zip(questions, found).flatMap { question, cards in
+            cards.filter { !$0.schools.contains(question.schoolID) }.map { (person: $0.card.personID, day: question.day) }
+        }
+        let others = try Others(Set(away.map(\.person)), since: away.map(\.day).min(), in: tx)
+        return zip(questions, found).map { question, cards in
+            let here = cards.filter { $0.schools.contains(question.schoolID) || others.includes($0.card.personID, $0.schools, question) }
+            if here.isEmpty, !cards.isEmpty { return .refused(.notOfThisSchool, nil) }
+            return Admission.of(question.number, among: here.map(\.card), on: question.day)
+        }
+    }
+
+    private init(lowBits: Set<Int>, in tx: borrowing Transaction) throws {
+        let lowBits = Array(lowBits)
+        let rows = try tx.records(
+            """
+            select c.id, c.person_id, c.written, c.value, c.mask, c.kind, c.status, c.valid_until, c.version, c.is_lost, c.given_at,
+                former.statuses, former.ends,
+                array(select p.school_id from \(Directory.peopleOfSchools) p where p.person_id = c.person_id) as schools
+            from (
+                select * from card where status <> 'ended' and low16 = any(\(lowBits))
+                union all select * from card where status = 'ended' and low16 = any(\(lowBits))
+            ) c cross join lateral (
+                select coalesce(array_agg(status order by until_at), '{}') as statuses, coalesce(array_agg(until_at order by until_at), '{}') as ends
+                from former_card_status where card_id = c.id
+            ) former
+            """
+        ) { row in
+            let former = try zip(row["statuses", as: [String].self], row["ends", as: [Date].self])
+            return try Known(
+                card: Card(row: row), givenAt: row["given_at"], former: former.map { (CardStatus(rawValue: $0) ?? .ended, $1) },
+                schools: row["schools"])
+        }
+        byLowBits = Dictionary(grouping: rows, by: \.card.number.low16)
+    }
+
+    /// The cards that a number may have been then, but for ended ones.
+    private func cards(of number: CardNumber, at time: Date) -> [(card: Card, schools: [UUID])] {
+        let alike = (byLowBits[number.low16] ?? []).filter { $0.card.number.matches(number) }
+        // A school enters its cards after they are in use: what a number did before it was entered is its first owner's.
+        func isFirst(_ one: Known) -> Bool {
+            one.card.kind != .temporary && !alike.contains { $0.givenAt < one.givenAt && $0.card.number.matches(one.card.number) }
+        }
+        func open(givenBy moment: Date) -> [(card: Card, schools: [UUID])] {
+            alike.filter { $0.givenAt <= moment || isFirst($0) }.map { ($0.card(at: time), $0.schools) }.filter { $0.0.status != .ended }
+        }
+        let found = open(givenBy: time)
+        // A card goes from the guard's hand straight to a gate whose clock is a little behind.
+        return found.isEmpty ? open(givenBy: time + DeviceClock.tolerance) : found
+    }
+
+    /// Who counts at a school although he neither learns nor works there now.
+    private struct Others {
+        private var stays: [UUID: [ClassStay]] = [:]
+        private var belonging: [UUID: Set<UUID>] = [:]
+        private var records: [UUID: PersonRecord] = [:]
+
+        init(_ people: Set<UUID>, since day: Day?, in tx: borrowing Transaction) throws {
+            guard let day else { return }
+            stays = Dictionary(grouping: try Directory.stays(ofPupils: Array(people), in: tx), by: \.personID)
+            belonging = try Directory.belonging(of: people, on: day, in: tx)
+            records = try Directory.people(Array(people), in: tx)
+        }
+
+        /// A pupil of that day counts. Of those whom a gate has let through, so does a member of one of the school's clubs, and somebody
+        /// whom no other school claims: his place may not have arrived yet, and he is in the building.
+        func includes(_ person: UUID, _ schools: [UUID], _ question: Question) -> Bool {
+            let school = question.schoolID
+            if stays[person]?.contains(where: { $0.schoolID == school && $0.includes(question.day) }) == true { return true }
+            guard question.hasPassed else { return false }
+            return belonging[person]?.contains(school) == true || schools.isEmpty && (records[person]?.schoolID ?? school) == school
+        }
+    }
+}

@@ -1,0 +1,146 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Makes the stored passages and the presence of some people what `WayThrough` says of all their touches, and publishes the difference.
+///
+/// It reads the minutes around what is new, and goes on only where a double touch or a worked-out direction leads further.
+struct SettlePassages {
+    /// For a log that is brought in: the school's today. Passages of the days before it are history, and news to nobody.
+    var today: Day?
+    /// Those that the caller knows; others are looked up.
+    var zones: [UUID: SchoolZone] = [:]
+    private var spans: [UUID: ClosedRange<Date>] = [:]
+
+    /// No stay without a touch is longer, so no passage decides the direction of a later one beyond it.
+    private static let longestStay: TimeInterval = 25 * 3600
+
+    init(today: Day? = nil, zones: [UUID: SchoolZone] = [:]) {
+        self.today = today
+        self.zones = zones
+    }
+
+    /// Says that something about a person is new at a moment.
+    mutating func add(_ person: UUID, at time: Date) {
+        // The database rounds a time.
+        let (from, until) = (time - 1, time + 1)
+        spans[person] = spans[person].map { min($0.lowerBound, from)...max($0.upperBound, until) } ?? from...until
+    }
+
+    /// What one pass over the stretches has found to write.
+    private struct Writes {
+        var new: [Passage] = []
+        var changed: [Passage] = []
+        var outcomes: [(touch: Touch, outcome: String)] = []
+        var presence: [UUID: Presence?] = [:]
+    }
+
+    /// - Returns: the passages that there were not before.
+    @discardableResult
+    func run(in tx: borrowing Transaction, outbox: Outbox) throws -> [Passage] {
+        var (spans, way, added) = (spans, WayThrough(zones: zones), [Passage]())
+        var (present, guards) = try Presence.locked(of: Set(spans.keys), in: tx)
+        while !spans.isEmpty {
+            let stretches = try Stretch.all(spans, in: tx)
+            let schools = Set(stretches.values.flatMap { $0.touches.map(\.schoolID) + [$0.before?.schoolID].compactMap(\.self) })
+            for school in schools where way.zones[school] == nil { way.zones[school] = try Directory.zone(of: school, in: tx) }
+            var writes = Writes()
+            spans = [:]
+            for (person, stretch) in stretches {
+                way.isGuard = guards.contains(person)
+                spans[person] = stretch.isOpen ? Self.widened(stretch.span) : settle(person, stretch, way, present[person], into: &writes)
+            }
+            try write(writes, in: tx, outbox: outbox)
+            for (person, presence) in writes.presence { present[person] = presence }
+            added += writes.new + writes.changed.filter { !$0.isEnded && stretches[$0.personID]?.passages[$0.id]?.isEnded == true }
+        }
+        return added
+    }
+
+    private static func widened(_ span: ClosedRange<Date>) -> ClosedRange<Date> {
+        let more = min(max(600, span.upperBound.timeIntervalSince(span.lowerBound)), longestStay)
+        return (span.lowerBound - more)...(span.upperBound + more)
+    }
+
+    /// - Returns: what must be settled next, if a later passage may have another direction now.
+    private func settle(_ person: UUID, _ stretch: Stretch, _ way: WayThrough, _ known: Presence?, into writes: inout Writes)
+        -> ClosedRange<Date>?
+    {
+        let before = stretch.before.flatMap { one in
+            one.direction.map { WayThrough.Step(schoolID: one.schoolID, direction: $0, time: one.occurredAt) }
+        }
+        var (last, left, isDifferent) = (stretch.before, stretch.passages, false)
+        for crossing in way.crossings(of: stretch.touches, after: before) {
+            let stored = left.removeValue(forKey: crossing.named.id)
+            let isRuled = crossing.named.ruling != nil
+            for touch in crossing.touches {
+                let outcome = touch.id == (isRuled ? crossing.named : crossing.touches[0]).id ? "passage" : "doubleTouch"
+                if stretch.outcomes[touch.id, default: outcome] != outcome { writes.outcomes.append((touch, outcome)) }
+            }
+            if isRuled {
+                isDifferent = isDifferent || stored?.isCorrected == true
+                if let stored, !stored.isEnded, stretch.reach.contains(stored.occurredAt) { last = stored }
+                continue
+            }
+            var passage = Self.passage(crossing, of: person, stretch.places, way)
+            last = passage
+            if let stored {
+                guard stored.isEnded || passage.differs(from: stored) else { continue }
+                passage.version = stored.version + 1
+                writes.changed.append(passage)
+            } else {
+                writes.new.append(passage)
+            }
+            isDifferent = true
+        }
+        for var merged in left.values where !merged.isEnded {
+            (merged.isEnded, merged.version, isDifferent) = (true, merged.version + 1, true)
+            writes.changed.append(merged)
+        }
+        if known.map({ $0.since <= stretch.reach.upperBound }) ?? true {
+            let presence = last.map { Presence(after: $0, way) }
+            if presence == nil || presence != known { writes.presence[person] = .some(presence) }
+        }
+        guard isDifferent, let next = stretch.after, next.isRepaired, !next.isCorrected else { return nil }
+        return (next.occurredAt - 1)...(next.occurredAt + Self.longestStay)
+    }
+
+    private static func passage(_ crossing: WayThrough.Crossing, of person: UUID, _ places: [UUID: String], _ way: WayThrough) -> Passage {
+        let (first, step) = (crossing.touches[0], crossing.step)
+        return Passage(
+            id: crossing.named.id, personID: person, schoolID: first.schoolID, deviceID: first.deviceID, direction: step.direction,
+            occurredAt: step.time, receivedAt: first.receivedAt, day: way.zone(of: first.schoolID).day(of: step.time),
+            place: places[first.deviceID] ?? "", isRepaired: crossing.isRepaired)
+    }
+
+    private func write(_ writes: Writes, in tx: borrowing Transaction, outbox: Outbox) throws {
+        if !writes.outcomes.isEmpty {
+            try tx.execute(
+                """
+                update reading set outcome = understood.outcome
+                from unnest(\(writes.outcomes.map(\.touch.deviceID)), \(writes.outcomes.map(\.touch.key)), \(writes.outcomes.map(\.outcome)))
+                    as understood (device_id, key, outcome)
+                where reading.device_id = understood.device_id and reading.key = understood.key
+                """)
+        }
+        let new = writes.new.sorted { $0.occurredAt < $1.occurredAt }
+        try Passage.insert(new, in: tx)
+        try Passage.replace(writes.changed, in: tx)
+        try Presence.save(writes.presence, in: tx)
+        let isHistory = { (passage: Passage) in today.map { passage.day < $0 } ?? false }
+        try outbox.publish(history: new.filter(isHistory).map(\.recorded), in: tx)
+        try outbox.publish(new.filter { !isHistory($0) }.map(\.recorded), in: tx)
+        try outbox.publish(history: writes.changed.filter(isHistory).map(\.changed), in: tx)
+        try outbox.publish(writes.changed.filter { !isHistory($0) }.map(\.changed), in: tx)
+    }
+}
+
+extension Passage {
+    fileprivate func differs(from stored: Passage) -> Bool {
+        direction != stored.direction || deviceID != stored.deviceID || isRepaired != stored.isRepaired
+            || abs(occurredAt.timeIntervalSince(stored.occurredAt)) > 0.0001
+    }
+}

@@ -1,0 +1,115 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// All that decides one person's passages within some time: touches, stored passages, and what guards have said of them.
+struct Stretch {
+    let span: ClosedRange<Date>
+    /// Those of the span and of a minute on either side.
+    private(set) var touches: [Touch] = []
+    /// What `reading` says each touch has led to.
+    private(set) var outcomes: [UUID: String] = [:]
+    /// By device.
+    private(set) var places: [UUID: String] = [:]
+    /// The stored passages that have one of these touches' identifiers, ended ones too.
+    private(set) var passages: [UUID: Passage] = [:]
+    /// The nearest passages outside it.
+    private(set) var before: Passage?
+    private(set) var after: Passage?
+    /// Whether a double touch may reach across its border; then a wider one must be read.
+    private(set) var isOpen = false
+
+    /// The span with the time in which a touch outside may repeat one inside.
+    var reach: ClosedRange<Date> { (span.lowerBound - WayThrough.doubleTouchSeconds)...(span.upperBound + WayThrough.doubleTouchSeconds) }
+
+    /// Reads the stretches of many people with three statements, and one more if a guard has corrected anything.
+    static func all(_ spans: [UUID: ClosedRange<Date>], in tx: borrowing Transaction) throws -> [UUID: Stretch] {
+        var all = spans.mapValues { Stretch(span: $0) }
+        let asked = all.map { (person: $0.key, reach: $0.value.reach) }
+        // A school's day is within one of the day in Greenwich.
+        let day = { (moment: Date) in Day(daysSince1970: Int((moment.timeIntervalSince1970 / 86_400).rounded(.down))) }
+        let windows: SQL = """
+            unnest(\(asked.map(\.person)), \(asked.map(\.reach.lowerBound)), \(asked.map(\.reach.upperBound)),
+                \(asked.map { day($0.reach.lowerBound) - 1 }), \(asked.map { day($0.reach.upperBound) + 1 }))
+                as w (person, from_at, until_at, from_on, until_on)
+            """
+        try readTouches(within: windows, into: &all, in: tx)
+        let corrections = try PassageCorrection.last(within: windows, in: tx)
+        var stored = try passages(around: windows, in: tx)
+        stored += try Passage.these(Array(Set(corrections.keys).subtracting(stored.map(\.id))), in: tx)
+        for (person, passages) in Dictionary(grouping: stored, by: \.personID) { all[person]?.add(passages, corrections) }
+        return all
+    }
+
+    private static func readTouches(within windows: SQL, into all: inout [UUID: Stretch], in tx: borrowing Transaction) throws {
+        let rows = try tx.records(
+            """
+            select r.person_id, r.device_id, d.school_id, d.place, r.key, r.occurred_at, r.received_at, r.direction, r.is_time_repaired, r.outcome
+            from \(windows) cross join lateral (
+                select * from reading where person_id = w.person and occurred_at between w.from_at and w.until_at offset 0) r
+            join device d on d.id = r.device_id
+            where r.direction is not null
+            """
+        ) { row -> (person: UUID, touch: Touch, place: String, outcome: String) in
+            let (device, key) = try (row["device_id", as: UUID.self], row["key", as: String.self])
+            let touch = try Touch(
+                id: .derived(from: device, key), schoolID: row["school_id"], deviceID: device, key: key, time: row["occurred_at"],
+                receivedAt: row["received_at"], direction: Direction(rawValue: row["direction"]), isTimeRepaired: row["is_time_repaired"])
+            return try (row["person_id"], touch, row["place"], row["outcome"])
+        }
+        let desks = Set(Set(rows.map(\.touch.schoolID)).map(EnterByHand.desk))
+        for row in rows {
+            var touch = row.touch
+            touch.isByHand = desks.contains(touch.deviceID)
+            all[row.person]?.add(touch)
+            all[row.person]?.outcomes[touch.id] = row.outcome
+            all[row.person]?.places[touch.deviceID] = row.place
+        }
+    }
+
+    /// Those within each window, the last before it, the first after it, and the ended ones of its days.
+    private static func passages(around windows: SQL, in tx: borrowing Transaction) throws -> [Passage] {
+        let his: SQL = "select \(Passage.columns), false as is_ended from passage where person_id = w.person"
+        return try Passage.found(
+            """
+            select near.* from \(windows) cross join lateral (
+                (\(his) and day between w.from_on and w.until_on and occurred_at between w.from_at and w.until_at)
+                union all (\(his) and day <= w.from_on + 2 and occurred_at < w.from_at order by day desc, occurred_at desc limit 1)
+                union all (\(his) and day between w.from_on and w.until_on + 1 and occurred_at > w.until_at order by day, occurred_at limit 1)
+                union all (select \(Passage.columns), true from ended_passage where person_id = w.person and day between w.from_on and w.until_on)
+            ) near
+            """, in: tx)
+    }
+
+    private mutating func add(_ touch: Touch) {
+        touches.append(touch)
+        if reach.contains(touch.time), !span.contains(touch.time) { isOpen = true }
+    }
+
+    private mutating func add(_ stored: [Passage], _ corrections: [UUID: PassageCorrection]) {
+        let positions = Dictionary(touches.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { first, _ in first })
+        for passage in stored.sorted(by: { ($0.occurredAt, $0.id) < ($1.occurredAt, $1.id) }) {
+            guard let direction = passage.direction else { continue }
+            let (time, correction) = (passage.occurredAt, corrections[passage.id])
+            if !passage.isEnded, time < reach.lowerBound { before = passage }
+            if !passage.isEnded, time > reach.upperBound, after == nil { after = passage }
+            let ruling = Touch.Ruling(
+                direction: direction, time: time, isTakenBack: passage.isEnded, touched: correction?.touched ?? time...time,
+                madeAt: correction?.madeAt ?? .distantFuture)
+            if let position = positions[passage.id] {
+                touches[position].isKnown = !passage.isEnded
+                touches[position].ruling = passage.isCorrected ? ruling : nil
+            } else if passage.isCorrected || !passage.isEnded, reach.contains(time) || reach.contains(ruling.touched.lowerBound) {
+                // Its reading is from before touches were kept, past its term, or at another time than the guard has given it.
+                add(
+                    Touch(
+                        id: passage.id, schoolID: passage.schoolID, deviceID: passage.deviceID, key: passage.id.text,
+                        time: ruling.touched.lowerBound, receivedAt: passage.receivedAt, direction: passage.isCorrected ? nil : direction,
+                        isByHand: passage.isByHand, isKnown: true, ruling: ruling))
+            } else {
+                continue
+            }
+            passages[passage.id] = passage
+        }
+    }
+}

@@ -1,0 +1,129 @@
+import Directory
+import Foundation
+import Kernel
+import Web
+
+/// One child's month as a calendar, with the time spent at school.
+struct AttendanceMonth: Encodable, Sendable, Equatable {
+    struct Weekday: Encodable, Sendable, Equatable {
+        let short: String
+        let name: String
+    }
+
+    /// A place before the first or after the last day has no number.
+    struct Cell: Encodable, Sendable, Equatable {
+        var number: String?
+        var minutes = 0
+        /// `6:05`, with `?` where a touch is missing; a dash on a school day without a passage.
+        var sign: String?
+        /// The same in words.
+        var said: String?
+        /// Of its week, where it has passages.
+        var address: String?
+        var isOff = false
+        var isToday = false
+        var isIncomplete = false
+    }
+
+    struct Week: Encodable, Sendable, Equatable {
+        let cells: [Cell]
+    }
+
+    /// Of the page's part.
+    let id: String
+    /// «Декабрь: 15 дней, 82 ч 10 мин».
+    let summary: String
+    let daysPresent: Int
+    let minutes: Int
+    /// On how many days a touch is missing.
+    let incomplete: String?
+    let isOpen: Bool
+    let months: Pager
+    let weekdays: [Weekday]
+    let weeks: [Week]
+}
+
+extension AttendanceMonth {
+    /// `?month=2026-11`, as its first day.
+    static let asked = Input.line("month", maximumLength: 7).converted(.tr("Choose one."), read: { Day($0 + "-01") }, written: { text($0) })
+
+    static func text(_ day: Day) -> String { String(day.iso.prefix(7)) }
+
+    static func days(around day: Day) -> ClosedRange<Day> {
+        let (first, later) = (day - (day.day - 1), day - (day.day - 1) + 31)
+        return first...(later - later.day)
+    }
+
+    /// - Parameter address: of the page with a week, a month and a fragment.
+    init(
+        _ days: ClosedRange<Day>, of child: ChildRecord, _ times: [Day: TimeAtSchool], _ calendar: SchoolDays, isOpen: Bool,
+        for visit: Visit,
+        address: (_ week: Day?, _ month: Day, _ fragment: String) -> String
+    ) {
+        let (first, today, part) = (days.lowerBound, visit.today, "month-\(child.id.text)")
+        let own = times.filter { days.contains($0.key) }.values
+        let name = visit.format.month(first, thisYear: today.year)
+        let title = name.prefix(1).uppercased() + name.dropFirst()
+        id = part
+        daysPresent = own.count
+        minutes = own.map(\.minutes).reduce(0, +)
+        let lacking = own.count(where: \.isIncomplete)
+        let sum = [visit.trn(own.count, "%d day at school", "%d days at school"), visit.duration(minutes, isAtLeast: lacking > 0)]
+        summary = "\(title): " + (own.isEmpty ? visit.tr("no passages") : sum.filter { !$0.isEmpty }.joined(separator: ", "))
+        incomplete =
+            lacking == 0
+            ? nil
+            : visit.trn(
+                lacking, "On %d day an entry or an exit is missing: that time is not counted.",
+                "On %d days an entry or an exit is missing: that time is not counted.")
+        self.isOpen = isOpen
+        months = Pager(
+            visit.tr("Month of %@", child.name?.given ?? child.pupilCode), title,
+            before: Day.range.contains(first - 1) ? address(nil, first - 1, part) : nil, visit.tr("The month before"),
+            after: days.upperBound < today ? address(nil, days.upperBound + 1, part) : nil, visit.tr("The month after"))
+        let short = visit.tr("Mo Tu We Th Fr Sa Su").split(separator: " ")
+        weekdays = short.enumerated().map { Weekday(short: String($1), name: visit.format.weekday(first.monday + $0)) }
+        weeks = stride(from: first.monday, through: days.upperBound, by: 7).map { monday in
+            Week(
+                cells: (monday...(monday + 6)).map { day in
+                    guard days.contains(day) else { return Cell() }
+                    var cell = Self.cell(day, times[day], isSchoolDay: calendar.isSchoolDay(day, for: child.classID), for: visit)
+                    cell.address = times[day].map { _ in address(monday, day, "week-\(child.id.text)") }
+                    return cell
+                })
+        }
+    }
+
+    private static func cell(_ day: Day, _ time: TimeAtSchool?, isSchoolDay: Bool, for visit: Visit) -> Cell {
+        var cell = Cell(number: "\(day.day)", isOff: !isSchoolDay, isToday: day == visit.today)
+        if let time {
+            let hours = time.minutes == 0 ? "" : "\(time.minutes / 60):\(time.minutes % 60 < 10 ? "0" : "")\(time.minutes % 60)"
+            let sign = hours + (time.isIncomplete ? "?" : time.isRunning ? "…" : "")
+            (cell.minutes, cell.isIncomplete, cell.sign) = (time.minutes, time.isIncomplete, sign.isEmpty ? "0:00" : sign)
+            let words = [visit.duration(time.minutes, isAtLeast: time.isIncomplete), visit.note(on: time) ?? ""].filter { !$0.isEmpty }
+            cell.said = words.isEmpty ? visit.tr("%@ h %@ min", 0, 0) : words.joined(separator: ", ")
+        } else if !isSchoolDay {
+            cell.said = visit.tr("no lessons")
+        } else if day < visit.today {
+            (cell.sign, cell.said) = ("—", visit.tr("no passages"))
+        }
+        return cell
+    }
+}
+
+extension Visit {
+    /// «6 ч 5 мин»; empty for no time at all.
+    func duration(_ minutes: Int, isAtLeast: Bool = false) -> String {
+        guard minutes > 0 else { return "" }
+        let text = tr("%@ h %@ min", minutes / 60, minutes % 60)
+        return isAtLeast ? tr("at least %@", text) : text
+    }
+
+    /// Why a day's time is not whole.
+    func note(on time: TimeAtSchool) -> String? {
+        if time.lacksEntry, time.lacksExit { return tr("an entry and an exit are missing") }
+        if time.lacksEntry { return tr("an entry is missing") }
+        if time.lacksExit { return tr("an exit is missing") }
+        return time.isRunning ? tr("still at school") : nil
+    }
+}

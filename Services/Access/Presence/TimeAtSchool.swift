@@ -1,0 +1,42 @@
+import Foundation
+import Kernel
+
+/// How long somebody was at school on one day, as far as the gates can tell: time counts only between an entry and the exit after it.
+struct TimeAtSchool: Sendable, Equatable {
+    private(set) var seconds: TimeInterval = 0
+    /// An exit has no entry before it.
+    private(set) var lacksEntry = false
+    /// An entry has no exit after it, and never will.
+    private(set) var lacksExit = false
+    /// He is inside now; that stay is not counted yet.
+    private(set) var isRunning = false
+
+    /// The same direction again within this time is a second door on one way.
+    private static let oneWay: TimeInterval = 600
+
+    var minutes: Int { Int(seconds / 60) }
+    var isIncomplete: Bool { lacksEntry || lacksExit }
+
+    /// The days of one person that have a passage. A stay over midnight counts for the day on which it began.
+    ///
+    /// - Parameter passages: oldest first.
+    static func byDay(_ passages: [Passage], _ way: WayThrough, at now: Date) -> [Day: TimeAtSchool] {
+        var days: [Day: TimeAtSchool] = [:]
+        var (entry, last): (Passage?, Passage?) = (nil, nil)
+        func stays(_ entry: Passage, at time: Date) -> Bool { time < way.endOfStay(begunAt: entry.occurredAt, at: entry.schoolID) }
+        for passage in passages where passage.direction != nil {
+            defer { last = passage }
+            days[passage.day] = days[passage.day] ?? TimeAtSchool()
+            if let last, last.direction == passage.direction, passage.occurredAt.timeIntervalSince(last.occurredAt) < oneWay { continue }
+            if let open = entry, passage.direction == .left, open.schoolID == passage.schoolID, stays(open, at: passage.occurredAt) {
+                days[open.day]?.seconds += passage.occurredAt.timeIntervalSince(open.occurredAt)
+            } else {
+                if let entry { days[entry.day]?.lacksExit = true }
+                if passage.direction == .left { days[passage.day]?.lacksEntry = true }
+            }
+            entry = passage.direction == .entered ? passage : nil
+        }
+        if let entry, stays(entry, at: now) { days[entry.day]?.isRunning = true } else if let entry { days[entry.day]?.lacksExit = true }
+        return days
+    }
+}
