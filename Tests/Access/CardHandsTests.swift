@@ -170,7 +170,8 @@ import Testing
         func holder() async throws -> UUID? {
             try await school.database.read { tx in
                 let number = try CardNumber(SchoolWithLibrary.card)
-                return Card.holder(of: number, among: try Card.alike(number, in: tx), at: Date())
+                let admission = Admission.of(number, among: try Card.alike(number, in: tx), on: SchoolZone.moscow.day(of: Date()))
+                return admission.reason == nil ? admission.person : nil
             }
         }
         try await take(.place(0, version: 2, ended: true))
@@ -199,7 +200,7 @@ import Testing
             _ = try AssignCard(person: pupil, number: number, kind: .socialCard).run(in: $0, outbox: outbox)
         }
         let cards = try await school.database.read { try Card.open(of: [pupil], in: $0) }[pupil] ?? []
-        #expect(cards.count == 1 && Card.holder(of: number, among: cards, at: Date()) == pupil)
+        #expect(cards.count == 1 && Admission.of(number, among: cards, on: school.today) == .opens(cards[0]))
     }
 
     @Test("AC-16: others hear of every kind of card by a name that they know") func kinds() {

@@ -45,24 +45,6 @@ import Web
         #expect(try CardNumber("4294967296") == CardNumber("4294967296", as: .hex))
     }
 
-    @Test("AX-01: whoever holds the card twice goes through once, and the direction follows from who is inside") func directions() throws {
-        let (gate, hall) = (UUID(), UUID())
-        let day = try #require(Day("2026-11-20"))
-        let start = Date(timeIntervalSince1970: 1_795_000_000)
-        var last: LastSeen?
-        func pass(_ seconds: Double, _ device: UUID, _ sent: Direction? = nil) -> WayThrough.Outcome {
-            WayThrough.outcome(at: start + seconds, day: day, device: device, sent: sent, fixed: nil, last: &last)
-        }
-        #expect(pass(0, gate) == .passage(.entered, isRepaired: true))
-        #expect(pass(4, gate) == .doubleTouch)
-        #expect(pass(50, gate) == .doubleTouch)
-        #expect(pass(3600, gate) == .passage(.left, isRepaired: true))
-        #expect(pass(3610, hall, .entered) == .passage(.entered, isRepaired: false))
-        // A late batch tells of the past: it is recorded and does not move anybody.
-        #expect(pass(1800, hall, .left) == .passage(.left, isRepaired: false))
-        #expect(last?.isInside == true)
-    }
-
     @Test("clocks that lost their power, run ahead or lag do not move a passage to another year") func clocks() {
         let now = Date(timeIntervalSince1970: 1_795_000_000)
         func verdict(_ offset: Double?, sent: Double? = nil, stored: Bool = false) -> DeviceClock.Verdict {

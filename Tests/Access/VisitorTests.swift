@@ -91,7 +91,7 @@ import Testing
         for arrival in arrivals.sorted(by: { $0.at < $1.at }) { try await take(arrival.what, at: arrival.at) }
         let (here, today) = (school.school, school.today)
         let inside = try await school.database.read { try Presence.inside(school: here, on: today, in: $0) }
-        let expected = last.filter { $0.value.way == .entered && SchoolZone.moscow.day(of: $0.value.at) == today }
+        let expected = last.filter { $0.value.way == .entered }
         #expect(Set(inside.keys) == Set(expected.keys))
     }
 

@@ -74,3 +74,10 @@ def test_a_child_without_a_card_is_written_down_and_the_family_reads_it(visitor,
     expect(page.get_by_role("status").filter(has_text=re.compile("(Вход|Выход) записан"))).to_be_visible()
     mother = visitor("guardian", PHONE).go("/access/attendance")
     expect(mother.get_by_text(re.compile("записала охрана")).first).to_be_visible()
+    month = mother.locator("details.calendar").first
+    if month.get_attribute("open") is None:
+        month.locator("summary").click()
+    with mother.expect_navigation():
+        month.get_by_role("link", name="Предыдущий месяц").click()
+    expect(mother.locator("details.calendar table").first).to_be_visible()
+    assert mother.evaluate("document.documentElement.scrollWidth <= innerWidth")

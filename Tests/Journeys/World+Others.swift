@@ -156,10 +156,16 @@ extension World {
                 values (\(visitor), \(world.school), '100001', 'Секретина', 'Тайнова', \(colleague), current_date, current_date + 1,
                     \(colleague), now())
                 """)
+            let passage = UUID.v7()
+            try await database.execute(
+                """
+                insert into passage (id, school_id, device_id, person_id, direction, occurred_at, received_at, day, repaired)
+                values (\(passage), \(world.school), \(device), \(world.child), 'entered', now() - interval '9 days', now(), current_date - 9, false)
+                """)
             let list = try await bring(at: world.school, in: database)
             return { _ in
                 [
-                    "device": device, "card": card, "spare": spare, "list": list, "book": book, "copy": copy, "loan": loan,
+                    "passage": passage, "device": device, "card": card, "spare": spare, "list": list, "book": book, "copy": copy, "loan": loan,
                     "visitor": visitor,
                 ]
             }

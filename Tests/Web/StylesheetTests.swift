@@ -30,7 +30,8 @@ import Testing
     /// The classes that the sheets have rules for.
     private static func known() throws -> Set<String> {
         var known: Set<String> = []
-        for rule in try (sheet() + sheet("parts.css") + sheet("kiosk.css") + sheet("help.css")).matches(of: /([^{};]+)\{/) {
+        let names = try files(".css", in: ["Shared/Web/Assets"]).map(\.path).filter { $0 != "letter.css" }
+        for rule in try names.map(sheet).joined().matches(of: /([^{};]+)\{/) {
             for name in rule.output.1.matches(of: /\.([a-zA-Z][\w-]*)/) { known.insert(String(name.output.1)) }
         }
         return known
