@@ -20,11 +20,14 @@ const remembered = (key, value) => {
   try { return value === undefined ? localStorage.getItem(key) : localStorage.setItem(key, value); } catch { return null; }
 };
 const alone = (work) => (navigator.locks ? navigator.locks.request("renewal", work) : work());
+// Whether the last renewal was refused, as opposed to not answered.
+let isSignedOut = false;
 function renew(notWithin = 2000) {
   if (!renewalAddress) return Promise.resolve(false);
   return alone(async () => {
     if (Date.now() - Number(remembered("renewed") || 0) < notWithin) return true;
     const answer = await fetch(renewalAddress, { method: "POST", headers: { accept: "application/json" } });
+    isSignedOut = answer.status === 401;
     if (answer.ok) remembered("renewed", Date.now());
     // Whoever has to sign in again leaves no copy behind.
     else if (answer.status === 401) navigator.serviceWorker?.controller?.postMessage({ wish: "forget" });
@@ -68,7 +71,48 @@ addEventListener("online", () => lost("network", false));
 if (copied) lost("copy", true);
 if (isAway) addEventListener("online", () => location.reload());
 
+// A device that keeps the roll call renews it from every page, and leads to it while one is running or there is no connection.
+const keptRollCall = remembered("roll-call") && !document.getElementById("roll-call") && JSON.parse(remembered("roll-call"));
+let wayToRollCall;
+function leadToRollCall(text) {
+  if (!voice || (!wayToRollCall && !text)) return;
+  if (!wayToRollCall) {
+    wayToRollCall = Object.assign(document.createElement("p"), { className: "strip noprint" });
+    wayToRollCall.append(Object.assign(document.createElement("a"), { className: "btn btn--main", href: "/access/roll-call" }));
+    voice.after(wayToRollCall);
+  }
+  wayToRollCall.hidden = !text;
+  wayToRollCall.firstChild.textContent = text;
+}
+if (keptRollCall) {
+  const lead = () => window.caches?.match("/access/roll-call", { cacheName: "roll-call", ignoreVary: true }).then((page) => page && leadToRollCall(keptRollCall.title));
+  addEventListener("offline", lead);
+  if (isAway || copied) lead();
+  else if (document.body.dataset.rollCall) document.head.append(Object.assign(document.createElement("script"), { src: document.body.dataset.rollCall }));
+}
+
+// Makes what is in `place` equal to what is in `wanted`, and touches nothing that is equal: focus, folds and open questions stay.
+function patch(place, wanted) {
+  const named = new Map([...place.children].filter((one) => one.id).map((one) => [one.id, one]));
+  const unnamed = [...place.childNodes].filter((one) => !one.id);
+  const children = [...wanted.childNodes].map((next) => {
+    const at = next.id ? -1 : unnamed.findIndex((one) => one.nodeName === next.nodeName);
+    const own = next.id ? named.get(next.id) : unnamed.splice(at, at < 0 ? 0 : 1)[0];
+    if (own?.nodeName !== next.nodeName) return next;
+    if (own.nodeType !== Node.ELEMENT_NODE) own.nodeValue = next.nodeValue;
+    else if (!own.matches("details.confirm") && !own.isEqualNode(next)) {
+      for (const name of own.getAttributeNames()) if (name !== "open" && !next.hasAttribute(name)) own.removeAttribute(name);
+      for (const { name, value } of next.attributes) if (name !== "open" && own.getAttribute(name) !== value) own.setAttribute(name, value);
+      patch(own, next);
+    }
+    return own;
+  });
+  for (const child of [...place.childNodes]) if (!children.includes(child)) child.remove();
+  children.forEach((child, at) => { if (place.childNodes[at] !== child) place.insertBefore(child, place.childNodes[at] ?? null); });
+}
+
 // <div data-live="/address" data-event="name">: its contents are replaced by each event's data; [data-say] in it is read aloud.
+// With data-patched only what differs is changed, so the page goes on also while somebody's focus is in it.
 function follow(place, mayRenew) {
   const source = new EventSource(place.dataset.live);
   let waiting;
@@ -83,6 +127,11 @@ function follow(place, mayRenew) {
   });
   source.addEventListener(place.dataset.event || "change", (event) => {
     if (!event.data) return location.reload();
+    if ("patched" in place.dataset) {
+      patch(place, Object.assign(document.createElement("template"), { innerHTML: event.data }).content);
+      for (const details of place.querySelectorAll("details.confirm")) askInDialog(details);
+      return say(place.querySelector("[data-say]")?.textContent.trim());
+    }
     // Whoever types or reads with the keyboard there is not interrupted; what was folded stays folded.
     if (place.contains(document.activeElement)) return;
     const folded = new Map([...place.querySelectorAll("details[id]")].map((one) => [one.id, one.open]));
@@ -214,7 +263,8 @@ if (typedForms.length && document.body.dataset.leave) {
 }
 
 // <details class="confirm">: what unfolds in place without scripts becomes a dialog, where the browser has them.
-for (const details of window.HTMLDialogElement ? document.querySelectorAll("details.confirm") : []) {
+function askInDialog(details) {
+  if (!window.HTMLDialogElement || details.querySelector("dialog")) return;
   const summary = details.querySelector("summary"), body = details.querySelector(".confirm-body"), heading = body.querySelector("h3");
   const dialog = document.createElement("dialog");
   heading.id ||= `${details.id}-heading`;
@@ -229,6 +279,7 @@ for (const details of window.HTMLDialogElement ? document.querySelectorAll("deta
   summary.addEventListener("click", (event) => { event.preventDefault(); details.open = true; dialog.showModal(); back.focus(); });
   dialog.addEventListener("close", () => { details.open = false; summary.focus(); });
 }
+for (const details of document.querySelectorAll("details.confirm")) askInDialog(details);
 
 // The menu of what does not fit above a page, and that of the round «?»: Esc and a press elsewhere close them.
 for (const menu of document.querySelectorAll(".nav details, .help")) {
@@ -355,6 +406,12 @@ for (const form of document.querySelectorAll("form[data-drop]")) {
 }
 
 for (const button of document.querySelectorAll("[data-print]")) button.addEventListener("click", () => print());
+// <details data-printed>: folded on the screen, whole on paper.
+addEventListener("beforeprint", () => {
+  const folded = [...document.querySelectorAll("details[data-printed]:not([open])")];
+  for (const one of folded) one.open = true;
+  addEventListener("afterprint", () => { for (const one of folded) one.open = false; }, { once: true });
+});
 
 // What all services keep of somebody, put together here: each file is asked for with the reader's own session.
 for (const button of document.querySelectorAll("[data-collect]")) {

@@ -9,6 +9,8 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
 {
   const files = ["[[asset:zvonok.css]]", "[[asset:app.js]]", "[[asset:pocket.js]]", "[[asset:bell.svg]]"];
   const [shell, pocket] = [`shell ${files.join(" ")}`, "pocket"];
+  // The staff's roll call has a store of its own, which roll-call-keeping.js fills.
+  const [rollCall, rollCallPage] = ["roll-call", "/access/roll-call"];
   const [nowhere, gate] = ["/notifier/offline", "/identity/sign-in"];
   const [owner, notes, unsent] = ["/pocket/owner", "/pocket/notes/", "/pocket/unsent"];
   const [reader, keptAt, wayOf] = ["zvonok-reader", "zvonok-kept", "zvonok-way"];
@@ -127,9 +129,23 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     return found && new Response((await found.text()).replace("<body", "<body data-away"), { headers: plain(found) });
   }
 
+  const ofRollCall = (address) => caches.match(address, { cacheName: rollCall, ...anyway }).catch(ignore);
+
+  // At an alarm nobody waits for the network: the kept page opens at once, and fetches what is new by itself.
+  async function rollCallFirst(event) {
+    const kept = await ofRollCall(rollCallPage), school = new URL(event.request.url).searchParams.get("school");
+    return kept && (!school || school === kept.headers.get("zvonok-school")) ? kept : page(event);
+  }
+
+  // The proxy's page for a service that is away leads nowhere; ours leads to the kept roll call.
+  async function unlessAway(request, answer) {
+    const isAway = request.mode === "navigate" && answer.status === 503 && !answer.headers.has(reader);
+    return (isAway && (await ofRollCall(rollCallPage)) && (await nothing())) || answer;
+  }
+
   async function page(event) {
     const { request } = event;
-    const asked = fetch(request).then((answer) => recognise(event, answer).catch(() => answer));
+    const asked = fetch(request).then((answer) => recognise(event, answer).then((known) => unlessAway(request, known)).catch(() => answer));
     // A telephone that has one bar waits for ever: whoever has a copy sees it meanwhile.
     let timer;
     const late = new Promise((done) => {
@@ -146,7 +162,7 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
 
   // Every service has the same files under its own address, and their names say what is in them.
   async function file(request, name) {
-    const cache = await caches.open(shell).catch(ignore), found = await cache?.match(name, anyway).catch(ignore);
+    const cache = await caches.open(shell).catch(ignore), found = (await cache?.match(name, anyway).catch(ignore)) || (await ofRollCall(request));
     if (found) return found;
     const answer = await fetch(request);
     if (answer.ok) await cache?.put(name, answer.clone()).catch(ignore);
@@ -220,12 +236,13 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     if (request.method === "POST") {
       // Nobody else's page writes in the reader's name.
       if (!request.referrer.startsWith(`${origin}/`)) return;
-      if (pathname === "/identity/sign-out") event.waitUntil(erase());
+      if (pathname === "/identity/sign-out") event.waitUntil(Promise.all([erase(), caches.delete(rollCall)]));
       else if (request.mode === "navigate" && /^\/journal\/children\/[^/]+\/absence$/.test(pathname)) event.respondWith(tell(request));
     } else if (request.method === "GET") {
       const [, name] = pathname.match(/^\/\w+\/assets\/([^/]+\.[0-9a-f]{12}\.\w+)$/) || [];
       if (name) event.respondWith(file(request, `/notifier/assets/${name}`));
       else if (pathname.startsWith("/fonts/")) event.respondWith(file(request, pathname));
+      else if (request.mode === "navigate" && pathname === rollCallPage) event.respondWith(rollCallFirst(event));
       else if (request.mode === "navigate" || request.headers.get("accept")?.includes("text/html")) event.respondWith(page(event));
     }
   });
