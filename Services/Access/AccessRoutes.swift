@@ -27,17 +27,7 @@ struct AccessRoutes {
             return Self.live(visit, "attendance/today", pages) { try await ChildToday(of: child, for: visit, database) }
         }
         PassageForm(database: database, outbox: outbox).add(to: &book)
-        book.get("/access/inside", .watchGate, about: .anySchool) { visit in
-            let schools = try await database.read { try Directory.schools(of: visit.viewer, .watchGate, in: $0) }
-            guard let school = schools.first else { throw Problem.notFound }
-            return .seeOther(Routes.address("/access/schools/{school}/inside", school.id))
-        }
-        book.page("/access/schools/{school}/inside", .watchGate, about: .school(parameter: "school")) {
-            try await InsidePage(for: $0, database)
-        }
-        book.live("/access/schools/{school}/inside/live", .watchGate, about: .school(parameter: "school")) { visit in
-            Self.live(visit, "inside/list", pages) { try await InsideList(for: visit, database) }
-        }
+        GuardRoutes(parts: parts).add(to: &book)
         DeviceDesk(database: database, outbox: outbox, addresses: DeviceAddresses(parts), broker: broker, users: users).add(to: &book)
         CardRoutes(parts: parts).add(to: &book)
         for door in [ListDoor.cards, .terminalUsers, .terminalLogs] { door.add(to: &book, database, outbox, pages) }
@@ -51,10 +41,13 @@ struct AccessRoutes {
     }
 
     /// A fragment that is sent anew whenever somebody passed; at most a few times a second.
+    ///
+    /// - Parameter school: whose news alone wake it. It is then also sent at once, for what happened while the page had no stream.
     static func live<Fragment: Encodable & Sendable>(
-        _ visit: Visit, _ template: String, _ pages: Pages, _ read: @escaping @Sendable () async throws -> Fragment
+        _ visit: Visit, _ template: String, _ pages: Pages, of school: UUID? = nil,
+        _ read: @escaping @Sendable () async throws -> Fragment
     ) -> AsyncStream<ServerEvent> {
-        let heard = AccessService.passagesHeard.changes()
+        let heard = AccessService.passagesHeard.changes(of: school, beginsNow: school != nil)
         return AsyncStream { continuation in
             let task = Task {
                 var last = ""

@@ -25,7 +25,7 @@ import Web
 
     private static let owedReplies = ModeReplies.Owed()
 
-    static let settings = SweepGateRecords.settings + DeviceAddresses.settings + [SweepEarlyLeave.term.setting]
+    static let settings = SweepGateRecords.settings + DeviceAddresses.settings + [SweepEarlyLeave.term.setting, SweepRollCalls.term.setting]
 
     static let borrowedMigrations = [ListTables.migrations]
 
@@ -53,7 +53,7 @@ import Web
             WhenStatusArrives.hearing(replies: owedReplies),
             Hearing(
                 queue: "access.edge", exchange: .edge, order: .single, prefetch: 600, batch: 300,
-                afterBatch: { await passagesHeard.tellAll($0) },
+                afterBatch: { await passagesHeard.tell($0) },
                 [.raw(routingKey: "device.*.reading") { try WhenReadingArrives.react(to: $0, in: $1, outbox: $2, report: report) }]),
         ]
     }
@@ -79,7 +79,7 @@ import Web
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
             HearingChanges(passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
-            AnswerQuestions(parts: parts), SendGateModes(parts), SweepEarlyLeave(parts),
+            AnswerQuestions(parts: parts), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
             NoticeSilentDevices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReviewDeviceMessages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),

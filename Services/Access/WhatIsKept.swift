@@ -19,6 +19,7 @@ enum WhatIsKept {
         KeptTable("refusal", about: ["person_id"], .deleted),
         KeptTable("presence", about: ["person_id"], .deleted),
         KeptTable("reading", about: ["person_id"], .blanked("person_id = null, card = null")),
+        KeptTable("roll_call_tick", about: ["person_id"], merely: ["ticked_by"], .deleted),
         KeptTable("card", about: ["person_id"], .deleted),
         // The card is the school's.
         KeptTable("spare_card", about: ["person_id"], .blanked("person_id = null, card_id = null, given_on = null")),

@@ -191,7 +191,7 @@ private struct Gate: Sendable {
             let page = try await gate.get(client, gate.guardsman, path)
             Self.isWhole(page)
             for text in [
-                "Белова Маша", "/access/children/\(gate.masha.text)/cards", "id=\"class-7Б\" open", "data-say", "data-live=\"\(path)/live\"", "0009999999",
+                "Белова Маша", "/access/children/\(gate.masha.text)/cards", "id=\"class-7Б\" data-printed", "data-say", "data-live=\"\(path)/live\"", "0009999999",
             ] { #expect(page.body.contains(text), "\(text)") }
             #expect(!page.body.contains("Белов Егор"))
             // The whole list is no announcement: only the sentence in it is.

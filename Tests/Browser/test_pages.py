@@ -31,7 +31,8 @@ PAGES = {
     "kitchen": ["/", "/canteen/kitchen", "/canteen/kitchen/portions", "/canteen/kitchen/day", "/canteen/complaints"],
     "guard": ["/", "/access/inside", "/access/schools/{school}/cards", "/access/schools/{school}/cards?class={class}",
               "/access/schools/{school}/temporary-cards", "/access/children/{child}/cards",
-              "/access/visitors", "/access/schools/{school}/visitors", "/access/schools/{school}/by-hand?who=ив"],
+              "/access/visitors", "/access/schools/{school}/visitors", "/access/schools/{school}/by-hand?who=ив",
+              "/access/schools/{school}/inside?who=ив", "/access/schools/{school}/log", "/access/roll-calls"],
     "librarian": ["/", "/access/schools/{school}/library/overdue", "/access/schools/{school}/library/rules", "/access/schools/{school}/books",
                   "/access/schools/{school}/book-lists", "/access/schools/{school}/loan-lists", "/access/classes/{class}/textbooks"],
     "curator": [

@@ -37,6 +37,7 @@ def test_a_visitor_is_announced_let_in_by_his_number_and_noted_when_he_goes(visi
     expect(page.get_by_text(name).first).to_be_visible()
     # When the building is cleared he is on the list.
     desk.goto("/access/inside")
+    desk.locator("#visitors summary").click()
     expect(desk.get_by_text(name).first).to_be_visible()
     desk.get_by_role("link", name="Посетители", exact=True).click()
     with desk.expect_navigation():

@@ -92,20 +92,20 @@ import Web
         #expect(
             StaffSections.of([.curator]) == [
                 "timetable", "substitutions", "groups", "cards", "people", "invitations", "transfers", "arrivals", "devices", "staff", "meals",
-                "consents", "my-books", "visitors", "early-leave",
+                "consents", "my-books", "visitors", "roll-call", "early-leave",
             ])
         #expect(
             StaffSections.of([.director]) == [
                 "gradebook", "timetable", "substitutions", "class", "groups", "catalogue", "transfers", "arrivals", "staff", "meals", "consents",
-                "my-books", "visitors", "early-leave", "fire",
+                "my-books", "visitors", "roll-call", "early-leave", "fire",
             ])
         #expect(
             StaffSections.of([.classTeacher, .subjectTeacher]) == [
                 "gradebook", "timetable", "class", "groups", "class-meals", "class-books", "class-services", "invitations", "arrivals", "meals",
-                "consents", "my-books", "visitors", "early-leave",
+                "consents", "my-books", "visitors", "roll-call", "early-leave",
             ])
         #expect(StaffSections.of([.cashier]) == ["timetable", "till", "refunds", "meals", "my-books", "visitors"])
-        #expect(StaffSections.of([.librarian]) == ["timetable", "library-desk", "meals", "my-books", "visitors"])
+        #expect(StaffSections.of([.librarian]) == ["timetable", "library-desk", "meals", "my-books", "visitors", "roll-call"])
     }
 
     @Test(

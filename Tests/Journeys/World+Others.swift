@@ -163,10 +163,18 @@ extension World {
                 values (\(passage), \(world.school), \(device), \(world.child), 'entered', now() - interval '9 days', now(), current_date - 9, false)
                 """)
             let list = try await bring(at: world.school, in: database)
+            // A roll call at which the child is ticked.
+            let call = UUID.v7()
+            try await database.execute("insert into roll_call_start (school_id, id, began_at) values (\(world.school), \(call), now())")
+            try await database.execute(
+                """
+                insert into roll_call_tick (school_id, id, start_id, person_id, is_withdrawn, ticked_by, received_at)
+                values (\(world.school), \(UUID.v7()), \(call), \(world.child), false, \(colleague), now())
+                """)
             return { _ in
                 [
                     "passage": passage, "device": device, "card": card, "spare": spare, "list": list, "book": book, "copy": copy, "loan": loan,
-                    "visitor": visitor,
+                    "visitor": visitor, "call": call,
                 ]
             }
         }

@@ -44,7 +44,7 @@ struct PassageForm {
         } catch CorrectPassage.Refused.notYet {
             throw FieldErrors(inputs.time, visit.tr("Write a time that has passed today."))
         }
-        await AccessService.passagesHeard.tellAll(database)
+        await GateNews.tell(school, database)
         return .seeOther(Routes.address("/access/schools/{school}/passages/{passage}", school, passage, query: ["done": outcome.rawValue]))
     }
 

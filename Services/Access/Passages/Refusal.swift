@@ -24,7 +24,7 @@ struct Refusal: Sendable, Equatable {
         .derived(from: device, "question \(day) \(card?.low16 ?? -1) \(question)")
     }
 
-    /// Keeps the refusal of an online question; a repeat changes nothing. Wake `AccessService.passagesHeard` after the commit.
+    /// Keeps the refusal of an online question; a repeat changes nothing. Tell `GateNews` after the commit.
     ///
     /// - Parameters:
     ///   - card: as the device sent it.

@@ -34,7 +34,7 @@ struct ByHandForm {
             guard let known = try Reader.reader(person, at: school, in: tx), !known.hasLeft else { throw Problem.notFound }
             return try entry.run(at: time, writtenAt: now, in: tx, outbox: outbox)
         }
-        await AccessService.passagesHeard.tellAll(database)
+        await GateNews.tell(school, database)
         return .seeOther(Routes.address("/access/schools/{school}/by-hand", school, query: ["done": outcome.rawValue, "person": person]))
     }
 

@@ -120,14 +120,23 @@ struct InsidePage: Page {
     let byHand: String
     /// Where coats are hung up, for a school that has connected its wardrobe.
     let wardrobe: String?
+    /// Today's permissions to leave before lessons end.
+    let earlyLeave: String
+    let address: String
+    let who: Field
+    let desk: GuardDesk
 }
 
 extension InsidePage {
     init(for visit: Visit, _ database: Database) async throws {
         title = visit.tr("Who is inside now")
-        list = try await InsideList(for: visit, database)
+        desk = try await GuardDesk(for: visit, database)
+        list = desk.list
         let school = try visit.uuid("school")
-        liveAddress = Routes.address("/access/schools/{school}/inside/live", school)
+        who = Search(GuardDesk.who, for: visit).field(isFocused: false)
+        address = Routes.address("/access/schools/{school}/inside", school)
+        liveAddress = Routes.address("/access/schools/{school}/inside/live", school, query: ["who": visit.query(GuardDesk.who)])
+        earlyLeave = Routes.address("/access/schools/{school}/early-leave", school)
         visitors = Routes.address("/access/schools/{school}/visitors", school)
         byHand = Routes.address("/access/schools/{school}/by-hand", school)
         let modules = try await database.read { try Directory.school(school, in: $0)?.modules ?? [] }

@@ -17,7 +17,7 @@ struct SweepGateRecords: RepeatedWork {
     /// The guard's page shows unknown cards for an hour.
     private static let readings = RetentionTerm("retention.readingDays", of: "each touch of a card", defaultDays: 90, minimumDays: 2)
     /// A device may deliver passages that are 45 days old.
-    private static let passages = RetentionTerm(
+    static let passages = RetentionTerm(
         "retention.passageDays", of: "passages, which families see under «Attendance»", defaultDays: 0, minimumDays: 60)
 
     static let settings = [rawReadings, readings, passages].map(\.setting)

@@ -21,27 +21,29 @@ struct AnnounceForm {
     func announce(_ visit: Visit) async throws -> Answer {
         let (reader, viewer, now, id) = (try await visit.formReader(), visit.viewer, visit.now, UUID.v7(at: visit.now))
         let chosen: UUID? = reader[Self.school]
-        try await database.transaction { tx in
+        let school = try await database.transaction { tx -> UUID in
             let schools = try Self.schools(of: viewer, in: tx)
             guard let school = schools.first(where: { $0.id == chosen }) ?? schools.first else { throw Problem.notFound }
             let facts = try Self.inputs.facts(in: reader, own: viewer.personID, among: Hosts(at: school.id, in: tx))
             try AnnounceVisitor(school: school.id, facts: facts, by: viewer.personID).run(id, at: now, in: tx)
+            return school.id
         }
         // The guard's page has him at once.
-        await AccessService.passagesHeard.tellAll(database)
+        await GateNews.tell(school, database)
         return .seeOther(Routes.address("/access/visitors/{visitor}/pass", id))
     }
 
     /// Cancels an announcement. Somebody else's visitor is not found.
     func cancel(_ visit: Visit) async throws -> Answer {
         let (id, viewer, today, now) = (try visit.uuid("visitor"), visit.viewer, visit.today, visit.now)
-        try await database.transaction { tx in
+        let school = try await database.transaction { tx -> UUID in
             guard let visitor = try Visitor.visitor(id, on: today, in: tx), try visitor.concerns(viewer, in: tx) else {
                 throw Problem.notFound
             }
             try AnnounceVisitor.cancel(id, at: now, in: tx)
+            return visitor.schoolID
         }
-        await AccessService.passagesHeard.tellAll(database)
+        await GateNews.tell(school, database)
         return .seeOther("/access/visitors?done=cancelled")
     }
 }

@@ -74,7 +74,7 @@ struct VisitorDeskForm {
 
     private func there(_ school: UUID, _ visitor: UUID, _ outcome: AdmitVisitor.Outcome) async -> Answer {
         // The list of who is inside has him too.
-        await AccessService.passagesHeard.tellAll(database)
+        await GateNews.tell(school, database)
         return .seeOther(
             Routes.address("/access/schools/{school}/visitors", school, query: ["done": outcome.rawValue, "visitor": visitor]))
     }

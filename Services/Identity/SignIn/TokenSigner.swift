@@ -54,7 +54,7 @@ enum StaffSections {
         ("devices", .manageDevices), ("staff", .administer), ("meals", .seeMenu), ("consents", .seeConsents),
         // Everybody of a school borrows there.
         ("my-books", .searchLibrary),
-        ("visitors", .announceVisitors), ("early-leave", .seeEarlyLeave), ("fire", .switchFireMode),
+        ("visitors", .announceVisitors), ("roll-call", .callRoll), ("early-leave", .seeEarlyLeave), ("fire", .switchFireMode),
     ]
 
     static func of(_ roles: [Role]) -> [String] {

@@ -32,7 +32,7 @@ struct FireRoutes {
                 try FireMode.end(school: school, by: person, at: now, in: tx)
             }
         }
-        await AccessService.passagesHeard.tellAll(database)
+        await GateNews.tell(school, database)
         if visit.isAsked(Self.back) { return .seeOther(Routes.address("/access/schools/{school}/inside", school)) }
         return .seeOther(Routes.address("/access/schools/{school}/fire", school))
     }

@@ -26,7 +26,7 @@ struct SendGateModes: RepeatedWork {
     func round() async throws -> Int {
         let schools = try await database.rows("select school_id from unsent_gate_mode", as: UUID.self)
         guard !schools.isEmpty else { return 0 }
-        await AccessService.passagesHeard.tellAll(database)
+        for school in schools { await GateNews.tell(school, database) }
         for school in schools { try await tellGates(of: school) }
         return schools.count
     }

@@ -78,7 +78,7 @@ struct DecideAtGate: Sendable {
                         reason: fault.rawValue, direction: way, time: now, day: decision.day, wasLetThrough: decision.verdict.allows,
                         in: tx)
                 }
-                await AccessService.passagesHeard.tellAll(database)
+                await GateNews.tell(device.schoolID, database)
             } catch {
                 logger.warning("a refusal was not recorded", metadata: ["device": "\(device.name)", "error": "\(error)"])
             }

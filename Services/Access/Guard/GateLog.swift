@@ -1,0 +1,139 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What happened at a school's gates, the newest first: passages, those that a guard took back, and refusals.
+struct GateLog: Sendable {
+    /// One line of the partial `guard/lines`.
+    struct Line: Encodable, Sendable, Equatable {
+        let id: String
+        let time: String
+        /// Nil for today.
+        let day: String?
+        /// A person, or the number of a card that is nobody's.
+        let name: String
+        /// His class, or that he is of the staff.
+        let group: String?
+        /// «вход, главный вход».
+        let way: String
+        /// Why the card did not open; nil for a passage.
+        let refusal: String?
+        /// What a guard changed, and why.
+        let correction: String?
+        let isTakenBack: Bool
+        /// Where a passage is corrected, or where the cards of a refused pupil are.
+        let address: String?
+    }
+
+    struct Entry: Sendable {
+        let id: UUID
+        let occurredAt: Date
+        let person: UUID?
+        let place: String
+        let direction: Direction?
+        let isTakenBack: Bool
+        let correction: String?
+        /// Both of a refusal.
+        let card: String?
+        let reason: String?
+        let wasLetThrough: Bool
+    }
+
+    let school: UUID
+    /// Nil for all days, which needs a search.
+    var day: Day?
+    var search: GateSearch?
+    var device: UUID?
+    var isRefusalsOnly = false
+    /// Only what is older than this entry: new passages do not shift the pages.
+    var before: UUID?
+
+    func entries(limit: Int, in tx: borrowing Transaction) throws -> [Entry] {
+        var wanted: SQL = "t.school_id = \(school)"
+        if let day { wanted = "\(wanted) and t.day = \(day)" }
+        if let device { wanted = "\(wanted) and t.device_id = \(device)" }
+        var (passages, refusals) = (wanted, wanted)
+        if let search {
+            let people = search.people.map(\.id)
+            let cards = try refusedCards(among: search.numbers, where: wanted, in: tx)
+            passages = "\(wanted) and t.person_id = any(\(people))"
+            refusals = "\(wanted) and (t.person_id = any(\(people)) or t.card = any(\(cards)))"
+        }
+        if isRefusalsOnly { passages = "\(passages) and false" }
+        let older: SQL = before.map { "(occurred_at, id) < (select occurred_at, id from entry where id = \($0) limit 1)" } ?? "true"
+        return try tx.records(
+            """
+            with entry as (
+                select id, occurred_at, person_id, device_id, direction, false as is_taken_back, is_corrected, null::text as card,
+                    null::text as reason, false as was_let_through
+                from passage t where \(passages)
+                union all
+                select id, occurred_at, person_id, device_id, direction, true, true, null, null, false
+                from ended_passage t where \(passages) and is_corrected
+                union all
+                select id, occurred_at, person_id, device_id, direction, false, false, card, reason, was_let_through
+                from refusal t where \(refusals))
+            select e.id, e.occurred_at, e.person_id, e.direction, e.is_taken_back, e.card, e.reason, e.was_let_through,
+                (select place from device where device.id = e.device_id) as place,
+                case when e.is_corrected then (
+                    select c.reason from passage_correction c where c.passage_id = e.id order by c.number desc limit 1) end as correction
+            from (select * from entry where \(older) order by occurred_at desc, id desc limit \(limit)) e
+            order by e.occurred_at desc, e.id desc
+            """
+        ) { row in
+            try Entry(
+                id: row["id"], occurredAt: row["occurred_at"], person: row["person_id"], place: row["place", as: String?.self] ?? "",
+                direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), isTakenBack: row["is_taken_back"],
+                correction: row["correction"], card: row["card"], reason: row["reason"], wasLetThrough: row["was_let_through"])
+        }
+    }
+
+    /// The refused cards that are one of these numbers, as their devices wrote them.
+    private func refusedCards(among numbers: [CardNumber], where wanted: SQL, in tx: borrowing Transaction) throws -> [String] {
+        guard !numbers.isEmpty else { return [] }
+        let formats = Dictionary(
+            try Device.all(of: school, in: tx).map { ($0.id, $0.settings.cards) }, uniquingKeysWith: { first, _ in first })
+        let sent = try tx.rows("select distinct device_id, card from refusal t where \(wanted)", as: UUID.self, String.self)
+        return sent.filter { device, card in
+            // As the device means it, or as the guard has copied it from a line of the log.
+            let meant = [formats[device]?.read(card, as: nil)].compactMap(\.self) + CardNumber.readings(of: card)
+            return meant.contains { number in numbers.contains { $0.matches(number) } }
+        }.map(\.1)
+    }
+
+    func lines(of entries: [Entry], for visit: Visit, in tx: borrowing Transaction) throws -> [Line] {
+        let people = try Reader.these(Array(Set(entries.compactMap(\.person))), at: school, in: tx)
+        return entries.map { entry in
+            let (person, day) = (entry.person.flatMap { people[$0] }, visit.zone.day(of: entry.occurredAt))
+            let direction: String? = entry.direction == .entered ? visit.tr("way in") : entry.direction == .left ? visit.tr("way out") : nil
+            var address: String? = Routes.address("/access/schools/{school}/passages/{passage}", school, entry.id)
+            if entry.reason != nil {
+                address = person.flatMap { $0.isPupil && !$0.hasLeft ? Routes.address("/access/children/{child}/cards", $0.id) : nil }
+            }
+            return Line(
+                id: entry.id.text, time: visit.format.time(entry.occurredAt),
+                day: day == visit.today ? nil : visit.format.date(day, thisYear: visit.today.year),
+                name: person?.name?.listed ?? entry.card.map { visit.tr("Card %@", $0) } ?? visit.tr("Name not known"),
+                group: person.flatMap(visit.group(of:)), way: [direction, entry.place].compactMap(\.self).joined(separator: ", "),
+                refusal: Self.refusal(of: entry, for: visit),
+                correction: entry.correction.map { entry.isTakenBack ? visit.tr("Taken back: %@", $0) : visit.tr("Corrected: %@", $0) },
+                isTakenBack: entry.isTakenBack, address: address)
+        }
+    }
+
+    private static func refusal(of entry: Entry, for visit: Visit) -> String? {
+        guard let code = entry.reason else { return nil }
+        let reason = visit.tr((RefusalReason(rawValue: code) ?? .byGate).english)
+        return entry.wasLetThrough ? visit.tr("The gate opened all the same. %@", reason) : visit.tr("Refused. %@", reason)
+    }
+}
+
+extension Visit {
+    /// What stands beside a name at the gate: the class, or that he is of the staff or has left.
+    func group(of person: Reader) -> String? {
+        person.hasLeft ? tr("has left") : person.isPupil ? person.className?.description : tr("staff")
+    }
+}

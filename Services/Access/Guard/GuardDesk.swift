@@ -1,0 +1,96 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What follows by itself on the guard's page, as the partial `guard/desk`: who is inside, the last passages, and whom he looks for.
+struct GuardDesk: Encodable, Sendable {
+    /// Somebody whom the search found, inside or not.
+    struct Found: Encodable, Sendable, Equatable {
+        let id: String
+        let name: String
+        let group: String?
+        let isInside: Bool
+        let state: String
+        /// Of his passages; nil for a visitor.
+        let address: String?
+    }
+
+    let list: InsideList
+    let fire: FireSwitch
+    /// The roll call that is running, in a sentence.
+    let rollCall: String?
+    let rollCallAddress: String
+    /// The last refusal, for a few minutes: in the morning its line is gone in seconds.
+    let refused: GateLog.Line?
+    let lines: [GateLog.Line]
+    let log: String
+    /// Those inside stand first.
+    let found: [Found]
+    /// That nobody was found, or more than are shown.
+    let searchNote: String?
+
+    /// Programs read `list` from the page itself.
+    private enum CodingKeys: String, CodingKey {
+        case fire, rollCall, rollCallAddress, refused, lines, log, found, searchNote
+    }
+
+    static let who = Input.lookup("who", .tr("Name, class or card")).assisted(type: "search")
+    private static let (lastPassages, maximumFound) = (10, 40)
+    private static let refusalStays: TimeInterval = 180
+}
+
+extension GuardDesk {
+    init(for visit: Visit, _ database: Database) async throws {
+        let (school, typed) = (try visit.uuid("school"), visit.query(Self.who) ?? "")
+        // A live page is drawn long after its request.
+        let now = max(visit.now, Date())
+        let log = GateLog(school: school, day: visit.zone.day(of: now))
+        let read = try await database.read { tx in
+            let refusals = try GateLog(school: school, day: log.day, isRefusalsOnly: true).entries(limit: 1, in: tx)
+                .filter { $0.occurredAt > now - Self.refusalStays }
+            let lines = try log.lines(of: refusals + log.entries(limit: Self.lastPassages, in: tx), for: visit, in: tx)
+            return (
+                refused: refusals.isEmpty ? nil : lines.first, lines: Array(lines.dropFirst(refusals.count)),
+                fire: try FireSwitch(school: school, for: visit, in: tx), call: try RollCall.all(at: school, in: tx).last,
+                found: typed.isEmpty ? [] : try Self.find(typed, at: school, for: visit, in: tx)
+            )
+        }
+        list = try await InsideList(for: visit, database)
+        fire = read.fire
+        rollCall = read.call.flatMap {
+            $0.isRunning(at: now) ? visit.tr("A roll call is going on since %@", visit.format.time($0.beganAt)) : nil
+        }
+        rollCallAddress = Routes.address("/access/roll-call", query: ["school": school])
+        (refused, lines) = (read.refused, read.lines)
+        self.log = Routes.address("/access/schools/{school}/log", school)
+        found = Array(read.found.prefix(Self.maximumFound))
+        if read.found.count > Self.maximumFound {
+            searchNote = visit.tr("Not all are shown: type more of the name.")
+        } else {
+            searchNote = !typed.isEmpty && found.isEmpty ? visit.tr("Nobody at the school is called so.") : nil
+        }
+    }
+
+    private static func find(_ typed: String, at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [Found] {
+        let search = try GateSearch(typed, at: school, in: tx)
+        let inside = try Presence.inside(school: school, on: visit.today, in: tx)
+        func state(_ since: Date?) -> String {
+            since.map { visit.tr("at school since %@", visit.format.time($0)) } ?? visit.tr("not in the building")
+        }
+        let people = search.people.map { person in
+            Found(
+                id: person.id.text, name: person.name?.listed ?? visit.tr("Name not known"), group: visit.group(of: person),
+                isInside: inside[person.id] != nil, state: state(inside[person.id]),
+                address: Routes.address("/access/schools/{school}/log", school, query: ["who": person.name?.full]))
+        }
+        let visitors = try Visitor.all(at: school, on: visit.today, in: tx).filter { search.fits($0.facts.name) }.map { visitor in
+            Found(
+                id: visitor.id.text, name: visitor.facts.name, group: visit.tr("visitor"), isInside: visitor.isInside,
+                state: state(visitor.isInside ? visitor.enteredAt : nil), address: nil)
+        }
+        let all = people + visitors
+        return all.filter(\.isInside) + all.filter { !$0.isInside }
+    }
+}

@@ -1,0 +1,112 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Everybody who might be in the building, class by class, with what the gates know of him.
+struct Roll: Sendable {
+    struct Somebody: Sendable {
+        let id: UUID
+        let name: String
+        let isInside: Bool
+        /// When he went out, if that is the last thing known of him.
+        let leftAt: Date?
+
+        /// Whether the roll call waits for him. Passing the turnstile outwards does not say that he has reached the others.
+        func isExpected(at call: RollCall) -> Bool { isInside || (leftAt ?? .distantPast) >= call.beganAt - RollCall.lead }
+    }
+
+    struct Group: Sendable {
+        let id: String
+        let name: String
+        let people: [Somebody]
+    }
+
+    let groups: [Group]
+
+    /// - Parameters:
+    ///   - past: a roll call that is over, for the roll as it was at its end; nil for the roll of now.
+    ///   - ticked: people to be named, even if they have left the school since.
+    init(of school: SchoolRecord, past: RollCall? = nil, ticked: Set<UUID> = [], for visit: Visit, in tx: borrowing Transaction) throws {
+        let moment = past?.overAt ?? visit.now
+        let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
+        let gates = try Whereabouts(at: school.id, during: days, until: moment, isPast: past != nil, in: tx)
+        func somebody(_ id: UUID, _ name: String) -> Somebody {
+            let isInside = gates.inside.contains(id)
+            return Somebody(id: id, name: name, isInside: isInside, leftAt: isInside ? nil : gates.leftAt[id])
+        }
+
+        var pupils = try Directory.pupils(ofSchool: school.id, in: tx)
+        var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.allCases).subtracting([.operatorOfSystem]), in: tx)
+        let others = gates.inside.union(gates.leftAt.keys).union(ticked).subtracting(pupils.map(\.id) + adults.map(\.id))
+        let formerPupils = try Directory.children(Array(others), in: tx)
+        pupils += formerPupils
+        adults += try Directory.people(Array(others.subtracting(formerPupils.map(\.id))), in: tx).values
+
+        let earlier = past == nil ? [:] : try Self.classes(of: pupils, at: school.id, on: days.upperBound, in: tx)
+        let byClass = Dictionary(grouping: pupils) { earlier[$0.id] ?? ($0.schoolID == school.id ? $0.className : nil) }
+        let last = ClassName(grade: 99, letter: "")
+        var groups = byClass.sorted { ($0.key ?? last) < ($1.key ?? last) }.map { name, pupils in
+            Group(
+                id: Self.id(of: name), name: name?.description ?? visit.tr("without a class"),
+                people: Self.sorted(pupils.map { somebody($0.id, $0.name?.listed ?? $0.pupilCode) }))
+        }
+        groups.append(Group(id: "staff", name: visit.tr("Staff"), people: Self.sorted(adults.map { somebody($0.id, $0.name.listed) })))
+        let visitors = try Self.visitors(of: school.id, during: days, until: moment, in: tx)
+        groups.append(Group(id: "visitors", name: visit.tr("Visitors"), people: Self.sorted(visitors)))
+        self.groups = groups.filter { !$0.people.isEmpty }
+    }
+
+    /// The identifier of a class's group.
+    static func id(of name: ClassName?) -> String { "class-\(name?.compact ?? "none")" }
+
+    private static func sorted(_ people: [Somebody]) -> [Somebody] {
+        people.map { (key: $0.name.folded + $0.id.text, person: $0) }.sorted { $0.key < $1.key }.map(\.person)
+    }
+
+    /// The class in which each pupil was on a day.
+    private static func classes(
+        of pupils: [ChildRecord], at school: UUID, on day: Day, in tx: borrowing Transaction
+    ) throws -> [UUID: ClassName] {
+        let stays = try Directory.stays(ofPupils: pupils.map(\.id), in: tx).filter { $0.schoolID == school && $0.includes(day) }
+        let classes = try Directory.classes(Array(Set(stays.map(\.classID))), in: tx)
+        let names = Dictionary(classes.map { ($0.id, $0.name) }, uniquingKeysWith: { first, _ in first })
+        return stays.reduce(into: [:]) { $0[$1.personID] = names[$1.classID] }
+    }
+
+    private static func visitors(
+        of school: UUID, during days: ClosedRange<Day>, until moment: Date, in tx: borrowing Transaction
+    ) throws -> [Somebody] {
+        try tx.rows(
+            """
+            select distinct on (v.id) v.id, v.full_name, case when visit.left_at <= \(moment) then visit.left_at end
+            from visit join visitor v on v.id = visit.visitor_id
+            where visit.school_id = \(school) and visit.day between \(days.lowerBound) and \(days.upperBound) and visit.entered_at <= \(moment)
+            order by v.id, visit.entered_at desc
+            """, as: UUID.self, String.self, Date?.self
+        ).map { Somebody(id: $0.0, name: $0.1, isInside: $0.2 == nil, leftAt: $0.2) }
+    }
+}
+
+/// Who was inside at a moment, and when the others went out.
+private struct Whereabouts {
+    let inside: Set<UUID>
+    let leftAt: [UUID: Date]
+
+    /// - Parameter isPast: presence knows only the newest passage of each, so for a past moment his last passage before it decides.
+    init(at school: UUID, during days: ClosedRange<Day>, until moment: Date, isPast: Bool, in tx: borrowing Transaction) throws {
+        // A gate's clock may be a little ahead of ours, and its passage has happened all the same.
+        let until = isPast ? moment : moment + 3600
+        let last = try tx.rows(
+            """
+            select distinct on (person_id) person_id, direction = 'left', occurred_at from passage
+            where school_id = \(school) and day between \(days.lowerBound) and \(days.upperBound) and occurred_at <= \(until)
+            order by person_id, occurred_at desc, id desc
+            """, as: UUID.self, Bool.self, Date.self)
+        let present = try Presence.inside(school: school, on: days.upperBound, at: moment, in: tx).filter { $0.value <= until }.keys
+        inside = Set(present).union(isPast ? last.filter { !$0.1 }.map(\.0) : [])
+        leftAt = Dictionary(last.filter(\.1).map { ($0.0, $0.2) }, uniquingKeysWith: { first, _ in first })
+    }
+}

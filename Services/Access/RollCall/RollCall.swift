@@ -1,0 +1,86 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// One alarm at a school: every start that belongs to it, whichever telephone made it and whenever it arrived (BY-09).
+///
+/// Nothing stores which starts belong together. It follows from their times alone, so the order of their arrival cannot matter.
+struct RollCall: Sendable, Equatable {
+    /// Somebody pressed «Begin», perhaps without a network.
+    struct Start: Sendable, Equatable {
+        let id: UUID
+        let beganAt: Date
+        let endedAt: Date?
+    }
+
+    /// A roll call that nobody ends is over after this time, and a later start begins another.
+    static let longest: TimeInterval = 2 * 3600
+    /// The alarm sounds before anybody presses a button: whoever went out this long before the start is still asked for.
+    static let lead: TimeInterval = 15 * 60
+
+    /// Of its earliest start. Any of its starts finds it.
+    let id: UUID
+    let beganAt: Date
+    private(set) var endedAt: Date?
+    private(set) var starts: [UUID]
+
+    /// When it was ended, or when it is over by itself.
+    var overAt: Date { min(endedAt ?? .distantFuture, beganAt + Self.longest) }
+
+    func isRunning(at now: Date) -> Bool { endedAt == nil && now < overAt }
+
+    /// The roll calls that these starts make, oldest first.
+    static func merged(_ starts: [Start]) -> [RollCall] {
+        var calls: [RollCall] = []
+        for start in starts.sorted(by: { ($0.beganAt, $0.id.text) < ($1.beganAt, $1.id.text) }) {
+            guard var last = calls.last, start.beganAt < last.overAt else {
+                calls.append(RollCall(id: start.id, beganAt: start.beganAt, endedAt: start.endedAt, starts: [start.id]))
+                continue
+            }
+            last.starts.append(start.id)
+            last.endedAt = [last.endedAt, start.endedAt].compactMap(\.self).min()
+            calls[calls.count - 1] = last
+        }
+        return calls
+    }
+
+    /// All that a school keeps, oldest first.
+    static func all(at school: UUID, in tx: borrowing Transaction) throws -> [RollCall] {
+        let rows = try tx.rows(
+            "select id, began_at, ended_at from roll_call_start where school_id = \(school)", as: UUID.self, Date.self, Date?.self)
+        return merged(rows.map { Start(id: $0.0, beganAt: $0.1, endedAt: $0.2) })
+    }
+
+    /// The roll call of a start at one of these schools.
+    static func find(_ start: UUID, at schools: Set<UUID>, in tx: borrowing Transaction) throws -> (school: UUID, call: RollCall)? {
+        let school = try tx.first(
+            "select school_id from roll_call_start where school_id = any(\(Array(schools))) and id = \(start) order by school_id limit 1",
+            as: UUID.self)
+        guard let school, let call = try all(at: school, in: tx).first(where: { $0.starts.contains(start) }) else { return nil }
+        return (school, call)
+    }
+
+    /// The ticks that nobody has withdrawn, in the order of their arrival.
+    func ticks(at school: UUID, in tx: borrowing Transaction) throws -> [RollCallTick] {
+        try tx.records(
+            """
+            select id, person_id, typed_name, ticked_by, received_at from roll_call_tick
+            where school_id = \(school) and start_id = any(\(starts)) and not is_withdrawn order by received_at, id
+            """
+        ) { row in
+            try RollCallTick(
+                id: row["id"], person: row["person_id"], typedName: row["typed_name"], tickedBy: row["ticked_by"],
+                receivedAt: row["received_at"])
+        }
+    }
+}
+
+/// Somebody was seen outside.
+struct RollCallTick: Sendable, Equatable {
+    let id: UUID
+    let person: UUID
+    /// Of somebody who is on no list.
+    let typedName: String?
+    let tickedBy: UUID?
+    let receivedAt: Date
+}

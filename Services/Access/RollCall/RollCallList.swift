@@ -1,0 +1,91 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What a telephone keeps for an alarm: the school's people, and the roll call that is running. Times are milliseconds since 1970.
+struct RollCallList: Codable, Sendable {
+    struct Somebody: Codable, Sendable {
+        let id: String
+        let name: String
+        let isInside: Bool
+        let leftAt: Int64?
+    }
+
+    struct Group: Codable, Sendable {
+        let id: String
+        let name: String
+        let people: [Somebody]
+    }
+
+    struct Tick: Codable, Sendable {
+        let id: String
+        let person: String
+        /// Of somebody who is on no list.
+        let name: String?
+    }
+
+    struct Call: Codable, Sendable {
+        let start: String
+        /// All that it consists of; a telephone may have ticks for any of them.
+        let starts: [String]
+        let beganAt: Int64
+        let ticks: [Tick]
+        /// Of its result.
+        let address: String
+    }
+
+    /// A roll call that has just been ended.
+    struct Ended: Codable, Sendable {
+        let endedAt: Int64
+        let address: String
+    }
+
+    let school: String
+    let reader: String
+    let now: Int64
+    /// `RollCall.longest` and `RollCall.lead`, which a telephone applies by itself while it is alone.
+    let longest: Int64
+    let lead: Int64
+    let mayEnd: Bool
+    /// The group of the reader's class.
+    let own: String?
+    let groups: [Group]
+    let call: Call?
+    let ended: Ended?
+}
+
+extension RollCallList {
+    init(of school: SchoolRecord, for visit: Visit, in tx: borrowing Transaction) throws {
+        /// Rounded up: a start made after hearing of an end is never earlier than that end.
+        func milliseconds(_ date: Date) -> Int64 { Int64((date.timeIntervalSince1970 * 1000).rounded(.up)) }
+        self.school = school.id.text
+        reader = visit.viewer.personID.text
+        now = milliseconds(visit.now)
+        (longest, lead) = (Int64(RollCall.longest * 1000), Int64(RollCall.lead * 1000))
+        mayEnd = try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(school.id)
+        let classes = try Directory.roles(of: visit.viewer.personID, in: tx).filter { $0.schoolID == school.id }.compactMap(\.classID)
+        own = try Directory.classes(classes, in: tx).filter { !$0.hasEnded }.map(\.name).min().map(Roll.id(of:))
+        groups = try Roll(of: school, for: visit, in: tx).groups.map { group in
+            let people = group.people.map {
+                Somebody(id: $0.id.text, name: $0.name, isInside: $0.isInside, leftAt: $0.leftAt.map(milliseconds))
+            }
+            return Group(id: group.id, name: group.name, people: people)
+        }
+        guard let last = try RollCall.all(at: school.id, in: tx).last, visit.now < last.beganAt + RollCall.longest else {
+            (call, ended) = (nil, nil)
+            return
+        }
+        let address = Routes.address("/access/roll-calls/{call}", last.id)
+        if let endedAt = last.endedAt {
+            (call, ended) = (nil, Ended(endedAt: milliseconds(endedAt), address: address))
+        } else {
+            let ticks = try last.ticks(at: school.id, in: tx).map { Tick(id: $0.id.text, person: $0.person.text, name: $0.typedName) }
+            call = Call(
+                start: last.id.text, starts: last.starts.map(\.text), beganAt: milliseconds(last.beganAt), ticks: ticks, address: address)
+            ended = nil
+        }
+    }
+}

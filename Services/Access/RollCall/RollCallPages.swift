@@ -1,0 +1,77 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The page that a telephone keeps. It holds words alone: `roll-call.js` draws it from the kept `RollCallList`.
+struct RollCallPage: Page {
+    static let template = "roll-call/phone"
+    let title: String
+    let section = "roll-call"
+    let school: String
+    let schools: [RollCallSchool.Choice]
+    /// Of the school's clock.
+    let zone: String
+    let longestName = RollCallMarks.longestName
+    let earlier: String
+}
+
+extension RollCallPage {
+    init(for visit: Visit, _ database: Database) async throws {
+        let found = try await database.read { try RollCallSchool(for: visit, in: $0) }
+        title = visit.tr("Roll call")
+        school = found.record.id.text
+        schools = found.choices
+        zone = found.record.zone.identifier
+        earlier = Routes.address("/access/roll-calls", query: ["school": found.record.id])
+    }
+}
+
+/// A school's roll calls, the newest first. Without scripts one is begun here.
+struct RollCallsPage: Page {
+    struct Line: Encodable, Sendable, Equatable {
+        let began: String
+        let state: String
+        let address: String
+    }
+
+    static let template = "roll-call/all"
+    let title: String
+    let section = "roll-call"
+    let school: String
+    let calls: [Line]
+    /// Where one is begun; nil while one is running.
+    let begin: String?
+}
+
+extension RollCallsPage {
+    init(for visit: Visit, _ database: Database) async throws {
+        let read = try await database.read { tx in
+            let school = try RollCallSchool(for: visit, in: tx).record
+            return (school: school, calls: try RollCall.all(at: school.id, in: tx))
+        }
+        let format = Format(visit.language, zone: read.school.zone)
+        title = visit.tr("All roll calls")
+        school = read.school.name
+        calls = read.calls.reversed().map { call in
+            Line(
+                began: call.began(format, now: visit.now), state: call.state(for: visit, format),
+                address: Routes.address("/access/roll-calls/{call}", call.id))
+        }
+        let isRunning = read.calls.last?.isRunning(at: visit.now) ?? false
+        begin = isRunning ? nil : Routes.address("/access/roll-calls", query: ["school": read.school.id])
+    }
+}
+
+extension RollCall {
+    /// «20 ноября, 10:05».
+    func began(_ format: Format, now: Date) -> String {
+        "\(format.date(format.zone.day(of: beganAt), thisYear: format.zone.day(of: now).year)), \(format.time(beganAt))"
+    }
+
+    func state(for visit: Visit, _ format: Format) -> String {
+        if let endedAt { return visit.tr("ended at %@", format.time(endedAt)) }
+        return isRunning(at: visit.now) ? visit.tr("is going on") : visit.tr("was not ended")
+    }
+}

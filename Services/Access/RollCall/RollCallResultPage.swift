@@ -1,0 +1,106 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Who came out and who was not ticked, for keeping and printing. While the roll call is running, it takes ticks without scripts.
+struct RollCallResultPage: Page {
+    struct Somebody: Encodable, Sendable, Equatable {
+        let id: String
+        let name: String
+        let note: String
+    }
+
+    struct Group: Encodable, Sendable, Equatable {
+        let id: String
+        let name: String
+        let count: Int
+        let people: [Somebody]
+    }
+
+    static let template = "roll-call/result"
+    let title: String
+    let section = "roll-call"
+    let school: String
+    /// «20 ноября, 10:05, завершена в 10:20».
+    let when: String
+    let summary: String
+    /// The gates had nobody inside, so the list of the missing proves nothing.
+    let isUnknown: Bool
+    let missing: [Group]
+    let out: [Group]
+    /// Where ticks go; nil once it is over.
+    let ticks: String?
+    let other: Field
+    let end: Confirmation?
+    let earlier: String
+}
+
+extension RollCallResultPage {
+    private struct Read: Sendable {
+        let school: SchoolRecord
+        let call: RollCall
+        let roll: Roll
+        let ticks: [RollCallTick]
+        let tickers: [UUID: PersonRecord]
+        let mayEnd: Bool
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let read = try await database.read { try Self.read(for: visit, in: $0) }
+        let (call, format) = (read.call, Format(visit.language, zone: read.school.zone))
+        let ticked = Dictionary(read.ticks.map { ($0.person, $0) }, uniquingKeysWith: { first, _ in first })
+        func group(_ id: String, _ name: String, _ people: [Somebody]) -> Group? {
+            people.isEmpty ? nil : Group(id: id, name: name, count: people.count, people: people)
+        }
+        func note(of tick: RollCallTick) -> String {
+            let by = tick.tickedBy.flatMap { read.tickers[$0] }.map { visit.tr("tick: %@", $0.name.initials) }
+            let late = tick.receivedAt > call.overAt ? visit.tr("arrived after the end") : nil
+            return [by, late].compactMap(\.self).joined(separator: ", ")
+        }
+        missing = read.roll.groups.compactMap { one in
+            let people = one.people.filter { $0.isExpected(at: call) && ticked[$0.id] == nil }.map { person in
+                let note = person.leftAt.map { visit.tr("went out at %@", format.time($0)) }
+                return Somebody(id: person.id.text, name: person.name, note: note ?? "")
+            }
+            return group(one.id, one.name, people)
+        }
+        let listed = read.roll.groups.map { one in
+            group(
+                one.id, one.name,
+                one.people.compactMap { person in
+                    ticked[person.id].map { Somebody(id: person.id.text, name: person.name, note: note(of: $0)) }
+                })
+        }
+        let typed = read.ticks.compactMap { tick in tick.typedName.map { Somebody(id: tick.person.text, name: $0, note: note(of: tick)) } }
+        out = (listed + [group("typed", visit.tr("Not on the list"), typed)]).compactMap(\.self)
+        title = visit.tr("Result of the roll call")
+        school = read.school.name
+        when = "\(call.began(format, now: visit.now)), \(call.state(for: visit, format))"
+        summary = visit.tr("Not ticked: %@. Came out: %@.", missing.reduce(0) { $0 + $1.count }, out.reduce(0) { $0 + $1.count })
+        isUnknown = !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isExpected(at: call) } }
+        let isRunning = call.isRunning(at: visit.now)
+        ticks = isRunning ? Routes.address("/access/roll-calls/{call}/ticks", call.id) : nil
+        other = try await FormRenderer(for: visit, errors: errors).field(RollCallForms.ticks.name)
+        let question = Confirmation(
+            id: "end", button: visit.tr("End the roll call"), heading: visit.tr("End the roll call for the whole school?"),
+            sentence: visit.tr("Ticks that still wait on telephones are added to the result when they arrive."),
+            action: Routes.address("/access/roll-calls/{call}/end", call.id), decision: visit.tr("Yes, end it"))
+        end = isRunning && read.mayEnd ? question : nil
+        earlier = Routes.address("/access/roll-calls", query: ["school": read.school.id])
+    }
+
+    private static func read(for visit: Visit, in tx: borrowing Transaction) throws -> Read {
+        let own = try Directory.workplaces(of: visit.viewer, .callRoll, in: tx)
+        guard let (id, call) = try RollCall.find(try visit.uuid("call"), at: own, in: tx), let school = try Directory.school(id, in: tx)
+        else { throw Problem.notFound }
+        let ticks = try call.ticks(at: id, in: tx)
+        let named = Set(ticks.filter { $0.typedName == nil }.map(\.person))
+        return Read(
+            school: school, call: call,
+            roll: try Roll(of: school, past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx), ticks: ticks,
+            tickers: try Directory.people(Array(Set(ticks.compactMap(\.tickedBy))), in: tx),
+            mayEnd: try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(id))
+    }
+}
