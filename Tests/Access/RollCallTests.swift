@@ -1,0 +1,183 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Access
+
+@Suite("The roll call", .database(AccessService.migrations)) struct RollCallTests {
+    private typealias Tick = RollCallMarks.Tick
+    private let school = SchoolWithLibrary()
+
+    private static func milliseconds(_ date: Date) -> Double { date.timeIntervalSince1970 * 1000 }
+
+    /// A press as a telephone reports it, whose clock was set by `jump` between the press and the sending.
+    private static func press(_ start: UUID, at time: Date, heard: Date, sent: Date, jump: TimeInterval = 0) -> RollCallMarks.Press {
+        let age = (sent.timeIntervalSince(time) + jump) * 1000
+        return RollCallMarks.Press(
+            start: start, moment: RollCallMarks.Moment(heardAt: milliseconds(heard), at: milliseconds(time), age: age))
+    }
+
+    @Test("BY-09: the time of a press does not depend on the telephone's clock, and is never later than it was") func clocks() {
+        let now = Date(timeIntervalSince1970: 1_800_000_000)
+        let (heard, pressed) = (now - 3600, now - 600)
+        for jump in [0, 86_400, -86_400, 4e9, -4e9, -300] as [TimeInterval] {
+            #expect(Self.press(.v7(), at: pressed, heard: heard, sent: now, jump: jump).moment.time(receivedAt: now) == pressed)
+        }
+        // The clock was set before the press.
+        for jump in [86_400, -86_400, 300] as [TimeInterval] {
+            let moment = RollCallMarks.Moment(heardAt: Self.milliseconds(heard), at: Self.milliseconds(pressed + jump), age: 600_000)
+            #expect(moment.time(receivedAt: now) == pressed)
+        }
+        for wild in [1e308, -1e308, 0] {
+            let time = RollCallMarks.Moment(heardAt: wild, at: wild, age: wild).time(receivedAt: now)
+            #expect(time <= now && time >= now - 366 * 86_400)
+        }
+    }
+
+    @Test("BY-09: telephones that began apart give the same roll calls in any order, with repeats and clocks that were set")
+    func merging() async throws {
+        try await school.open()
+        let (place, sender, pupils) = (school.school, school.gateGuard, school.pupils)
+        let now = Date(timeIntervalSince1970: 1_800_000_000)
+        // Yesterday's drill that nobody ended, today's that the guard ended, and an alarm half an hour after it.
+        let alarms = [now - 86_400, now - 3600, now - 1200]
+        for seed in 0..<8 as Range<UInt64> {
+            var dice = SeededGenerator(seed: seed)
+            var (batches, expected) = ([[RollCallMarks]](), [Set<UUID>]())
+            for (number, alarm) in alarms.enumerated() {
+                var standing: [UUID: UUID] = [:]
+                for phone in 0..<3 {
+                    let (start, jump) = (UUID.v7(), [0, 0, 3 * 86_400, -3 * 86_400].randomElement(using: &dice) ?? 0)
+                    let began = alarm + Double(Int.random(in: 0..<240, using: &dice))
+                    let first = RollCallMarks(starts: [Self.press(start, at: began, heard: alarm - 900, sent: now, jump: Double(jump))])
+                    var (ticked, unticked) = (first, first)
+                    ticked.ticks = pupils.filter { _ in Bool.random(using: &dice) }.map { Tick(id: .v7(), start: start, person: $0) }
+                    unticked.ticks = ticked.ticks.filter { _ in Bool.random(using: &dice) }.map {
+                        Tick(id: $0.id, start: start, person: $0.person, isWithdrawn: true)
+                    }
+                    if number == 1, phone == 0 { unticked.ends = [Self.press(start, at: alarm + 600, heard: alarm - 900, sent: now)] }
+                    for tick in ticked.ticks { standing[tick.id] = tick.person }
+                    for tick in unticked.ticks { standing[tick.id] = nil }
+                    batches.append([ticked, unticked, ticked])
+                }
+                expected.append(Set(standing.values))
+            }
+            let order = batches.flatMap(\.self).shuffled(using: &dice)
+            let found = try await school.database.transaction { tx in
+                try tx.execute("delete from roll_call_start")
+                for marks in order { try marks.merge(at: place, from: sender, mayEnd: true, now: now, in: tx) }
+                return try RollCall.all(at: place, in: tx).map { (call: $0, out: Set(try $0.ticks(at: place, in: tx).map(\.person))) }
+            }
+            #expect(found.map(\.out) == expected, "seed \(seed)")
+            #expect(found.map(\.call.starts.count) == [3, 3, 3], "seed \(seed)")
+            #expect(found.map(\.call.endedAt) == [nil, alarms[1] + 600, nil], "seed \(seed)")
+            #expect(found.map { $0.call.isRunning(at: now) } == [false, false, true], "seed \(seed)")
+        }
+    }
+
+    private struct Result: Decodable {
+        struct Somebody: Decodable {
+            let name: String
+            let note: String
+        }
+        struct Group: Decodable { let people: [Somebody] }
+        let missing: [Group]
+        let out: [Group]
+    }
+
+    private func send(_ marks: RollCallMarks, by browser: Browser) async throws -> RollCallList {
+        let answer = try await browser.postJSON("/access/roll-call/marks", String(decoding: try JSONEncoder().encode(marks), as: UTF8.self))
+        return try JSONDecoder().decode(RollCallList.self, from: Data(answer.body.utf8))
+    }
+
+    private func result(_ address: String, _ browser: Browser) async throws -> (missing: [Result.Somebody], out: [Result.Somebody]) {
+        let found = try JSONDecoder().decode(Result.self, from: Data(try await browser.get(address, accept: "application/json").body.utf8))
+        return (found.missing.flatMap(\.people), found.out.flatMap(\.people))
+    }
+
+    @Test("BY-09: a drill: who went out by the turnstile is still asked for, strangers are ticked by name, and the result stays")
+    func drill() async throws {
+        try await school.story { [self] client in
+            try await school.openGate()
+            let (now, start, pupils) = (Date(), UUID.v7(), school.pupils)
+            for place in 0..<3 { try await school.pass(place, .entered, at: max(now - 240, SchoolZone.moscow.start(of: school.today))) }
+            try await school.pass(1, .left, at: now)
+            let (teacher, keeper) = (try await school.browser(client, school.teacher), try await school.browser(client, school.gateGuard))
+            let begin = RollCallMarks.Press(start: start, now: now)
+            let ticks = [
+                Tick(id: .v7(), start: start, person: pupils[0], by: school.teacher), Tick(id: .v7(), start: start, person: pupils[4]),
+                Tick(id: .v7(), start: start, person: school.mother, name: " <b>Курьер\u{7} "),
+                Tick(id: .v7(), start: start, person: school.mother),
+                Tick(id: .v7(), start: .v7(), person: pupils[2]),
+            ]
+            let list = try await send(RollCallMarks(starts: [begin], ends: [begin], ticks: ticks), by: teacher)
+            let call = try #require(list.call, "a teacher does not end it")
+            #expect(list.own == "class-7Б" && !list.mayEnd && call.ticks.count == 3)
+            #expect(list.groups.first?.people.map(\.isInside) == [true, false, true, false, false])
+            let running = try await result(call.address, teacher)
+            #expect(
+                running.missing.map(\.name) == ["Волков Егор", "Гусева Анна"] && running.missing.first?.note.hasPrefix("выход в") == true)
+            #expect(running.out.map(\.name) == ["Белова Маша", "Ежова Нина", "<b>Курьер"])
+            #expect(try await teacher.get(call.address).body.contains("&lt;b&gt;Курьер"))
+
+            // The same without scripts.
+            #expect(try await keeper.post(call.address + "/ticks", ["out": pupils[1].text]).status == .seeOther)
+            #expect(try await keeper.post(call.address + "/ticks", ["back": pupils[4].text]).status == .seeOther)
+            #expect(try await teacher.post(call.address + "/end").status == .notFound)
+            #expect(try await keeper.post(call.address + "/end").location == call.address)
+            try await school.pass(3, .entered, at: Date() + 60)
+            #expect(try await result(call.address, keeper).missing.map(\.name) == ["Гусева Анна"])
+            let after = try await send(RollCallMarks(ticks: [Tick(id: .v7(), start: start, person: pupils[2])]), by: teacher)
+            #expect(after.call == nil && after.ended?.address == call.address)
+            let kept = try await result(call.address, keeper)
+            #expect(kept.missing.isEmpty && kept.out.map(\.name) == ["Белова Маша", "Волков Егор", "Гусева Анна", "<b>Курьер"])
+            #expect(kept.out.map { $0.note.contains("после завершения") } == [false, false, true, false])
+
+            let next = try #require(try await keeper.post("/access/roll-calls").location)
+            #expect(try await result(next, keeper).out.isEmpty)
+            #expect(try await keeper.get("/access/roll-calls").body.contains(call.address))
+
+            let sweeper = SweepRollCalls(try await AccessService.parts(database: school.database))
+            #expect(try await sweeper.sweep(at: now + 399 * 86_400) == 0)
+            #expect(try await sweeper.sweep(at: now + 401 * 86_400) == 2)
+            #expect(try await school.database.rows("select count(*) from roll_call_tick", as: Int.self) == [0])
+        }
+    }
+
+    @Test("BY-09, BY-10: families, pupils and the staff of another school neither read a roll call nor change it") func strangers()
+        async throws
+    {
+        try await school.story { [self] client in
+            let (start, keeper) = (UUID.v7(), try await school.browser(client, school.gateGuard))
+            let begin = RollCallMarks.Press(start: start, now: Date())
+            let call = try #require(try await send(RollCallMarks(starts: [begin]), by: keeper).call)
+            #expect(try await keeper.get("/access/roll-call").body.contains("data-school=\"\(school.school.text)\""))
+            let neighbour = try await school.neighbour().gateGuard
+            let query = "?school=\(school.school.text)"
+            for stranger in [school.mother, school.masha, neighbour] {
+                let browser = try await school.browser(client, stranger)
+                for path in ["/access/roll-call" + query, "/access/roll-call/list" + query, "/access/roll-calls" + query, call.address] {
+                    #expect(try await browser.get(path).status == .notFound, "\(path)")
+                }
+                #expect(
+                    try await browser.postJSON("/access/roll-call/marks" + query, #"{"starts":[],"ends":[],"ticks":[]}"#).status
+                        == .notFound)
+                #expect(try await browser.post(call.address + "/end").status == .notFound)
+            }
+            // At his own school, with our identifiers.
+            let marks = RollCallMarks(starts: [begin], ticks: [Tick(id: .v7(), start: start, person: school.masha)])
+            let other = try await school.browser(client, neighbour)
+            #expect(try await send(marks, by: other).call?.ticks.isEmpty == true)
+            #expect(try await send(RollCallMarks(ends: [begin]), by: other).call == nil)
+            #expect(try await send(RollCallMarks(), by: keeper).call?.ticks.isEmpty == true)
+            #expect(try await keeper.postJSON("/access/roll-call/marks", #"{"starts":7}"#).status == .badRequest)
+        }
+    }
+}

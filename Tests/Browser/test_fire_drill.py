@@ -1,0 +1,75 @@
+"""A fire drill with the network off (BY-09): a class teacher's telephone and the guard's desk begin apart, and end with one result."""
+
+import re
+
+from conftest import DESK, PHONE, sign_in, submit
+from playwright.sync_api import expect
+
+KEPT = "Список сохранён на этом устройстве"
+
+
+def prepared(visitor, demo, who, size):
+    """A device with a sign-in of its own, on which the roll call was opened once."""
+    person = next(one for one in demo.facts["signIns"] if one["who"] == who)
+    device = visitor(size=size)
+    sign_in(device.page, person["login"], person["password"])
+    expect(device.go("/access/roll-call").get_by_text(KEPT)).to_be_visible()
+    return device
+
+
+def box(page, name):
+    return page.get_by_role("checkbox", name=name)
+
+
+def test_a_fire_drill_with_the_network_off(visitor, demo):
+    """BY-09: ticks outlive a reload without a network, a tick taken back undoes nobody else's, and the list leaves at sign-out."""
+    phone, desk = prepared(visitor, demo, "class-teacher", PHONE), prepared(visitor, demo, "guard", DESK)
+    teacher, guard = phone.page, desk.page
+    for device in (phone, desk):
+        device.context.set_offline(True)
+
+    # Whatever page she opens leads to the roll call, and that begins on her class.
+    teacher.goto("/journal/gradebook")
+    teacher.get_by_role("link", name="Перекличка").click()
+    teacher.get_by_role("button", name="Начать перекличку").click()
+    own = teacher.locator("#roll-group").text_content()
+    first, second, third = teacher.locator("#roll-people label").evaluate_all(
+        "all => all.slice(0, 3).map(one => `${one.children[1].textContent} ${one.children[2].textContent}`)"
+    )
+    box(teacher, first).check()
+    box(teacher, second).press("Space")
+    teacher.reload()
+    expect(teacher.get_by_role("list", name="Вышли").get_by_role("checkbox", checked=True)).to_have_count(2)
+    expect(teacher.get_by_text("Ждут отправки: 3")).to_be_visible()
+    assert teacher.evaluate("document.documentElement.scrollWidth <= innerWidth")
+
+    guard.reload()
+    guard.get_by_role("button", name="Начать перекличку").click()
+    guard.get_by_role("group", name="Классы").get_by_role("button", name=own).filter(has=guard.get_by_text(own, exact=True)).click()
+    box(guard, third).check()
+    box(guard, first).check()
+    guard.get_by_role("button", name="Отменить").click()
+    expect(box(guard, first)).not_to_be_checked()
+    guard.get_by_role("searchbox").fill("Курьер с пиццей")
+    guard.get_by_role("button", name="Вписать").click()
+
+    phone.context.set_offline(False)
+    expect(teacher.get_by_text("Все отметки отправлены")).to_be_visible()
+    desk.context.set_offline(False)
+    for name in (first, second, third):
+        expect(box(guard, name)).to_be_checked()
+    teacher.reload()
+    expect(box(teacher, third)).to_be_checked()
+
+    guard.locator("#roll-end summary").click()
+    guard.get_by_role("button", name="Да, завершить").click()
+    guard.get_by_role("link", name="Итог переклички").click()
+    expect(guard.get_by_text(re.compile(r"Вышли: 4\."))).to_be_visible()
+    expect(guard.locator("#out-typed")).to_contain_text("Курьер с пиццей")
+
+    teacher.goto("/identity/sections")
+    submit(teacher, "Выйти")
+    teacher.wait_for_function("async () => !(await caches.has('roll-call'))")
+    assert teacher.evaluate("caches.has('roll-call')") is False
+    for device in (phone, desk):
+        device.complaints = [text for text in device.complaints if "net::ERR" not in text]
