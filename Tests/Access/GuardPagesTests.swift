@@ -114,6 +114,12 @@ import Web
             #expect(try await find(who: "волков", day: day - 1).lines.isEmpty)
             let line = try #require(first.lines.first)
             #expect(line.address == "/access/schools/\(school.school.text)/passages/\(line.id)")
+            #expect(try await keeper.post(try #require(line.address), ["take-back": "yes", "reason": "чужая карта"]).status == .seeOther)
+            let other = try #require(first.lines.dropFirst().first?.address)
+            #expect(try await keeper.post(other, ["direction": "left", "at": "9:07", "reason": "не туда"]).status == .seeOther)
+            let corrected = try await find(day: day, gate: yard.id).lines
+            #expect(corrected.map(\.correction) == ["Отменён: чужая карта", "Исправлен: не туда"])
+            #expect(corrected.map(\.isTakenBack) == [true, false])
 
             let path = Routes.address("/access/schools/{school}/log", school.school, query: ["day": day])
             #expect(try await keeper.get(path).body.contains("Ежова Нина"))

@@ -46,7 +46,7 @@ enum WhenReadingArrives {
             }
         }
         try note(messages, from: names, faults, in: transaction)
-        GateNews.note(senders.values.map(\.schoolID), in: transaction)
+        GateNews.note(senders.devices.values.map(\.schoolID), in: transaction)
         let devices = arrivals.map(\.reading.device)
         transaction.afterCommit { [unreadable] in report?.add(result, from: devices, unreadable: unreadable) }
     }
