@@ -119,7 +119,7 @@ struct GateLog: Sendable {
                 name: person?.name?.listed ?? entry.card.map { visit.tr("Card %@", $0) } ?? visit.tr("Name not known"),
                 group: person.flatMap(visit.group(of:)), way: [direction, entry.place].compactMap(\.self).joined(separator: ", "),
                 refusal: Self.refusal(of: entry, for: visit),
-                correction: entry.correction.map { entry.isTakenBack ? visit.tr("Taken back: %@", $0) : visit.tr("Corrected: %@", $0) },
+                correction: entry.correction.map { entry.isTakenBack ? visit.tr("Does not count: %@", $0) : visit.tr("Corrected: %@", $0) },
                 isTakenBack: entry.isTakenBack, address: address)
         }
     }

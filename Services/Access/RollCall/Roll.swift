@@ -32,7 +32,7 @@ struct Roll: Sendable {
     init(of school: SchoolRecord, past: RollCall? = nil, ticked: Set<UUID> = [], for visit: Visit, in tx: borrowing Transaction) throws {
         let moment = past?.overAt ?? visit.now
         let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
-        let gates = try Whereabouts(at: school.id, during: days, until: moment, isPast: past != nil, in: tx)
+        let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, in: tx)
         func somebody(_ id: UUID, _ name: String) -> Somebody {
             let isInside = gates.inside.contains(id)
             return Somebody(id: id, name: name, isInside: isInside, leftAt: isInside ? nil : gates.leftAt[id])
@@ -96,17 +96,25 @@ private struct Whereabouts {
     let leftAt: [UUID: Date]
 
     /// - Parameter isPast: presence knows only the newest passage of each, so for a past moment his last passage before it decides.
-    init(at school: UUID, during days: ClosedRange<Day>, until moment: Date, isPast: Bool, in tx: borrowing Transaction) throws {
+    init(at school: SchoolRecord, until moment: Date, isPast: Bool, in tx: borrowing Transaction) throws {
         // A gate's clock may be a little ahead of ours, and its passage has happened all the same.
-        let until = isPast ? moment : moment + 3600
+        let (day, until) = (school.zone.day(of: moment), isPast ? moment : moment + 3600)
         let last = try tx.rows(
             """
             select distinct on (person_id) person_id, direction = 'left', occurred_at from passage
-            where school_id = \(school) and day between \(days.lowerBound) and \(days.upperBound) and occurred_at <= \(until)
+            where school_id = \(school.id) and day between \(day - 1) and \(day) and occurred_at <= \(until)
             order by person_id, occurred_at desc, id desc
             """, as: UUID.self, Bool.self, Date.self)
-        let present = try Presence.inside(school: school, on: days.upperBound, at: moment, in: tx).filter { $0.value <= until }.keys
-        inside = Set(present).union(isPast ? last.filter { !$0.1 }.map(\.0) : [])
         leftAt = Dictionary(last.filter(\.1).map { ($0.0, $0.2) }, uniquingKeysWith: { first, _ in first })
+        guard isPast else {
+            inside = Set(try Presence.inside(school: school.id, on: day, at: moment, in: tx).keys)
+            return
+        }
+        let guards = Set(try Directory.staff(ofSchool: school.id, roles: [.gateGuard], in: tx).map(\.id))
+        let staying = last.filter { person, hasLeft, time in
+            let way = WayThrough(zones: [school.id: school.zone], isGuard: guards.contains(person))
+            return !hasLeft && way.endOfStay(begunAt: time, at: school.id) > moment
+        }
+        inside = Set(staying.map(\.0))
     }
 }
