@@ -15,7 +15,7 @@ import Testing
         // `once` is the token that every form may have.
         let byName = /(?:form|form\(\)|typed|queries)\??(?:\["(?!once")|\.(?:all|file)\(")|visit\.(?:query|day)\("/
         for file in files {
-            for (number, line) in try SourceTree.code(file).enumerated() where line.contains("[\"") || line.contains("(\"") {
+            for (number, line) in try SourceTree.code(file).enumerated() where line.mentions("[\"") || line.mentions("(\"") {
                 #expect(!line.contains(byName), "\(file):\(number + 1) reads a field that no Input declares")
             }
         }
@@ -24,7 +24,7 @@ import Testing
     @Test("a page only reads: what a form changes stands in a file of its own") func pagesOnlyRead() throws {
         for file in files where file.hasSuffix("Page.swift") || file.hasSuffix("Pages.swift") {
             for (number, line) in try SourceTree.code(file).enumerated() {
-                let writes = ["database.transaction", "database.once", "database.execute", "tx.execute"].contains { line.contains($0) }
+                let writes = ["database.transaction", "database.once", "database.execute", "tx.execute"].contains { line.mentions($0) }
                 #expect(!writes, "\(file):\(number + 1) writes")
             }
         }

@@ -8,7 +8,7 @@ import Testing
     @Test("routes are declared in a RouteBook only, so that the walk of strangers meets every one")
     func noRawRoutes() throws {
         for file in SourceTree.files(in: "Services", ending: ".swift") {
-            for (number, line) in try SourceTree.code(file).enumerated() {
+            for (number, line) in try SourceTree.code(file, mentioning: "router.").enumerated() {
                 #expect(
                     !line.contains(/\brouter\.(get|post|put|patch|delete|head|on|ws|group|add)\(/),
                     "\(file):\(number + 1) adds a route past the RouteBook")
@@ -19,7 +19,7 @@ import Testing
     @Test("what Directory keeps is read through Directory: its tables may change without asking the services")
     func directoryIsAsked() throws {
         for file in SourceTree.files(in: "Services", ending: ".swift") {
-            for (number, line) in try SourceTree.code(file).enumerated() {
+            for (number, line) in try SourceTree.code(file, mentioning: "directory_").enumerated() {
                 #expect(!line.contains(/\bdirectory_[a-z]/), "\(file):\(number + 1) names a table of Directory's")
             }
         }
@@ -33,7 +33,7 @@ import Testing
             #expect(!text.lowercased().contains("pg_notify"), "\(file): no trigger or function may notify")
         }
         for file in Self.swift {
-            let code = try SourceTree.code(file).joined(separator: "\n")
+            let code = try SourceTree.code(file, mentioning: "pg_notify").joined(separator: "\n")
             // `Database.notify` alone knows how: a statement of its own that waits for no disk. A transaction has no `database`.
             let isTheOne = file.hasSuffix("Shared/Postgres/Database.swift")
             #expect(code.matches(of: /pg_notify/).count == (isTheOne ? 1 : 0), "\(file) notifies past Database.notify")
@@ -43,7 +43,7 @@ import Testing
     @Test("a statement gets more time by setStatementTimeout, which moves the deadline on our side too")
     func timeoutsAreSetOnBothSides() throws {
         for file in Self.swift where !file.contains("Shared/Postgres/") {
-            for (number, line) in try SourceTree.code(file).enumerated() {
+            for (number, line) in try SourceTree.code(file, mentioning: "statement_timeout").enumerated() {
                 #expect(!line.contains("statement_timeout"), "\(file):\(number + 1) sets a timeout at the server alone")
             }
         }
@@ -53,7 +53,7 @@ import Testing
     func uncheckedIsExplained() throws {
         let unsafe = /@unchecked Sendable|nonisolated\(unsafe\)|unsafeBitCast|\btry!/
         for file in Self.swift {
-            let code = try SourceTree.code(file)
+            let code = try SourceTree.code(file, mentioning: "@unchecked", "unsafe", "try!")
             let lines = try SourceTree.text(file).components(separatedBy: "\n")
             for (number, line) in code.enumerated() where line.contains(unsafe) {
                 let around = lines[max(0, number - 4)...number]
@@ -69,7 +69,8 @@ import Testing
         // A closure within a transaction has a thread of its own.
         let allowed = ["Tests/Postgres/FailureTests.swift", "Tests/Architecture/HabitsTests.swift"]
         for file in SourceTree.files(in: "Tests", ending: ".swift") where !allowed.contains(where: file.hasSuffix) {
-            for (number, line) in try SourceTree.code(file).enumerated() {
+            let code = try SourceTree.code(file, mentioning: "Process()", "processExitsWith", "waitUntilExit", "ToEnd", "sleep")
+            for (number, line) in code.enumerated() {
                 #expect(!line.contains(blocking), "\(file):\(number + 1) blocks; ChildProcess and eventually do not")
             }
         }
@@ -85,7 +86,7 @@ import Testing
                 for file in SourceTree.files(in: folder, ending: ending) where !file.hasSuffix("/requirements.txt") {
                     let text = try SourceTree.text(file)
                     for path in forbidden {
-                        #expect(!text.contains(path), "\(file) names \(path)")
+                        #expect(!text.mentions(path), "\(file) names \(path)")
                     }
                 }
             }
@@ -112,7 +113,7 @@ import Testing
         // A letter or a fragment may be rendered by name in code instead of by a page.
         let code = try SourceTree.files(in: "Services/\(service)", ending: ".swift").map(SourceTree.text).joined()
         for template in templates.subtracting(named).subtracting(included) {
-            #expect(code.contains("\"\(template)\""), "\(views)\(template).mustache is shown by no page")
+            #expect(code.mentions("\"\(template)\""), "\(views)\(template).mustache is shown by no page")
         }
     }
 

@@ -27,14 +27,27 @@ enum SourceTree {
     /// What a Swift file imports, without the members of a scoped import.
     static func imports(_ path: String) throws -> Set<String> {
         let pattern = /^(?:public |internal |package |private |@testable |@preconcurrency |@_exported )*import (?:struct |enum |class |func |protocol |typealias )?(\w+)/
-        return Set(try text(path).split(separator: "\n").compactMap { $0.firstMatch(of: pattern).map { String($0.1) } })
+        return Set(try text(path).lines.filter { $0.mentions("import ") }.compactMap { $0.firstMatch(of: pattern).map { String($0.1) } })
     }
 
     /// A Swift file without its comments, line by line; a line keeps its place.
     static func code(_ path: String) throws -> [String] {
-        try text(path).components(separatedBy: "\n").map { line in
-            guard let comment = line.firstRange(of: /(^|\s)\/\//) else { return line }
+        let slashes = /(^|\s)\/\//
+        return try text(path).lines.map { line in
+            guard line.mentions("//"), let comment = line.firstRange(of: slashes) else { return line }
             return String(line[..<comment.lowerBound])
         }
     }
+
+    /// A file's code if it has one of these words, and no line otherwise: a regular expression over every file takes half a minute.
+    static func code(_ path: String, mentioning words: String...) throws -> [String] {
+        try words.contains(where: text(path).mentions) ? code(path) : []
+    }
+}
+
+extension String {
+    fileprivate var lines: [String] { utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { String(Substring($0)) } }
+
+    /// `contains` by bytes, which is many times quicker than by characters.
+    func mentions(_ word: String) -> Bool { withCString { strstr($0, word) != nil } }
 }

@@ -224,16 +224,10 @@ import Web
     }
 
     private func knock(_ client: TestClient, _ method: HTTPRequest.Method, _ path: String, _ token: String?) async throws -> Seen {
-        // The address itself, which a page may give back, is no difference.
-        let asked = path.matches(of: /[0-9a-f]{8}-[0-9a-f-]{27}/).map { String($0.output) }
         var headers: HTTPFields = [.accept: "text/html", .contentType: "application/x-www-form-urlencoded", .origin: "https://localhost"]
         if let token { headers[.cookie] = "\(SessionToken.cookie)=\(token)" }
         let response = try await client.execute(
             uri: path, method: method, headers: headers, body: method == .get ? nil : ByteBuffer(string: "amount=1&text=x"))
-        // The clock on the page is the only thing that may differ between two looks.
-        // What his telephone may keep is named by his own token, whatever he asks for.
-        let page = String(buffer: response.body).replacing(/\ data-pocket="[^"]*"/, with: "")
-        let body = asked.reduce(page) { $0.replacing($1, with: "-") }
-        return Seen(status: response.status, body: body.replacing(/\d{1,2}:\d\d/, with: ""))
+        return Seen(status: response.status, body: ComparablePage.text(of: String(buffer: response.body), at: path))
     }
 }
