@@ -34,11 +34,17 @@ def build_with_servers(run: Run, modules: list[str]) -> dict[str, str]:
 
 
 def everything(run: Run) -> None:
-    """What fails in seconds goes first, and ends the run when it does."""
-    parts.side_by_side(run, lambda: parts.checks(run), lambda: parts.pytest(run, "commands and demo", ["Tests/Deploy"]))
-    if not is_green(run):
-        return
-    servers = build_with_servers(run, [])
+    """What needs no build is done while the compiler works, and ends the run with the build when it fails."""
+    servers: dict[str, str] = {}
+
+    def beside_the_compiler() -> None:
+        if run.phase("installation", ["deploy/install", "tests"]):
+            parts.checks(run)
+            parts.pytest(run, "commands and demo", ["Tests/Deploy"])
+        if is_green(run):
+            servers.update(parts.start_servers(run, []))
+
+    parts.side_by_side(run, lambda: parts.build(run, []), beside_the_compiler)
     if not is_green(run):
         return
     parts.swift_tests(run, servers, None)
@@ -133,7 +139,9 @@ def main() -> None:
         parser.error(f"{what} takes no --at and no names")
     refuse_unknown(what, arguments.words)
 
-    if subprocess.run([ROOT / "deploy" / "install", "checks" if what == "Checks" else "tests"]).returncode != 0:
+    # Everything installs the rest while it builds.
+    needs = "checks" if what == "Checks" else "tests" if what or arguments.at else "build"
+    if subprocess.run([ROOT / "deploy" / "install", needs]).returncode != 0:
         sys.exit("deploy/test: deploy/install failed")
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
     if what in LONG:
