@@ -50,7 +50,7 @@ struct TopUpAtDesk: Equatable {
         guard
             try transaction.execute(
                 """
-                insert into receipt (desk_id, number, transfer_id) select \(desk), \(receipt), \(id)
+                insert into receipt (desk_id, number, transfer_id, taken_at) select \(desk), \(receipt), \(id), \(now)
                 where not exists (select from receipt where desk_id = \(desk) and number = any(\(spellings)))
                 on conflict do nothing
                 """) == 1

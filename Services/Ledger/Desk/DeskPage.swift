@@ -109,6 +109,7 @@ extension Transaction {
         """
         school_books b join receipt r on r.desk_id = b.cash_desk_id join transfer t on t.id = r.transfer_id
             and b.school_id = any(\(schools)) and t.business_on = (\(now) at time zone b.time_zone)::date
+            and r.taken_at > \(now)::timestamptz - interval '2 days'
         left join transfer back on back.returns = t.id
         """
     }

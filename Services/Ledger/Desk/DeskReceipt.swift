@@ -27,18 +27,21 @@ struct DeskReceipt: Sendable, Equatable {
     ///
     /// - Parameter number: Only the receipts with this number, in either case.
     static func latest(_ count: Int, at schools: [UUID], number: String?, in tx: borrowing Transaction) throws -> [DeskReceipt] {
-        let spellings = number.map { [$0, $0.uppercased(), $0.lowercased()] } ?? []
+        let numbered: SQL = number.map { "and number = any(\([$0, $0.uppercased(), $0.lowercased()]))" } ?? ""
         return try found(
-            "b.school_id = any(\(schools)) and (\(spellings.isEmpty) or r.number = any(\(spellings))) order by t.made_at desc, t.id limit \(count)",
-            in: tx)
+            among: """
+                lateral (
+                    select * from receipt where desk_id = b.cash_desk_id \(numbered) order by taken_at desc, transfer_id limit \(count))
+                """, "b.school_id = any(\(schools)) order by t.made_at desc, t.id limit \(count)", in: tx)
     }
 
-    private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [DeskReceipt] {
+    private static func found(among receipts: SQL = "receipt", _ condition: SQL, in tx: borrowing Transaction) throws -> [DeskReceipt] {
         try tx.records(
             """
             select t.id, b.school_id, b.time_zone, r.number, m.person_id, m.number as account_number, m.pupil_code, t.amount, t.made_at,
                 k.number as keeper, back.made_at as reversed_at
-            from school_books b join receipt r on r.desk_id = b.cash_desk_id join transfer t on t.id = r.transfer_id and t.kind = 'topUp'
+            from school_books b join \(receipts) r on r.desk_id = b.cash_desk_id
+            join transfer t on t.id = r.transfer_id and t.kind = 'topUp'
             join meals_account m on m.id = t.account_id
             left join desk_keeper k on k.desk_id = r.desk_id and k.person_id = t.by_id
             left join transfer back on back.returns = t.id
