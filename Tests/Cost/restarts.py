@@ -45,4 +45,6 @@ def have_rounds_run(health: str) -> bool:
             metrics = answer.read().decode()
     except OSError:
         return False
-    return all(float(moment) for moment in re.findall(r"^zvonok_round_ended_timestamp_seconds\S* (\S+)$", metrics, re.MULTILINE))
+    # A job's name has blanks.
+    moments = re.findall(r"^zvonok_round_ended_timestamp_seconds.* (\S+)$", metrics, re.MULTILINE)
+    return bool(moments) and all(map(float, moments))
