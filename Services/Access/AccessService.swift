@@ -25,7 +25,8 @@ import Web
 
     private static let owedReplies = ModeReplies.Owed()
 
-    static let settings = SweepGateRecords.settings + DeviceAddresses.settings + [SweepEarlyLeave.term.setting, SweepRollCalls.term.setting]
+    static let settings = SweepGateRecords.settings + DeviceAddresses.settings + BridgeOptions.settings
+        + [SweepEarlyLeave.term.setting, SweepRollCalls.term.setting]
 
     static let borrowedMigrations = [ListTables.migrations]
 
@@ -74,6 +75,7 @@ import Web
 
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
         try DueLists.startAnew(in: transaction)
+        try StoredMemory.forgetAll(in: transaction)
     }
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
@@ -90,11 +92,12 @@ import Web
             SweepGateRecords(parts), MeasureDevices(database: parts.database, logger: parts.logger),
         ]
         if let users = brokerUsers(parts) { work.append(users) }
-        return work
+        // The last to start is the first to stop: no new calls of controllers.
+        return work + [HostedBridge(parts: parts)]
     }
 
     static let commands: [any AsyncParsableCommand.Type] = [
-        RegisterDeviceCommand.self, ImportCardsCommand.self, ImportLogCommand.self,
+        RegisterDeviceCommand.self, ImportCardsCommand.self, ImportLogCommand.self, BridgeCommand.self,
     ]
 
     /// The keeper of device users, where the broker's management is configured.

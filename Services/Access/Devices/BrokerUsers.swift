@@ -99,7 +99,8 @@ struct BrokerUsers: RepeatedWork {
         let writer = Account(
             device: device, user: device.brokerUser, objects: ("^\(edge)$", Self.nothing),
             keys: ("^device\\.\(device.name)\\.[a-z]+$", Self.nothing))
-        guard device.settings.keepsList || device.settings.asksOnline else { return [writer] }
+        // A bridge beside the gates subscribes for each of its devices, if only for fire mode.
+        guard device.settings.keepsList || device.settings.asksOnline || device.settings.make != .own else { return [writer] }
         let user = GateListener(of: device.name, at: broker).user
         let queues = "\(Self.escaped(user))|mqtt-subscription-\(Self.escaped(user))qos[01]"
         // Binding a queue counts as writing to it and reading from the exchange. A wildcard may stand for the last word only.

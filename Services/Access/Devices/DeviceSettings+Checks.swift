@@ -24,9 +24,19 @@ extension DeviceSettings {
     /// - Parameter name: of the device that is to have these settings.
     /// - Throws: ``Refused``.
     func check(for name: String, at school: UUID, in transaction: borrowing Transaction) throws {
-        func require(_ isRight: Bool, _ setting: Key, _ english: String) throws {
-            guard isRight else { throw Refused(setting: setting, english: english) }
-        }
+        try check()
+        guard let server else { return }
+        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == .sigur && $0.name != name }
+        try require(
+            devices.contains { $0.name == server && $0.settings.server == nil }, .server,
+            "Choose a Sigur device of this school that signs in by itself.")
+        try require(!devices.contains { $0.settings.server == name }, .server, "Other access points sign in through this one.")
+    }
+
+    /// The checks that need no other device.
+    ///
+    /// - Throws: ``Refused``.
+    func check() throws {
         if let setting = foreign.first { throw Refused(setting: setting, english: "This make has no such setting.") }
         try require(cards.bits.map(CardFormat.widths.contains) ?? true, .cards, "A reader sees 24, 32, 40, 48 or 56 bits.")
         try require(
@@ -42,11 +52,9 @@ extension DeviceSettings {
         guard make == .sigur else { return }
         let isPoint = serial.map { $0.wholeMatch(of: /0|[1-9][0-9]{0,8}/) != nil } ?? (server == nil)
         try require(isPoint, .serial, "Write the number of the access point.")
-        guard let server else { return }
-        let devices = try Device.all(of: school, in: transaction).filter { !$0.isEnded && $0.settings.make == .sigur && $0.name != name }
-        try require(
-            devices.contains { $0.name == server && $0.settings.server == nil }, .server,
-            "Choose a Sigur device of this school that signs in by itself.")
-        try require(!devices.contains { $0.settings.server == name }, .server, "Other access points sign in through this one.")
+    }
+
+    private func require(_ isRight: Bool, _ setting: Key, _ english: String) throws {
+        guard isRight else { throw Refused(setting: setting, english: english) }
     }
 }

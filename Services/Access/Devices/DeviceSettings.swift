@@ -26,7 +26,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
         case .keepsList: self != .sigur
         case .asksOnline: self != .zkTeco
         case .serial: self == .sigur || self == .zkTeco
-        case .server: self == .sigur
+        case .server, .sendsLocalTime: self == .sigur
         case .addresses, .swapsDirections: self != .own
         case .hasPassageSensor: self == .ironLogic
         case .pollSeconds: self == .ironLogic || self == .zkTeco
@@ -39,6 +39,7 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
 struct DeviceSettings: Codable, Sendable, Equatable {
     enum CodingKeys: String, CodingKey, CaseIterable {
         case make, cards, keepsList, asksOnline, serial, server, addresses, hasPassageSensor, swapsDirections, pollSeconds, sendsSignsOfLife
+        case sendsLocalTime
     }
     typealias Key = CodingKeys
 
@@ -65,11 +66,13 @@ struct DeviceSettings: Codable, Sendable, Equatable {
     var pollSeconds: Int
     /// Whether a device of our own protocol sends its status at least every five minutes.
     var sendsSignsOfLife: Bool
+    /// For Sigur: whether its Unix times count the school's local time as if it were UTC.
+    var sendsLocalTime: Bool
 
     init(
         make: DeviceMake = .own, cards: CardFormat? = nil, keepsList: Bool = false, asksOnline: Bool = false, serial: String? = nil,
         server: String? = nil, addresses: [String] = [], hasPassageSensor: Bool = false, swapsDirections: Bool = false,
-        pollSeconds: Int = 10, sendsSignsOfLife: Bool = false
+        pollSeconds: Int = 10, sendsSignsOfLife: Bool = false, sendsLocalTime: Bool = false
     ) {
         self.make = make
         self.cards = cards ?? make.usualCards
@@ -82,6 +85,7 @@ struct DeviceSettings: Codable, Sendable, Equatable {
         self.swapsDirections = swapsDirections
         self.pollSeconds = pollSeconds
         self.sendsSignsOfLife = sendsSignsOfLife
+        self.sendsLocalTime = sendsLocalTime
     }
 
     /// A setting that is not stored has its default.
@@ -101,6 +105,7 @@ struct DeviceSettings: Codable, Sendable, Equatable {
         try take(.swapsDirections, &swapsDirections)
         try take(.pollSeconds, &pollSeconds)
         try take(.sendsSignsOfLife, &sendsSignsOfLife)
+        try take(.sendsLocalTime, &sendsLocalTime)
     }
 
     /// Whether it speaks at night and on holidays too.
@@ -112,7 +117,7 @@ struct DeviceSettings: Codable, Sendable, Equatable {
         let changed: [(Key, Bool)] = [
             (.keepsList, keepsList), (.asksOnline, asksOnline), (.serial, serial != nil), (.server, server != nil),
             (.addresses, !addresses.isEmpty), (.hasPassageSensor, hasPassageSensor), (.swapsDirections, swapsDirections),
-            (.pollSeconds, pollSeconds != usual.pollSeconds), (.sendsSignsOfLife, sendsSignsOfLife),
+            (.pollSeconds, pollSeconds != usual.pollSeconds), (.sendsSignsOfLife, sendsSignsOfLife), (.sendsLocalTime, sendsLocalTime),
         ]
         return changed.filter { $0.1 && !make.has($0.0) }.map(\.0)
     }

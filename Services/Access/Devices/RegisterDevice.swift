@@ -36,8 +36,10 @@ struct RegisterDevice {
         let routingKey: String
     }
 
+    static func isFit(_ name: String) -> Bool { name.wholeMatch(of: /[a-z0-9][a-z0-9-]{1,40}/) != nil }
+
     static func check(name: String, place: String) throws(Refused) {
-        guard name.wholeMatch(of: /[a-z0-9][a-z0-9-]{1,40}/) != nil else { throw .unfitName }
+        guard isFit(name) else { throw .unfitName }
         guard !place.isEmpty else { throw .noPlace }
     }
 

@@ -26,13 +26,14 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @OptionGroup var cards: CardFormatOptions
     @Flag(help: "It tells a passage from a mere opening (ironlogic).") var passageSensor = false
     @Flag(help: "What it calls «in» leads out.") var swapDirections = false
+    @Flag(help: "Its Unix times are the school's local time, not UTC (sigur).") var localTime = false
     @Option(help: "Seconds between its calls (ironlogic, zkteco).") var poll = DeviceSettings().pollSeconds
 
     var settings: DeviceSettings {
         DeviceSettings(
             make: make, cards: cards.format(over: make.usualCards), keepsList: list, asksOnline: online, serial: serial, server: server,
             addresses: address, hasPassageSensor: passageSensor, swapsDirections: swapDirections, pollSeconds: poll,
-            sendsSignsOfLife: signsOfLife)
+            sendsSignsOfLife: signsOfLife, sendsLocalTime: localTime)
     }
 
     func run() async throws {

@@ -13,6 +13,8 @@ struct Connection: Encodable, Sendable, Equatable {
     /// Lines for a shell. Each sends one reading of a card that is nobody's.
     var commands: [String] = []
     var notes: [String] = []
+    /// Its lines in the file of a bridge that runs alone.
+    var bridgeLines: String?
 
     /// - Parameter password: right after it was made; otherwise the commands take it from the variable `PASSWORD`.
     init(of device: Device, password: String?, _ addresses: DeviceAddresses, _ broker: BrokerPlace, _ visit: Visit) {
@@ -20,6 +22,7 @@ struct Connection: Encodable, Sendable, Equatable {
             describeBroker(device, password, addresses, broker, visit)
         } else {
             describeBridge(device, password, addresses.bridge, visit)
+            bridgeLines = BridgeFile.lines(of: device, password: password, at: broker)
         }
     }
 

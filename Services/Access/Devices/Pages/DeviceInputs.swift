@@ -49,6 +49,7 @@ struct DeviceInputs: Inputs {
     let passageSensor = Input.tick("passage-sensor")
     let reversed = Input.tick("reversed")
     let swapDirections = Input.tick("swap-directions")
+    let localTime = Input.tick("local-time")
 
     /// - Throws: `FieldErrors`.
     func read(_ sent: FormReader, of make: DeviceMake) throws -> Described {
@@ -62,7 +63,7 @@ struct DeviceInputs: Inputs {
         var settings = DeviceSettings(
             make: make, cards: cards, keepsList: isTicked(list, .keepsList), asksOnline: isTicked(online, .asksOnline),
             hasPassageSensor: isTicked(passageSensor, .hasPassageSensor), swapsDirections: isTicked(swapDirections, .swapsDirections),
-            sendsSignsOfLife: isTicked(signsOfLife, .sendsSignsOfLife))
+            sendsSignsOfLife: isTicked(signsOfLife, .sendsSignsOfLife), sendsLocalTime: isTicked(localTime, .sendsLocalTime))
         if make.has(.serial) { settings.serial = serial }
         if make.has(.server) { settings.server = server }
         if make.has(.addresses) { settings.addresses = addresses.split { $0.isWhitespace || ",;".contains($0) }.map(String.init) }
@@ -121,6 +122,7 @@ struct DeviceInputs: Inputs {
         let rareTicks = [
             tick(reversed, .cards, settings.cards.isReversed, visit.tr("It writes the lowest byte of a card first")),
             tick(swapDirections, .swapsDirections, settings.swapsDirections, visit.tr("It confuses in and out")),
+            tick(localTime, .sendsLocalTime, settings.sendsLocalTime, visit.tr("It sends local time instead of UTC")),
         ]
         return Shown(
             fields: fields, ticks: ticks.flatMap(\.self), rareFields: rare, rareTicks: rareTicks.flatMap(\.self),

@@ -1,0 +1,116 @@
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Logging
+import Metrics
+import Service
+
+/// Answers the HTTP calls of controllers, and speaks for them on `school.edge` like any other hardware.
+///
+/// Each make has a pure translation and an endpoint. Nothing is acknowledged to a controller before the broker has confirmed it.
+struct Bridge: Sendable {
+    /// How long a call waits for the broker or the database, unless somebody stands at the gate.
+    static let patience = Duration.seconds(8)
+    /// Well within that, so that the first call after the broker's return gets through.
+    static let longestReconnectDelay = Duration.seconds(3)
+
+    let link: any BridgeLink
+    let options: BridgeOptions
+    let logger: Logger
+    var clock: @Sendable () -> Date = { Date() }
+    let failedSignIns = FailedSignIns()
+
+    func listener(listening: @escaping @Sendable (Int) -> Void = { _ in }) -> HardwareListener {
+        HardwareListener(host: options.host, port: options.port, logger: logger, listening: listening) { await respond(to: $0, peer: $1) }
+    }
+
+    func respond(to request: Request, peer: String) async -> Response {
+        let call = BridgeCall(request, peer: peer, options: options, now: clock())
+        var (make, reply) = ("none", BridgeReply(.notFound))
+        do {
+            switch (request.method, call.path) {
+            case (.post, "/ironlogic"):
+                make = DeviceMake.ironLogic.rawValue
+                reply = try await IronLogicEndpoint(bridge: self, call: call).reply()
+            case (.post, "/sigur/decision"):
+                make = DeviceMake.sigur.rawValue
+                reply = try await SigurEndpoint(bridge: self, call: call).decision()
+            case (.post, "/sigur/passages"):
+                make = DeviceMake.sigur.rawValue
+                reply = try await SigurEndpoint(bridge: self, call: call).passages()
+            case (_, let path) where path.hasPrefix(ZKTecoEndpoint.prefix):
+                make = DeviceMake.zkTeco.rawValue
+                reply = try await ZKTecoEndpoint(bridge: self, call: call).reply()
+            default: break
+            }
+        } catch let refusal as BridgeReply {
+            reply = refusal
+        } catch {
+            logger.warning("a controller's call failed; it calls again", metadata: ["make": "\(make)", "error": "\(error)"])
+            reply = BridgeReply(.serviceUnavailable)
+        }
+        Counter(label: "zvonok_bridge_calls_total", dimensions: [("make", make), ("status", "\(reply.status.code)")]).increment()
+        // IronLogic speaks HTTP/1.0 at times, and misspells its own `Connection: close`.
+        return reply.response(closing: make == DeviceMake.ironLogic.rawValue)
+    }
+
+    /// Publishes what a call has brought, and returns when the broker has confirmed it.
+    func publish(_ translation: Translation, with others: [EdgeMessage] = [], from device: BridgedDevice, by deadline: CallDeadline)
+        async throws
+    {
+        let problems = translation.problems.map { EdgeMessage.status(GateStatus(problem: $0.text)) }
+        let messages = others + EdgeMessage.batches(of: translation.readings) + problems
+        guard !messages.isEmpty else { return }
+        try await deadline.wait { try await link.publish(messages, from: device) }
+    }
+
+    /// Sends a status unless it was just sent. The call does not depend on it, and waits only a moment.
+    func report(_ problem: BridgeProblem?, list: Int64? = nil, of device: BridgedDevice, at now: Date) async {
+        let status = GateStatus(list: list, problem: problem?.text)
+        guard link.statuses.claim(status, of: device.name, at: now) else { return }
+        let sending = Task {
+            do {
+                try await withDeadline(Self.patience) { try await link.publish([.status(status)], from: device) }
+            } catch {
+                link.statuses.forget(device.name)
+            }
+        }
+        try? await withDeadline(.milliseconds(100)) { await sending.value }
+    }
+
+    /// Access's answer to an online question; nil if none comes in time.
+    func answer(card: String, form: String?, direction: Direction?, at device: BridgedDevice, by deadline: CallDeadline) async
+        -> GateAnswer?
+    {
+        let question = GateQuestion(id: UUID().uuidString, card: card, form: form, direction: direction?.rawValue)
+        do {
+            return try await deadline.wait { try await link.ask(question, at: device) }
+        } catch {
+            Counter(label: "zvonok_bridge_unanswered_questions_total").increment()
+            logger.warning("an online question has no answer in time", metadata: ["device": "\(device.name)", "error": "\(error)"])
+            return nil
+        }
+    }
+
+    /// The body of a call of a device that has signed in.
+    ///
+    /// - Throws: ``BridgeReply`` if it is longer than `limit` bytes.
+    func body(of call: BridgeCall, from device: BridgedDevice, upTo limit: Int) async throws -> [UInt8] {
+        guard let body = try await call.body(upTo: limit) else {
+            await report(.callTooLarge, of: device, at: call.now)
+            throw BridgeReply(.contentTooLarge)
+        }
+        return body
+    }
+
+    /// The same, as JSON.
+    func json<Value: Decodable & Sendable>(_: Value.Type, of call: BridgeCall, from device: BridgedDevice, upTo limit: Int) async throws
+        -> Value
+    {
+        guard let value = Lenient<Value>.read(try await body(of: call, from: device, upTo: limit)) else {
+            await report(.unreadableCall, of: device, at: call.now)
+            throw BridgeReply(.badRequest)
+        }
+        return value
+    }
+}

@@ -1,0 +1,64 @@
+import Foundation
+import Kernel
+import RabbitMQ
+
+/// What the bridge needs of the rest of the system. Inside Access the database gives it (`HostedLink`); beside the gates a file and the
+/// broker do (`StandaloneLink`).
+protocol BridgeLink: Sendable {
+    /// What each device's status last said.
+    var statuses: SentStatuses { get }
+
+    /// The devices in service that a caller may be.
+    func devices(_ lookup: BridgedDevice.Lookup) async throws -> [BridgedDevice]
+
+    /// Returns when the broker has confirmed every message.
+    func publish(_ messages: [EdgeMessage], from device: BridgedDevice) async throws
+
+    /// Asks Access. The caller bounds the wait.
+    func ask(_ question: GateQuestion, at device: BridgedDevice) async throws -> GateAnswer
+
+    /// Changes a device's memory, one caller at a time, and returns when it is stored. It holds the newest list and mode that are known.
+    func change<Result: Sendable>(
+        memoryOf device: BridgedDevice, _ change: @escaping @Sendable (inout ControllerMemory) -> Result
+    ) async throws -> Result
+
+    /// The memory as this process last saw it, without waiting for anything.
+    func lastMemory(of device: BridgedDevice) -> ControllerMemory?
+
+    /// Tells the installer that a call in a device's name was turned away.
+    func noteRefusal(_ fault: DeviceMessage.Fault, of device: BridgedDevice, from address: String) async throws
+}
+
+/// A controller, terminal or access point as the bridge knows it.
+struct BridgedDevice: Sendable, Equatable {
+    enum Lookup: Sendable, Equatable {
+        /// The device of this name, with the access points that sign in through it.
+        case name(String)
+        /// The ZKTeco terminal with this serial number.
+        case serial(String)
+
+        func matches(_ device: BridgedDevice) -> Bool {
+            switch self {
+            case .name(let name): device.name == name || device.settings.server == name
+            case .serial(let serial): device.settings.make == .zkTeco && device.settings.serial == serial
+            }
+        }
+    }
+
+    let name: String
+    /// As the broker keeps it.
+    let passwordHash: String
+    let settings: DeviceSettings
+    /// The only way through it, if there is only one.
+    let direction: Direction?
+    /// Its school's.
+    let zone: SchoolZone
+
+    func hasPassword(_ password: String) -> Bool {
+        guard let stored = Data(base64Encoded: passwordHash), stored.count > 4 else { return false }
+        return PasswordHash.make(password, salt: Array(stored.prefix(4))) == passwordHash
+    }
+
+    /// Where somebody goes whom the hardware says to go in this direction.
+    func way(_ told: Direction?) -> Direction? { settings.swapsDirections ? told?.opposite : told }
+}

@@ -1,0 +1,36 @@
+import Web
+
+/// What the bridge tells an installer, as the `problem` of a device's status. It never quotes a body, which may hold anything.
+enum BridgeProblem: Sendable, Equatable {
+    case unreadableCall, callTooLarge
+    case unreadableRecords(Int)
+    case outdatedRecords(Int)
+    case unknownAccessPoint(Int64?)
+    case full, additionsRefused, removalsRefused, commandRefused, noConfirmation
+
+    /// The catalogue has the Russian.
+    var english: String {
+        switch self {
+        case .unreadableCall: "The bridge could not read a call of the device."
+        case .callTooLarge: "A call of the device was too large for the bridge."
+        case .unreadableRecords: "Unreadable records were left out: %@."
+        case .outdatedRecords: "Records older than 45 days were left out: %@."
+        case .unknownAccessPoint: "No device is registered for access point %@."
+        case .full: "The terminal is full: some cards do not open."
+        case .additionsRefused: "The device does not take some cards, so they do not open. Its memory may be full."
+        case .removalsRefused: "The device does not remove some cards, so they may still open."
+        case .commandRefused: "The device refuses a command to clear its cards or to change its mode."
+        case .noConfirmation: "The device calls, but does not confirm commands. The answers may be getting lost."
+        }
+    }
+
+    /// In Russian, as a device would write it.
+    var text: String {
+        let text = GateVerdict.catalogue.text(english, .russian)
+        switch self {
+        case .unreadableRecords(let count), .outdatedRecords(let count): return text.replacing("%@", with: String(count))
+        case .unknownAccessPoint(let point): return text.replacing("%@", with: point.map(String.init) ?? "?")
+        default: return text
+        }
+    }
+}

@@ -1,0 +1,77 @@
+import Foundation
+import Kernel
+import RabbitMQ
+
+/// What the bridge publishes in a device's name: the messages of any other hardware.
+enum EdgeMessage: Sendable, Equatable {
+    case readings([BridgedReading])
+    case status(GateStatus)
+    case question(GateQuestion)
+
+    private static let readingsInOne = 100
+
+    static func batches(of readings: [BridgedReading]) -> [EdgeMessage] {
+        stride(from: 0, to: readings.count, by: readingsInOne).map { .readings(Array(readings[$0...].prefix(readingsInOne))) }
+    }
+
+    func brokerMessage(from device: String, to exchange: String) throws -> BrokerMessage {
+        func message(_ kind: String, _ body: some Encodable) throws -> BrokerMessage {
+            let encoder = JSONEncoder()
+            encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+            return BrokerMessage(
+                exchange: exchange, routingKey: "device.\(device).\(kind)", body: Array(try encoder.encode(body)),
+                contentType: "application/json")
+        }
+        switch self {
+        // No make marks a backlog, so every reading travels as stored: its own time counts however long it has waited.
+        case .readings(let readings): return try message("reading", ["readings": readings])
+        case .status(let status): return try message("status", status)
+        case .question(let question): return try message("question", question)
+        }
+    }
+}
+
+/// One event of a controller as a reading.
+struct BridgedReading: Encodable, Sendable, Equatable {
+    enum Result: String, Encodable, Sendable {
+        case passed, refused, abandoned
+    }
+
+    /// Made of the event alone, so that a repeat has the same in whatever batch it comes.
+    let key: String
+    /// Without an offset it is the school's local time. Nil when the device's clock showed no real date.
+    let at: String?
+    var card: String?
+    var form: String?
+    var user: Int?
+    let direction: Direction?
+    var result = Result.passed
+}
+
+/// What the records of one call come to.
+struct Translation: Sendable, Equatable {
+    private(set) var readings: [BridgedReading] = []
+    var unreadable = 0
+    private var outdated = 0
+
+    /// Further back than this, a date comes from a clock that has started anew, and the passage is a recent one.
+    private static let oldestRealDate = 10 * 365
+
+    /// Leaves out an old log, which a terminal sends whole when it is first connected: Access would move its passages to the present.
+    ///
+    /// - Parameters:
+    ///   - reading: what to publish.
+    ///   - day: by the device's clock.
+    ///   - today: the school's.
+    mutating func add(_ reading: BridgedReading, of day: Day?, today: Day) {
+        if let age = day?.days(until: today), (Int(DeviceClock.oldestStored / 86_400)...Self.oldestRealDate).contains(age) {
+            outdated += 1
+        } else {
+            readings.append(reading)
+        }
+    }
+
+    var problems: [BridgeProblem] {
+        (unreadable > 0 ? [.unreadableRecords(unreadable)] : []) + (outdated > 0 ? [.outdatedRecords(outdated)] : [])
+    }
+}
