@@ -1,0 +1,112 @@
+import Events
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import RabbitMQ
+import Service
+import Support
+import Testing
+
+@testable import Access
+
+/// The bridge inside Access, as two copies over one database. What they publish goes straight to Access's consumers.
+@Suite(.database(AccessService.migrations)) struct HostedBridgeTests {
+    private func copy(of site: SchoolWithLists, database: Database? = nil) -> (bridge: Bridge, link: HostedLink) {
+        let (own, outbox, replies, logger) = (site.database, site.outbox, site.replies, NotedLog().logger)
+        let link = HostedLink(database: database ?? own, exchange: "school.edge", logger: logger) { messages in
+            let raw = messages.map { RawMessage(routingKey: $0.routingKey, body: $0.body, receivedAt: Date()) }
+            try await own.transaction { tx in
+                let readings = raw.filter { $0.routingKey.hasSuffix(".reading") }
+                if !readings.isEmpty { try WhenReadingArrives.react(to: readings, in: tx, outbox: outbox) }
+                try WhenStatusArrives.react(to: raw.filter { $0.routingKey.hasSuffix(".status") }, replies: replies, in: tx)
+            }
+        }
+        return (Bridge(link: link, options: BridgeOptions(answerTime: .seconds(60)), logger: logger), link)
+    }
+
+    private func register(_ name: String, _ settings: DeviceSettings, at site: SchoolWithLists) async throws -> RegisterDevice.Credentials {
+        let (device, outbox) = (
+            RegisterDevice(school: site.school, name: name, place: "Вход", direction: nil, settings: settings), site.outbox
+        )
+        return try await site.database.transaction { try device.run(in: $0, outbox: outbox) }
+    }
+
+    @Test("AX-02: a controller that calls two copies in turn gets its list, a block and fire mode, and its passages count once")
+    func ironLogic() async throws {
+        let site = SchoolWithLists()
+        let (masha, egor, school) = (UUID.v7(), UUID.v7(), site.school)
+        let made = try await register("gate-1", DeviceSettings(make: .ironLogic, keepsList: true), at: site)
+        try await site.place([masha, egor], at: school)
+        let card = try await site.issue("BC614E", to: masha)
+        try await site.issue("AA0002", to: egor)
+        _ = try await site.sent()
+        let clients = [copy(of: site), copy(of: site)].map { BridgeClient(bridge: $0.bridge, user: "gate-1", password: made.password) }
+        var controller = ModelController(cards: [1])
+        for turn in 0..<4 { try await controller.call(clients[turn % 2]) }
+        #expect(controller.cards == [0xBC614E, 0xAA0002] && controller.operations.count { $0.hasSuffix("_cards") } == 2)
+        try await eventually("the list is confirmed") { try await site.state(of: "gate-1")?.isConfirmed == true }
+
+        let time = WallClock(Date(), in: .moscow).text
+        let passage = #"{"id":7,"operation":"events","events":[{"event":4,"time":"\#(time)","card":"000000AA0002"}]}"#
+        for client in clients { try await client.say(passage) }
+        #expect(try await site.count("passage where person_id = '\(egor)'") == 1)
+
+        try await site.set(card, .blocked)
+        _ = try await site.sent()
+        try await controller.call(clients[0])
+        #expect(controller.cards == [0xAA0002])
+        let asked = try await clients[1].say(#"{"id":5,"operation":"check_access","card":"000000BC614E","reader":1}"#)
+        #expect(asked.messages.first?["granted"] as? Int == 0)
+        try await eventually("the guard is shown the refusal") { try await site.count("refusal") == 1 }
+
+        try await clients[0].say(#"{"id":8,"operation":"events","events":[{"event":38,"time":"\#(time)","flag":771}]}"#)
+        try await controller.call(clients[1])
+        #expect(controller.mode == 2)
+
+        #expect(try await BridgeClient(bridge: clients[0].bridge, user: "gate-1", password: "wrong").say().status == 401)
+        try await eventually("the installer is shown it") { try await site.count("device_message where fault = 'wrongPassword'") == 1 }
+        let outbox = site.outbox
+        _ = try await site.database.transaction { try RetireDevice(device: made.deviceID).run(in: $0, outbox: outbox) }
+        try await eventually("a retired device is not let in") { try await clients[0].say().status == 401 }
+        #expect(try await TendBridge(database: site.database, link: nil, logger: NotedLog().logger).round() == 1)
+    }
+
+    @Test("AX-01: a terminal's own user 1 is not the list's user 1")
+    func terminalUsers() async throws {
+        let site = SchoolWithLists()
+        let (masha, teacher) = (UUID.v7(), UUID.v7())
+        let made = try await register("door", DeviceSettings(make: .zkTeco, keepsList: true, serial: "ABC123"), at: site)
+        try await site.place([masha], at: site.school)
+        try await site.employ(teacher, at: [site.school])
+        try await site.issue("BC614E", to: masha)
+        _ = try await site.database.transaction { try TerminalUser.put(["1": teacher], of: made.deviceID, in: $0) }
+        _ = try await site.sent()
+        let client = BridgeClient(bridge: copy(of: site).bridge)
+        #expect(
+            try await client.get("/iclock/getrequest?SN=ABC123&INFO=v,0").text.hasSuffix("PIN=900000001\tName=\tPri=0\tCard=12345678\n"))
+        let time = WallClock(Date(), in: .moscow).text
+        try await client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", "1\t\(time)\t0\t1\n900000001\t\(time)\t0\t4\n")
+        for person in [masha, teacher] { #expect(try await site.count("passage where person_id = '\(person)'") == 1) }
+    }
+
+    @Test("while the database is away a copy still signs a server in, takes its passages and opens the way out")
+    func databaseAway() async throws {
+        let site = SchoolWithLists()
+        let made = try await register("hall", DeviceSettings(make: .sigur, asksOnline: true, serial: "1"), at: site)
+        _ = try await register("gym", DeviceSettings(make: .sigur, serial: "2", server: "hall"), at: site)
+        let database = Database(site.database.configuration, logger: NotedLog().logger)
+        let (bridge, link) = copy(of: site, database: database)
+        try await link.readAllDevices()
+        await database.close()
+        let client = BridgeClient(bridge: bridge, user: "hall", password: made.password)
+        #expect(
+            try await client.post("/sigur/decision", #"{"keyHex":"BC614E","accessPoint":2,"direction":1}"#).object["allow"] as? Bool == true
+        )
+        #expect(try await client.post("/sigur/decision", #"{"keyHex":"BC614E","accessPoint":2,"direction":2}"#).status == 503)
+        let log = #"{"logId":5,"time":\#(Int(Date().timeIntervalSince1970)),"accessPoint":2,"direction":2,"keyHex":"BC614E"}"#
+        #expect(try await client.post("/sigur/passages", #"{"logs":[\#(log)]}"#).text == #"{"confirmedLogId":5}"#)
+        #expect(try await site.count("reading join device on device.id = device_id and name = 'gym'") == 1)
+    }
+}
