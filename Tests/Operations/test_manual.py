@@ -24,6 +24,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     made = tmp_path_factory.mktemp("manual")
     (made / "register.csv").write_text("txn_id,date,account,sum\n1,2026-11-20,1000000009,100.00\n")
     (made / "snils.csv").write_text("person_number,snils\nP1,112-233-445 95\n")
+    (made / "bridge.yaml").write_text(manual.blocks(ROOT / "deploy" / "manual" / "controllers.md", "yaml")[-1])
     return made
 
 
