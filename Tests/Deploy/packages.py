@@ -207,7 +207,7 @@ def test_a_letter_is_signed_with_a_key_that_only_root_can_read(story: Story) -> 
 
 
 def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
-    units = [f"zvonok-{service}.service" for service in SERVICES]
+    units = [f"zvonok-{service}.service" for service in (*SERVICES, "bridge")]
     units += [f"zvonok-{task}@ledger.{kind}" for task in ("backup", "drill") for kind in ("service", "timer")]
     story.first.run("apt-get install -y -q --no-install-recommends systemd", is_online=True)
     assert story.first.run(f"systemd-analyze verify --man=no {' '.join(units)}") == ""

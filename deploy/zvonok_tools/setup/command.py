@@ -126,7 +126,7 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
             (configs.ELSEWHERE / f"{service}.yaml").unlink(missing_ok=True)
             units.run_service(installation, service)
     say("proxy")
-    proxy.prepare(chosen)
+    proxy.prepare(chosen, installation.settings("access").get("bridge.port", ""))
     say("backups")
     schedule_backups(installation)
     say(f"Zvonok runs at https://{chosen.host}")

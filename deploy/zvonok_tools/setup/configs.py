@@ -68,6 +68,8 @@ def for_other_machine(installation: Installation, service: str, choices: Choices
     for key in ("rabbitmq.url", "rabbitmq.management"):
         settings[key] = installation.setting(service, key).replace(f"@{LOOPBACK}", f"@{choices.private_address}")
     settings["http.host"] = choices.places[service]
+    if "bridge.port" in settings:
+        settings |= {"bridge.host": choices.places[service], "bridge.proxies": choices.private_address}
     file = ELSEWHERE / f"{service}.yaml"
     about = f"Made by zvonok-setup from {installation.config(service)} of {choices.private_address}: edit it there."
     write_file(file, as_yaml(about, settings))

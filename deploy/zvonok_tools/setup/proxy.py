@@ -14,6 +14,8 @@ TLS = CONFIGS / "tls"
 TEMPLATE = Path("/usr/share/zvonok/site.conf")
 SITE = Path("/etc/nginx/sites-available/zvonok-setup")
 ENABLED = Path("/etc/nginx/sites-enabled/zvonok-setup")
+#: What access controllers call.
+BRIDGE_PATHS = ["/ironlogic", "/sigur/", "/iclock/"]
 
 
 def is_address(host: str) -> bool:
@@ -47,10 +49,14 @@ def prepare_certificate(choices: Choices) -> None:
     say("  made a self-signed certificate; browsers warn until --certificate and --key name a real one")
 
 
-def site(template: str, choices: Choices) -> str:
+def site(template: str, choices: Choices, bridge_port: str) -> str:
     text = "# Written by zvonok-setup at every run.\n\n" + template.partition("\n\n")[2].replace("cabinet.school", choices.host)
     for service, address in choices.places.items():
         text = text.replace(f"server {LOOPBACK}:{http_port(service)}", f"server {address}:{http_port(service)}")
+    if bridge_port:
+        bridge = f"{choices.places.get('access', LOOPBACK)}:{bridge_port}"
+        locations = "".join(f"    location {path} {{\n        proxy_pass http://{bridge};\n    }}\n" for path in BRIDGE_PATHS)
+        text = text.replace("    location /access/ {", f"{locations}    location /access/ {{")
     text += f"\nserver {{\n    listen 80;\n    server_name {choices.host};\n    return 301 https://$host$request_uri;\n}}\n"
     if choices.places:
         allowed = "".join(f"    allow {address};\n" for address in sorted(set(choices.places.values())))
@@ -61,8 +67,8 @@ def site(template: str, choices: Choices) -> str:
     return text
 
 
-def prepare(choices: Choices) -> None:
-    write_file(SITE, site(TEMPLATE.read_text(encoding="utf-8"), choices), 0o644)
+def prepare(choices: Choices, bridge_port: str) -> None:
+    write_file(SITE, site(TEMPLATE.read_text(encoding="utf-8"), choices, bridge_port), 0o644)
     if not ENABLED.is_symlink():
         ENABLED.symlink_to(SITE)
     run("nginx", "-t")
