@@ -60,7 +60,7 @@ struct Connection: Encodable, Sendable, Equatable {
         func address(_ listener: DeviceAddresses.Listener) -> String {
             "\(listener.host):\(listener.port)" + (listener.usesTLS ? ", TLS" : "")
         }
-        add(visit.tr("User"), device.brokerUser)
+        add(visit.tr("User name"), device.brokerUser)
         add(visit.tr("Password"), password)
         add("MQTT", address(addresses.mqtt))
         add(visit.tr("User over MQTT"), broker.mqttUser(device.brokerUser))
@@ -90,13 +90,13 @@ struct Connection: Encodable, Sendable, Equatable {
         case .ironLogic:
             add(visit.tr("Mode of the controller"), "WEB-JSON")
             add(visit.tr("Address of the server"), base + "/ironlogic")
-            add(visit.tr("User"), device.name)
+            add(visit.tr("User name"), device.name)
             add(visit.tr("Password"), password)
         case .sigur:
             add(visit.tr("Address for decisions"), settings.asksOnline ? base + "/sigur/decision" : nil)
             add(visit.tr("Address for passages"), base + "/sigur/passages")
             add(visit.tr("Access point"), settings.serial)
-            add(visit.tr("User"), settings.server ?? device.name)
+            add(visit.tr("User name"), settings.server ?? device.name)
             add(visit.tr("Password"), settings.server == nil ? password : nil)
             if let server = settings.server { notes.append(visit.tr("The Sigur server signs in with the password of %@.", server)) }
         case .zkTeco:

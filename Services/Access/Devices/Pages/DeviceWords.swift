@@ -24,12 +24,12 @@ extension Visit {
     /// What was wrong, and what the installer can do about it.
     func explanation(of fault: DeviceMessage.Fault) -> String {
         switch fault {
-        case .notJSON: tr("This is no JSON, or a field is of another type: «card» is text, «seq» and «boot» are numbers.")
+        case .notJSON: tr("This is no JSON. Check its quotes, commas and brackets.")
         case .noReading: tr("The batch «readings» is empty.")
         case .noCard: tr("A reading has neither «card» nor «user».")
         case .noText: tr("A text in it is longer than 200 bytes or has the character 0.")
         case .tampered: tr("The field «device» names another device.")
-        case .wrongFields: tr("A field is missing or of another type.")
+        case .wrongFields: tr("A field is missing or of another type. «card» and «id» are texts; «seq», «boot» and «list» are numbers.")
         case .unreadableCard: tr("The number of the card cannot be read. Check in the settings how the device writes cards.")
         case .unknownNotation: tr("The field «form» names no known notation.")
         case .unknownCard: tr("Nobody has this card. If somebody does, check its notation and the order of its bytes in the settings.")

@@ -1,0 +1,32 @@
+"""An installer connects a turnstile."""
+import subprocess
+import uuid
+
+from conftest import PHONE, submit, wait_for
+from playwright.sync_api import Page, expect
+
+
+def fits(page: Page) -> bool:
+    return page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+
+
+def test_an_installer_tries_a_new_device_with_the_commands_of_its_page(visitor):
+    """Both lines run as they are shown, and the page says in Russian what was wrong with a message."""
+    page = visitor("operator", size=PHONE).go("/access/devices")
+    page.get_by_label("Название").fill(f"trial-{uuid.uuid4().hex[:6]}")
+    page.get_by_label("Место").fill("Проба")
+    submit(page, "Зарегистрировать")
+    lines = page.locator("pre").all_inner_texts()
+    assert [line.split()[0] for line in lines] == ["mosquitto_pub", "amqp-publish"] and fits(page)
+    for line in lines:
+        # An empty batch, so that the guard of other tests meets no unknown card.
+        subprocess.run(["sh", "-c", line.replace('"direction":"in"', '"readings":[]')], check=True, timeout=30)
+    page.get_by_role("link", name="Посмотреть, что присылает устройство").click()
+    expect(page.get_by_role("heading", name="Последние сообщения")).to_be_visible()
+    wait_for(lambda: page.reload() and page.get_by_text("Пакет «readings» пуст.").count() == 2, "both messages")
+    page.get_by_text("Как подключить").click()
+    assert fits(page)
+    page.locator("summary", has_text="Вывести из работы").click()
+    with page.expect_navigation():
+        page.locator("form[action$='/end'] button").click()
+    expect(page.get_by_text("Проба", exact=True)).to_have_count(0)
