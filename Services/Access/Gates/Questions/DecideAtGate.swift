@@ -17,9 +17,6 @@ struct DecideAtGate: Sendable {
         let day: Day
     }
 
-    /// How long the database may take before the question counts as failed.
-    static let patience = Duration.seconds(2)
-
     let device: Device
     let question: GateQuestion
     let now: Date
@@ -29,21 +26,6 @@ struct DecideAtGate: Sendable {
 
     var number: CardNumber? {
         device.settings.cards.read(question.card, as: question.form.flatMap { CardNumber.Notation(rawValue: $0.lowercased()) })
-    }
-
-    /// Decides, and records a refusal.
-    ///
-    /// - Throws: only on the way in, when the database fails or is slow. Give the gate no answer then, so that it decides by its own list.
-    func run(in database: Database, logger: Logger = Logger(label: "access")) async throws -> GateAnswer {
-        let decision: Decision
-        do {
-            decision = try await withDeadline(Self.patience) { try await database.read(keepingPlans: true) { try decide(in: $0) } }
-        } catch {
-            guard let verdict = Self.failed(error, at: device.name, direction: direction, logger: logger) else { throw error }
-            return verdict.answer(to: question)
-        }
-        await record(decision, in: database, logger: logger)
-        return decision.verdict.answer(to: question)
     }
 
     /// Three statements for a card on the way in. Lessons are read only for a way that may lead out, and presence only where it decides.
@@ -64,35 +46,22 @@ struct DecideAtGate: Sendable {
         return Decision(verdict: GateVerdict(facts), person: admission.person, day: day)
     }
 
-    /// Counts the verdict, and shows the guard a card that does not open.
+    /// Counts the verdict, and shows the guard a card that does not open. Call it after the answer has gone.
     func record(_ decision: Decision, in database: Database, logger: Logger) async {
         Self.count(decision.verdict.code)
         guard let fault = decision.verdict.fault else { return }
         // Without a direction, these two verdicts are given only to somebody who is inside.
         let way = direction ?? (decision.verdict.allows || fault == .earlyLeave ? .left : nil)
-        let writing = Task {
-            do {
-                try await database.transaction { tx in
-                    try Refusal.record(
-                        question: question.id, at: device, card: question.card, number: number, person: decision.person,
-                        reason: fault.rawValue, direction: way, time: now, day: decision.day, wasLetThrough: decision.verdict.allows,
-                        in: tx)
-                }
-                await GateNews.tell(device.schoolID, database)
-            } catch {
-                logger.warning("a refusal was not recorded", metadata: ["device": "\(device.name)", "error": "\(error)"])
+        do {
+            try await database.transaction { tx in
+                try Refusal.record(
+                    question: question.id, at: device, card: question.card, number: number, person: decision.person,
+                    reason: fault.rawValue, direction: way, time: now, day: decision.day, wasLetThrough: decision.verdict.allows, in: tx)
             }
+            await GateNews.tell(device.schoolID, database)
+        } catch {
+            logger.warning("a refusal was not recorded", metadata: ["device": "\(device.name)", "error": "\(error)"])
         }
-        // A slow write goes on by itself.
-        try? await withDeadline(Self.patience) { await writing.value }
-    }
-
-    /// Reports that a question could not be decided, and gives what is answered all the same.
-    static func failed(_ error: any Error, at device: String, direction: Direction?, logger: Logger) -> GateVerdict? {
-        logger.warning("a gate's question could not be decided", metadata: ["device": "\(device)", "error": "\(error)"])
-        let verdict = GateVerdict.afterFailure(direction: direction)
-        count(verdict?.code ?? "unanswered")
-        return verdict
     }
 
     /// - Parameter outcome: the reason of the answer, or why there was none.
@@ -100,14 +69,13 @@ struct DecideAtGate: Sendable {
 
     /// Where the card names nobody, anybody counts whose card it may be or was until lately: one of two look-alikes, a pupil who left today.
     private func isInside(_ person: UUID?, orHolderOf number: CardNumber, on day: Day, in tx: borrowing Transaction) throws -> Bool {
-        let inside: SQL = "p.school_id = \(device.schoolID) and p.is_inside and (p.day = \(day) or p.stays_until > \(now))"
+        let inside: SQL = "presence.school_id = \(device.schoolID) and \(Presence.isInside(on: day, at: now))"
         if let person {
-            return try tx.first("select exists (select from presence p where p.person_id = \(person) and \(inside))", as: Bool.self)
-                ?? false
+            return try tx.first("select true from presence where person_id = \(person) and \(inside)", as: Bool.self) ?? false
         }
         let cards = try tx.rows(
             """
-            select c.value, c.mask from presence p join card c on c.person_id = p.person_id
+            select c.value, c.mask from presence join card c on c.person_id = presence.person_id
             where \(inside) and c.low16 = \(number.low16) and (c.status <> 'ended' or c.changed_at > \(now - 86_400))
             """, as: Int64.self, Int64.self)
         return cards.contains { CardNumber(value: UInt64(bitPattern: $0), mask: UInt64(bitPattern: $1)).matches(number) }

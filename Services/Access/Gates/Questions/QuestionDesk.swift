@@ -24,8 +24,9 @@ final class QuestionDesk: Sendable {
     /// - Parameters:
     ///   - deciding: connections that nothing else uses.
     ///   - recording: for what is written after the answer.
+    ///   - patience: how long the database may take before a question counts as failed.
     init(
-        deciding: Database, recording: Database, logger: Logger, patience: Duration = DecideAtGate.patience,
+        deciding: Database, recording: Database, logger: Logger, patience: Duration = .seconds(2),
         send: @escaping @Sendable (GateAnswer, _ gate: String) async throws -> Void
     ) {
         self.deciding = deciding
@@ -67,9 +68,10 @@ final class QuestionDesk: Sendable {
             return asked
         } catch {
             let direction = directions.withLock { $0[name] } ?? question.direction.flatMap(Direction.init(sent:))
-            if let verdict = DecideAtGate.failed(error, at: name, direction: direction, logger: logger) {
-                await tell(name, verdict.answer(to: question))
-            }
+            let verdict = GateVerdict.afterFailure(direction: direction)
+            if let verdict { await tell(name, verdict.answer(to: question)) }
+            DecideAtGate.count(verdict?.code ?? "unanswered")
+            logger.warning("a gate's question could not be decided", metadata: ["device": "\(name)", "error": "\(error)"])
             return nil
         }
     }
@@ -109,9 +111,7 @@ final class QuestionDesk: Sendable {
     private func note(_ delivery: Delivery, from name: String, fault: DeviceMessage.Fault?, at now: Date) async {
         let message = DeviceMessage(device: name, kind: .question, receivedAt: now, body: delivery.body, fault: fault)
         do {
-            try await withDeadline(patience) { [recording] in
-                try await recording.transaction { try DeviceMessage.note([message], in: $0) }
-            }
+            try await recording.transaction { try DeviceMessage.note([message], in: $0) }
         } catch {
             logger.warning("a question was not noted for its device", metadata: ["device": "\(name)", "error": "\(error)"])
         }
