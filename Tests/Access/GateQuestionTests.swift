@@ -63,7 +63,6 @@ import Testing
         for _ in 0..<2 { #expect(await asker.ask(desk, question("2", "in")) == "blocked") }
         #expect(await asker.ask(desk, question("3", "out")) == "wayOut")
         #expect(await asker.ask(desk, question("4", "in", card: "0009999999")) == "unknownCard")
-        try await eventually { try await site.count("refusal") == 3 }
         let kept = try await site.database.rows(
             "select reason || ' ' || direction || ' ' || was_let_through || ' ' || (person_id is not null) from refusal order by 1",
             as: String.self)
@@ -119,14 +118,44 @@ import Testing
         #expect(await asker.ask(desk, question("3", nil)) == "undecided")
         #expect(await asker.ask(desk, question("4", "in")) == nil)
         #expect(await asker.ask(desk, question("5", "in"), gate: "exit") == "undecided")
+    }
 
-        let gate = try await site.gate()
-        func direct(_ direction: String) async throws -> GateAnswer {
-            try await DecideAtGate(device: gate, question: GateQuestion(id: "6", card: card, direction: direction), now: Date())
-                .run(in: site.database, logger: logger)
+    @Test("AX-02: a gate is told on the way in what its list says, and lets every card out", arguments: 1...2)
+    func agreesWithList(seed: Int) async throws {
+        var dice = SeededGenerator(seed: seed)
+        let lists = SchoolWithLists()
+        let formats = ["narrow": CardFormat(notation: .threeFiveC), "wide": CardFormat(notation: .hex, bits: 32, isReversed: true)]
+        for (name, format) in formats { try await lists.register(name, format) }
+        let people = (0..<60).map { _ in dice.uuid() }
+        // The first ten have a look-alike at 24 bits; the last five have no card.
+        let values = people.indices.map { ($0 + 1) << 24 | 0x330000 | ($0 < 10 ? $0 + 10 : $0) }
+        let states = people.map { _ in dice.chance(70) ? "active" : ["blocked", "suspended", "ended"][dice.below(3)] }
+        let lastDays: [Day?] = people.map { _ in dice.chance(30) ? lists.today + (dice.below(3) - 1) : nil }
+        try await lists.place(people, at: lists.school)
+        try await lists.database.execute(
+            """
+            insert into card (id, person_id, number, value, mask, low16, kind, status, valid_until)
+            select person, person, to_hex(value), value, 4294967295, value & 65535, 'serviceCard', status, last_day
+            from unnest(\(people), \(values), \(states), \(lastDays)) with ordinality as pupil (person, value, status, last_day, place)
+            where place <= 55
+            """)
+        try await lists.place(dice.some(of: people, percent: 10), at: lists.other)
+        try await lists.place(dice.some(of: people, percent: 10), at: lists.school, ended: true)
+        for (name, format) in formats {
+            let (listed, now) = (try await lists.opening(at: name), lists.now)
+            let texts = Set(values.compactMap { format.write(CardNumber(value: UInt64($0), mask: 0xFFFF_FFFF)) })
+            let allowed = try await lists.database.read { tx in
+                let gate = try #require(try Device.named([name], in: tx)[name])
+                return try ["in", "out"].map { direction in
+                    try texts.filter { text in
+                        let question = GateQuestion(id: "1", card: text, direction: direction)
+                        return try DecideAtGate(device: gate, question: question, now: now).decide(in: tx).verdict.allows
+                    }
+                }
+            }
+            #expect(allowed == [listed, texts], "\(name), seed \(seed)")
+            #expect(listed.count > 10 && listed.count < texts.count - 10)
         }
-        #expect(try await direct("out").allow)
-        await #expect(throws: (any Error).self) { try await direct("in") }
     }
 
     @Test("Over the broker a question is answered to its gate, and one that waited too long is not") func overTheBroker() async throws {
