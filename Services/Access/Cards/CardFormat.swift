@@ -24,7 +24,7 @@ struct CardFormat: Codable, Sendable, Equatable {
         let isPadded = form == .decimal || (form?.width == nil && text.count(where: \.isHexDigit) == 12)
         // Only the reader's width tells the zeros of a number from those that fill up its field.
         if isPadded, let width = bits ?? (isReversed ? max(32, number.width) : nil) {
-            number = CardNumber(value: number.value, mask: Self.mask(of: width))
+            number = CardNumber(value: number.value, mask: Self.mask(of: min(width, form == .decimal ? 56 : 48)))
         } else if let bits {
             number = CardNumber(value: number.value, mask: number.mask & Self.mask(of: bits))
         }
@@ -42,7 +42,8 @@ struct CardFormat: Codable, Sendable, Equatable {
         let isPadded = form == .hex12 || form == .decimal
         var width = min(bits ?? form.width ?? card.width, form == .hex12 ? 48 : form.width ?? 56)
         if isPadded, !isReversed { width = min(width, card.width) }
-        if isPadded, isReversed, bits == nil { width = max(32, width) }
+        if isPadded, isReversed, bits == nil { width = 32 }
+        guard !isReversed || form.pair == nil else { return nil }
         let seen = CardNumber(value: card.value, mask: card.mask & Self.mask(of: width))
         guard !isReversed || seen.mask == Self.mask(of: width), let number = isReversed ? seen.reversed : seen else { return nil }
         let needed = form.pair.map { Self.mask(of: $0.bits) << $0.shift | 0xFFFF } ?? Self.mask(of: width)
