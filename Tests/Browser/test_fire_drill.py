@@ -2,7 +2,7 @@
 
 import re
 
-from conftest import DESK, PHONE, sign_in, submit
+from conftest import DESK, PHONE, sign_in, submit, wait_for
 from playwright.sync_api import expect
 
 KEPT = "Список сохранён на этом устройстве"
@@ -69,7 +69,6 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
 
     teacher.goto("/identity/sections")
     submit(teacher, "Выйти")
-    teacher.wait_for_function("async () => !(await caches.has('roll-call'))")
-    assert teacher.evaluate("caches.has('roll-call')") is False
+    wait_for(lambda: not teacher.evaluate("caches.has('roll-call')"), "the list is erased", seconds=10)
     for device in (phone, desk):
         device.complaints = [text for text in device.complaints if "net::ERR" not in text]
