@@ -32,7 +32,7 @@ import Testing
         let message =
             #"{"id":880268351,"operation":"power_on","fw":"2.41","active":0,"mode":0,"auth_hash":"16","reader_protocol":"wiegand"}"#
         let command = #"{"id":880268351,"operation":"set_active","active":1,"online":\#(asksOnline ? 1 : 0)}"#
-        for body in [#"{"type":"Z5-R WEB BT","sn":45005541,"messages":[\#(message)]}"#, message] {
+        for body in [#"{"type":"Z5-R WEB BT","sn":50123,"messages":[\#(message)]}"#, message] {
             let reply = try await site.client.post("/ironlogic", body)
             #expect(reply.text == #"{"date":"2026-12-01 17:05:12","interval":10,"messages":[\#(command)]}"#)
             #expect(reply.headers[.connection] == "close")
