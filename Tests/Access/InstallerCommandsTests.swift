@@ -64,12 +64,15 @@ import Testing
             #expect(sent["card"] == "FFFFFFFFFF" && sent["at"]?.hasPrefix("20") == true)
         }
 
-        // Both stay connected and wait for lines to send.
-        let open = try lines.map { line in
-            let waiting = "exec " + line.replacing(/\ -[mb] '.*/, with: " -l")
-            return try ChildProcess("sh", ["-c", waiting], environment: ["PASSWORD": made.password], input: .held)
-        }
-        defer { for child in open { child.kill9() } }
+        // One connection of each protocol stays open.
+        let waiting = "exec " + lines[0].replacing(/\s-m\s'.*/, with: " -l")
+        let mosquitto = try ChildProcess("sh", ["-c", waiting], environment: ["PASSWORD": made.password], input: .held)
+        defer { mosquitto.kill9() }
+        (broker.user, broker.password) = (made.user, made.password)
+        let publisher = Publisher(broker, logger: Logger(label: "test"))
+        defer { Task { await publisher.close() } }
+        let reading = [BrokerMessage(exchange: "school.edge", routingKey: "device.gate-1.reading", body: [1])]
+        try await publisher.publish(reading)
         func connections() async throws -> Int {
             try await users.management.get("connections", "username", made.user, as: [Known].self).count
         }
@@ -79,6 +82,7 @@ import Testing
         let password = try #require(renewed)
         try await users.reconcile()
         try await eventually(within: .seconds(20), "both are cut off") { try await connections() == 0 }
+        await #expect(throws: PublishFailure.self) { try await publisher.publish(reading) }
         for line in lines {
             #expect(try await !succeeds(line, password: made.password), "\(line)")
             #expect(try await succeeds(line, password: password), "\(line)")
