@@ -81,8 +81,8 @@ import Testing
         try await site.place([masha], at: site.school)
         try await site.employ(teacher, at: [site.school])
         try await site.issue("BC614E", to: masha)
-        _ = try await site.database.transaction { try TerminalUser.put(["1": teacher], of: made.deviceID, in: $0) }
         _ = try await site.sent()
+        _ = try await site.database.transaction { try TerminalUser.put(["1": teacher], of: made.deviceID, in: $0) }
         let client = BridgeClient(bridge: copy(of: site).bridge)
         #expect(
             try await client.get("/iclock/getrequest?SN=ABC123&INFO=v,0").text.hasSuffix("PIN=900000001\tName=\tPri=0\tCard=12345678\n"))
