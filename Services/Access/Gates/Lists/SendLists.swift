@@ -55,11 +55,13 @@ struct SendLists: RepeatedWork {
         do {
             try await post.send(letters)
         } catch {
-            // Our own failure must not make its gates count as away.
+            // Our own failure must not make its gates count as away, nor their next repeat wait long.
             let names = Array(Set(letters.map(\.name)))
             try await database.execute(
-                "update list_delivery set attempts = least(attempts, 1) where device_id in (select id from device where name = any(\(names)))"
-            )
+                """
+                update list_delivery set attempts = least(attempts, 1), due_at = least(due_at, \(Date() + 10))
+                where due_at is not null and device_id in (select id from device where name = any(\(names)))
+                """)
             throw error
         }
         return letters.count
