@@ -50,6 +50,9 @@ import Web
         "/notifier/news/{news}", "/notifier/events/{event}", "/notifier/events/{event}/calendar.ics",
     ]
 
+    /// What every teacher of a school reads about all its pupils: whoever leads children out ticks those of any class.
+    private static let ofAllTeachers: Set = ["/access/roll-calls/{call}", "/access/roll-calls/{call}/ticks"]
+
     /// Each is refused, and in the same words as for a child, class or school that does not exist.
     private func walk<S: SchoolService>(
         _ service: S.Type, _ fill: @Sendable (World, Database) async throws -> Things = { _, _ in { _ in [:] } }
@@ -81,6 +84,10 @@ import Web
                     if isOwn(about) {
                         if Self.ofEverybody.contains(route.path) { continue }
                         let seen = try await knock(client, route.method, real, token)
+                        if Self.ofAllTeachers.contains(route.path), [world.colleague, world.otherClassTeacher].contains(stranger.person) {
+                            #expect(seen.status == .ok || seen.status == .seeOther, "\(where_): \(seen.status)")
+                            continue
+                        }
                         let nothing = try await knock(client, route.method, imagined, token)
                         #expect(seen == nothing, "\(where_) is answered otherwise than for what does not exist: \(seen.status)")
                         #expect(!seen.body.contains("Секретина") && !seen.body.contains("Тайнова"), "\(where_) reads the name")
