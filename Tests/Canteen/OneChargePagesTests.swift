@@ -29,7 +29,7 @@ import Testing
 
     @Test("A passage that is taken back counts no more, whichever event comes first; another passage of the day still does")
     func takenBack() async throws {
-        try await canteen.serve()
+        try await canteen.open()
         let (canteen, child) = (canteen, canteen.masha)
         func unseen() async throws -> Set<UUID> {
             try await canteen.database.read {
