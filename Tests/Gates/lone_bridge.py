@@ -1,0 +1,38 @@
+"""The bridge as a process of its own, as it stands beside the gates of a closed network."""
+
+import json
+import secrets
+import socket
+import subprocess
+from zoneinfo import ZoneInfo
+
+from entrance import Demo, Entrance
+
+
+class LoneBridge:
+    """It knows the broker and the controllers of its `entrance`, and nothing else of the installation."""
+
+    def __init__(self, demo: Demo, school: str, zone: ZoneInfo) -> None:
+        with socket.socket() as door:
+            door.bind(("127.0.0.1", 0))
+            self.port = door.getsockname()[1]
+        self.demo, self.entrance = demo, Entrance(demo, school, zone, f"http://127.0.0.1:{self.port}")
+        self.folder = demo.file.parent / f"bridge-{secrets.token_hex(3)}"
+        self.folder.mkdir(mode=0o700)
+        self.process: subprocess.Popen | None = None
+
+    def start(self) -> None:
+        """With the controllers that are registered by now. They call again until it listens."""
+        file = self.folder / "bridge.yaml"
+        # What is JSON is YAML.
+        file.write_text(json.dumps({
+            "bridge": {"port": self.port, "folder": str(self.folder)}, "rabbitmq": {"url": f"amqp://{self.demo.facts['amqp']}"},
+            "school": {"timeZone": self.entrance.zone.key}, "devices": self.entrance.devices}, indent=1))
+        with open(f"{self.demo.facts['folders']['logs']}/bridge.log", "ab") as log:
+            command = [self.demo.facts["services"]["access"]["binary"], "bridge", "--config", file]
+            self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def kill(self) -> None:
+        if self.process:
+            self.process.kill()
+            self.process.wait()

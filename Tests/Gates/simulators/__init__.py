@@ -1,0 +1,1 @@
+"""Gates of five kinds, written from their protocols and not from our bridge."""
