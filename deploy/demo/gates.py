@@ -5,6 +5,9 @@ import subprocess
 import threading
 import time
 
+#: Nobody's at the school.
+TRAVEL_CARD = "2718281828"
+
 
 def retry(attempt, what, seconds=120):
     """Does it again until it succeeds, as a device does whose server is away."""
@@ -104,7 +107,18 @@ def plan(demo, pupils, cards, boot, clock, chance):
                 gate.mqtt(singles + chance.sample(singles, len(singles) // 10))
 
         acts.append((hour * 60 + minute, tell))
+    for moment, card, at in refusals(demo, cards, clock):
+        refusal = first.reading(card, at, "in") | {"result": "refused"}
+        acts.append((moment, lambda refusal=refusal: first.mqtt([first.message([refusal])])))
     return acts, (first, second)
+
+
+def refusals(demo, cards, clock):
+    """In the morning somebody tries his travel card. A lost card is tried just now, for it may have been blocked only minutes ago."""
+    blocked = demo.ask("select roster_number from access.directory_person p join access.card c on c.person_id = p.id"
+                       " where c.status = 'blocked' order by 1")
+    lost = [(14 * 60 + 50, cards[number], datetime.datetime.now(demo.zone)) for [number] in blocked if number in cards]
+    return [(8 * 60 + 14, TRAVEL_CARD, clock(8, 14, 20)), *lost[:1]]
 
 
 def count(demo, gates):
