@@ -18,6 +18,38 @@ import Testing
     let egor = UUID.v7()
     let teacher = UUID.v7()
 
+    @Test("a fire input does not wait for whoever holds its device's row, and a status leaves what is known of the clock")
+    func statusWaitsForNobody() async throws {
+        let site = SchoolWithLists()
+        let (database, replies) = (site.database, site.replies)
+        let gate = try await site.register("here").deviceID
+        try await database.execute("update device set clock_ahead_seconds = 500")
+        let (held, holding) = AsyncStream.makeStream(of: Void.self)
+        let release = DispatchSemaphore(value: 0)
+        let holder = Task {
+            defer { holding.finish() }
+            try await database.transaction { tx in
+                try Device.noteSeen([(gate, Date() - 3600, 500)], in: tx)
+                holding.finish()
+                release.wait()
+            }
+        }
+        for await _ in held {}
+        let status = RawMessage(routingKey: "device.here.status", body: Array(#"{"fire":true}"#.utf8), receivedAt: site.now)
+        await #expect(throws: Never.self) {
+            try await database.transaction { tx in
+                try tx.execute("set local lock_timeout = '2s'")
+                try WhenStatusArrives.react(to: [status], replies: replies, in: tx)
+            }
+        }
+        release.signal()
+        try await holder.value
+        #expect(try await site.count("fire_mode where ended_at is null") == 1)
+        site.now = Date()
+        try await site.say("{}", from: "here")
+        #expect(try await site.count("device where clock_ahead_seconds = 500 and last_seen_at > now() - interval '30 minutes'") == 1)
+    }
+
     @Test("AX-02, AX-04: lists follow issue, block, a temporary card and its end, moving, leaving, staff and erasure")
     func follows() async throws {
         let site = SchoolWithLists()

@@ -84,19 +84,26 @@ struct Device: Sendable, Equatable {
     /// Remembers when devices were last heard and what is wrong with their clocks.
     ///
     /// Devices are few and readings many: each device's row is written once per batch, and only when it would say
-    /// something new within a quarter of a minute.
-    static func noteSeen(_ heard: [(UUID, Date, Int64?)], in transaction: borrowing Transaction) throws {
+    /// something new within a quarter of a minute. A row that somebody holds is passed over: readings and statuses are heard side by
+    /// side, and a fire input must not wait for a log that is being brought in.
+    ///
+    /// - Parameter withClocks: false for messages that tell nothing of a clock.
+    static func noteSeen(_ heard: [(UUID, Date, Int64?)], withClocks: Bool = true, in transaction: borrowing Transaction) throws {
         var latest: [UUID: (at: Date, ahead: Int64?)] = [:]
         for (device, at, ahead) in heard where latest[device].map({ $0.at <= at }) ?? true { latest[device] = (at, ahead) }
-        let devices = latest.sorted { $0.key.uuidString < $1.key.uuidString }
+        let devices = Array(latest)
         try transaction.execute(
             """
-            update device set last_seen_at = heard.at, clock_ahead_seconds = heard.ahead
-            from unnest(\(devices.map(\.key)), \(devices.map(\.value.at)), \(devices.map(\.value.ahead)))
-                as heard (id, at, ahead)
-            where device.id = heard.id
-                and (last_seen_at is null or last_seen_at < heard.at - interval '15 seconds'
-                    or clock_ahead_seconds is distinct from heard.ahead)
+            with news as materialized (
+                select heard.* from unnest(\(devices.map(\.key)), \(devices.map(\.value.at)), \(devices.map(\.value.ahead)))
+                    as heard (id, at, ahead)
+                join device d on d.id = heard.id
+                where d.last_seen_at is null or d.last_seen_at < heard.at - interval '15 seconds'
+                    or (\(withClocks) and d.clock_ahead_seconds is distinct from heard.ahead)
+                for no key update of d skip locked)
+            update device set last_seen_at = greatest(last_seen_at, news.at),
+                clock_ahead_seconds = case when \(withClocks) then news.ahead else clock_ahead_seconds end
+            from news where device.id = news.id
             """)
     }
 }

@@ -28,7 +28,7 @@ enum WhenStatusArrives {
         try DeviceMessage.note(
             heard.map { DeviceMessage(device: $0.device.name, kind: .status, receivedAt: $0.at, body: $0.body, fault: $0.read.fault) },
             in: tx)
-        try Device.noteSeen(heard.map { ($0.device.id, $0.at, $0.device.clockAheadSeconds) }, in: tx)
+        try Device.noteSeen(heard.map { ($0.device.id, $0.at, nil) }, withClocks: false, in: tx)
         let gates = heard.map(\.device)
         tx.afterCommit { replies.add(gates) }
     }
