@@ -58,7 +58,4 @@ struct BridgedDevice: Sendable, Equatable {
         guard let stored = Data(base64Encoded: passwordHash), stored.count > 4 else { return false }
         return PasswordHash.make(password, salt: Array(stored.prefix(4))) == passwordHash
     }
-
-    /// Where somebody goes whom the hardware says to go in this direction.
-    func way(_ told: Direction?) -> Direction? { settings.swapsDirections ? told?.opposite : told }
 }

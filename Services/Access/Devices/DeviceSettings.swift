@@ -108,6 +108,9 @@ struct DeviceSettings: Codable, Sendable, Equatable {
         try take(.sendsLocalTime, &sendsLocalTime)
     }
 
+    /// Where somebody goes whom the hardware says to go in this direction.
+    func way(_ told: Direction?) -> Direction? { swapsDirections ? told?.opposite : told }
+
     /// Whether it speaks at night and on holidays too.
     var isAlwaysHeard: Bool { make.has(.pollSeconds) || sendsSignsOfLife }
 

@@ -34,13 +34,15 @@ struct ImportLog: Sendable {
 
     /// - Returns: nil when there is no such device.
     func run(_ database: Database, _ outbox: Outbox, at now: Date) async throws -> Done? {
-        let found = try await database.read { [self] tx -> (SchoolZone, [String: UUID])? in
+        let found = try await database.read { [self] tx -> (Device, SchoolZone, [String: UUID], Set<String>)? in
             guard let known = try Device.named([device], in: tx)[device] else { return nil }
-            return (try Directory.zone(of: known.schoolID, in: tx), try Directory.people(rosterNumbers: Set(numbers.values), in: tx))
+            let people = try Directory.people(rosterNumbers: Set(numbers.values), in: tx)
+            return (known, try Directory.zone(of: known.schoolID, in: tx), people, try log.listUsers(at: known, in: tx))
         }
-        guard let (zone, people) = found else { return nil }
+        guard let (terminal, zone, people, listed) = found else { return nil }
         let read = log.readings(
-            of: device, whose: { numbers[$0].flatMap { people[$0] } }, in: zone, movedBy: moveDays, from: first, until: last, at: now)
+            of: terminal, whose: { numbers[$0].flatMap { people[$0] } }, listed: listed, in: zone, movedBy: moveDays, from: first,
+            until: last, at: now)
         let arrivals = read.arrivals
         var done = Done(inPeriod: arrivals.count, strangers: Set(read.strangers.map(\.user)))
         for start in stride(from: 0, to: arrivals.count, by: 500) {

@@ -94,19 +94,13 @@ struct JudgedReading {
         }
     }
 
-    /// The number in our list that its user number would be. A ZKTeco terminal has the list's users apart from its own.
-    private var listUser: Int? {
-        let number = reading.user.flatMap { Int32($0) }.map(Int.init)
-        return device.settings.make == .zkTeco ? number.flatMap(ZKTecoPush.listUser) : number
-    }
-
     /// A user number is the one that our list gave a card, if the device keeps our list; otherwise the terminal's own.
     private static func findUsers(_ all: inout [JudgedReading], in tx: borrowing Transaction) throws {
         let numbered = all.indices.filter { all[$0].reading.user != nil }
         for (school, indices) in Dictionary(
             grouping: numbered.filter { all[$0].device.settings.keepsList }, by: { all[$0].device.schoolID })
         {
-            let users = indices.map { index in all[index].listUser }
+            let users = indices.map { index in all[index].reading.user.flatMap(all[index].device.listUser) }
             let cards = try AllowList.cards(ofUsers: users.compactMap(\.self), school: school, in: tx)
             for (index, user) in zip(indices, users) { all[index].number = user.flatMap { cards[$0] }?.number }
         }

@@ -72,7 +72,8 @@ extension ListDoor {
         let zone = try Directory.zone(of: bringing.school, in: tx)
         let people = try TerminalUser.all(of: device.id, in: tx)
         let log = TerminalLog(table.rows.map { ($0.line, [$0["user"], $0["time"], "", $0["direction"]]) })
-        let read = log.readings(of: device.name, whose: { people[TerminalUser.key($0)] }, in: zone, at: bringing.now)
+        let read = log.readings(
+            of: device, whose: { people[TerminalUser.key($0)] }, listed: try log.listUsers(at: device, in: tx), in: zone, at: bringing.now)
         var (passages, repeats, touches) = (0, 0, 0)
         for start in stride(from: 0, to: read.arrivals.count, by: 500) {
             let some = Array(read.arrivals[start..<min(start + 500, read.arrivals.count)])

@@ -1,21 +1,31 @@
 import Foundation
 import Kernel
+import Postgres
 
 extension TerminalLog {
+    /// Those of its users that the device's allow-list has numbered.
+    func listUsers(at device: Device, in tx: borrowing Transaction) throws -> Set<String> {
+        let numbered = Set(marks.map(\.user)).compactMap { user in device.listUser(user).map { (user: user, number: $0) } }
+        let cards = try AllowList.cards(ofUsers: numbered.map(\.number), school: device.schoolID, in: tx)
+        return Set(numbered.filter { cards[$0.number] != nil }.map(\.user))
+    }
+
     /// The marks as readings of a device, and what becomes of none of them.
     ///
     /// - Parameters:
-    ///   - people: by the numbers of the terminal's users.
+    ///   - people: by the numbers of the terminal's own users.
+    ///   - listed: users that stand for a card, which is judged as it was at the time of the mark.
     ///   - moveDays: days to add to every date.
     func readings(
-        of device: String, whose people: (String) -> UUID?, in zone: SchoolZone, movedBy moveDays: Int = 0,
+        of device: Device, whose people: (String) -> UUID?, listed: Set<String>, in zone: SchoolZone, movedBy moveDays: Int = 0,
         from first: Day = Day(daysSince1970: 0), until last: Day = Day(daysSince1970: 60_000), at now: Date
     ) -> (arrivals: [RecordReadings.Arrival], strangers: [Mark], ahead: [Mark]) {
         var (arrivals, strangers, ahead): ([RecordReadings.Arrival], [Mark], [Mark]) = ([], [], [])
         for mark in marks {
             let day = mark.day.adding(days: moveDays)
             guard first <= day, day <= last else { continue }
-            guard let person = people(mark.user) else {
+            let person = people(mark.user)
+            guard person != nil || listed.contains(mark.user) else {
                 strangers.append(mark)
                 continue
             }
@@ -27,8 +37,9 @@ extension TerminalLog {
             arrivals.append(
                 RecordReadings.Arrival(
                     reading: Reading(
-                        device: device, key: "\(mark.user)@\(mark.day)T\(mark.time):\(mark.second)", deviceTime: time, card: nil,
-                        cardText: mark.user, direction: mark.direction, person: person),
+                        device: device.name, key: "\(mark.user)@\(mark.day)T\(mark.time):\(mark.second)", deviceTime: time, card: nil,
+                        cardText: mark.user, direction: device.settings.way(mark.direction), person: person,
+                        user: person == nil ? mark.user : nil),
                     // A stored log is as old as it is: it is believed wherever the clock had its power.
                     receivedAt: time.addingTimeInterval(1), sentAt: nil, isStored: true))
         }

@@ -7,6 +7,7 @@ import Postgres
 import RabbitMQ
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Access
@@ -89,6 +90,24 @@ import Testing
         let time = WallClock(Date(), in: .moscow).text
         try await client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", "1\t\(time)\t0\t1\n900000001\t\(time)\t0\t4\n")
         for person in [masha, teacher] { #expect(try await site.count("passage where person_id = '\(person)'") == 1) }
+    }
+
+    @Test("a terminal's file names the list's users and follows its settings, so it repeats what the terminal has sent")
+    func terminalFile() async throws {
+        let (site, masha) = (SchoolWithLists(), UUID.v7())
+        _ = try await register("door", DeviceSettings(make: .zkTeco, keepsList: true, serial: "ABC123", swapsDirections: true), at: site)
+        try await site.place([masha], at: site.school)
+        try await site.issue("BC614E", to: masha)
+        _ = try await site.sent()
+        let day = (site.today - 1).iso
+        let marks = ["900000001\t\(day) 08:05:11", "900000001\t\(day) 13:40:02", "900000002\t\(day) 13:41:00"]
+        try await BridgeClient(bridge: copy(of: site).bridge).post("/iclock/cdata?SN=ABC123&table=ATTLOG", "\(marks[0])\t1\t4\n")
+        let log = TerminalLog("\(marks[0])\t1\t1\n\(marks[1])\t1\t0\n\(marks[2])\t1\t0\n")
+        let users = try NamedRows(Data("user,person_number\n1,P0217\n".utf8), name: "users.csv", as: CardList.users)
+        let done = try #require(try await ImportLog(log, device: "door", users: users).run(site.database, site.outbox, at: Date()))
+        #expect(done.strangers == ["900000002"] && done.result.passages == 1 && done.result.doubleTouches == 1)
+        let ways = try await site.database.rows("select direction from passage where person_id = \(masha) order by occurred_at", as: String.self)
+        #expect(ways == ["entered", "left"])
     }
 
     @Test("while the database is away a copy still signs a server in, takes its passages and opens the way out")

@@ -90,7 +90,7 @@ struct IronLogicCall: Sendable, Equatable {
                 if message.active?.number == 0 { activation = id }
             case "check_access" where hasRoom:
                 let direction: Direction? = [1: .entered, 2: .left][message.reader?.number]
-                questions.append(Question(id: id, card: Self.card(message.card), direction: device.way(direction)))
+                questions.append(Question(id: id, card: Self.card(message.card), direction: device.settings.way(direction)))
             case "events" where hasRoom:
                 let taken = (message.events?.value ?? []).prefix(Self.mostEvents - events.map(\.count).reduce(0, +))
                 for event in taken { take(event.value, from: device, now: now) }
@@ -121,7 +121,7 @@ struct IronLogicCall: Sendable, Equatable {
         guard let card = Self.card(event.card), let time else { return translation.unreadable += 1 }
         let reading = BridgedReading(
             key: "\(time.text)/\(code)/\(card)", at: time.iso, card: card, form: CardNumber.Notation.hex12.rawValue,
-            direction: device.way(code % 2 == 0 ? .entered : .left), result: result)
+            direction: device.settings.way(code % 2 == 0 ? .entered : .left), result: result)
         translation.add(reading, of: time.day, today: device.zone.day(of: now))
     }
 

@@ -41,7 +41,7 @@ struct SigurServer: Sendable {
 
     /// Sigur's database has 1 for out and 2 for in. That its JSON has too is assumed, hence the setting that swaps them.
     static func direction(_ sent: LooseScalar?, at device: BridgedDevice) -> Direction? {
-        device.way([1: .left, 2: .entered][sent?.number])
+        device.settings.way([1: .left, 2: .entered][sent?.number])
     }
 
     func translate(_ passages: Passages, now: Date) -> Batch {

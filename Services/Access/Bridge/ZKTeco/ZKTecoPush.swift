@@ -61,7 +61,7 @@ enum ZKTecoPush {
             let direction: Direction? = [0: .entered, 1: .left, 2: .left, 3: .entered, 4: .entered, 5: .left][status]
             let key = "\(time.text)/\(status.map(String.init) ?? "")/\(user)"
             translation.add(
-                BridgedReading(key: key, at: time.iso, user: user, direction: device.way(direction)), of: time.day, today: today)
+                BridgedReading(key: key, at: time.iso, user: user, direction: device.settings.way(direction)), of: time.day, today: today)
         }
         return (translation, records.count)
     }
