@@ -24,6 +24,7 @@ import Web
     static let passagesHeard = CommittedChanges(channel: "access_passages")
 
     private static let owedReplies = ModeReplies.Owed()
+    private static let questionsHeard = AnswerQuestions.Watch()
 
     static let settings = SweepGateRecords.settings + DeviceAddresses.settings + BridgeOptions.settings
         + [SweepEarlyLeave.term.setting, SweepRollCalls.term.setting]
@@ -81,7 +82,7 @@ import Web
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
             HearingChanges(passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
-            AnswerQuestions(parts: parts), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
+            AnswerQuestions(parts: parts, watch: questionsHeard), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
             NoticeSilentDevices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReviewDeviceMessages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
@@ -95,6 +96,8 @@ import Web
         // The last to start is the first to stop: no new calls of controllers.
         return work + [HostedBridge(parts: parts)]
     }
+
+    static func concerns(_ parts: Parts) -> [ReadinessCheck] { [questionsHeard.concern] }
 
     static let commands: [any AsyncParsableCommand.Type] = [
         RegisterDeviceCommand.self, ImportCardsCommand.self, ImportLogCommand.self, BridgeCommand.self,

@@ -177,7 +177,9 @@ import Testing
         try await ask("stale")
         try await eventually { try await channel.state(ofQueue: questions).messages == 0 }
 
-        let group = ServiceGroup(services: [AnswerQuestions(parts: parts)], logger: logger)
+        let answering = AnswerQuestions(parts: parts)
+        #expect(throws: (any Error).self) { try answering.watch.state() }
+        let group = ServiceGroup(services: [answering], logger: logger)
         let running = Task { try await group.run() }
         var first: Delivery?
         try await eventually {
@@ -185,8 +187,10 @@ import Testing
             first = try await channel.get(from: answers)
             return first != nil
         }
+        #expect(try answering.watch.state() == "access.questions is heard")
         await group.triggerGracefulShutdown()
         try await running.value
+        #expect(throws: (any Error).self) { try answering.watch.state() }
         let answer = try JSONDecoder().decode(GateAnswer.self, from: Data(try #require(first).body))
         #expect(answer == GateAnswer(id: "fresh", allow: true, reason: "admitted", text: "Проходите"))
         try await channel.delete(queues: [questions, answers], exchanges: [edge])

@@ -40,13 +40,7 @@ final class GateConnection: Sendable {
     }
 
     /// Why it does not hear from the broker; nil while it does.
-    var trouble: String? {
-        switch consumer.status {
-        case .connected, .blocked: nil
-        case .recovering(_, let error): error.description
-        case .idle, .closed: "not connected"
-        }
-    }
+    var trouble: String? { consumer.status.trouble }
 
     func publish(_ messages: [EdgeMessage]) async throws {
         try await publisher.publish(messages.map { try $0.brokerMessage(from: device.name, to: exchange) })

@@ -4,6 +4,7 @@ import Postgres
 import RabbitMQ
 import Service
 import ServiceLifecycle
+import Synchronization
 
 /// Answers the questions that gates ask over the broker.
 ///
@@ -16,11 +17,30 @@ struct AnswerQuestions: ServiceLifecycle.Service {
     /// How many are handled at once. Each is begun when it arrives, so none grows stale in our hands.
     private static let prefetch = 100
 
+    /// Lets `/ready` see the consumer while it runs.
+    final class Watch: Sendable {
+        private struct Unheard: Error, CustomStringConvertible {
+            let description: String
+        }
+
+        fileprivate let consumer = Mutex<Consumer?>(nil)
+
+        /// Not vital: gates decide by themselves meanwhile, and pages do not depend on it.
+        var concern: ReadinessCheck { ReadinessCheck("questions", isVital: false) { try self.state() } }
+
+        func state() throws -> String {
+            guard let trouble = (consumer.withLock { $0?.status } ?? .idle).trouble else { return "\(queue.name) is heard" }
+            throw Unheard(description: "\(queue.name) is not heard, so gates get no answers: \(trouble)")
+        }
+    }
+
     let parts: Parts
+    var watch = Watch()
 
     func run() async throws {
         let database = Database(parts.database.configuration.byKey("questions", poolSize: 2), logger: parts.logger)
         let consumer = Consumer(parts.broker, queue: parts.outbox.prefix + Self.queue.name, prefetch: Self.prefetch, logger: parts.logger)
+        watch.consumer.withLock { $0 = consumer }
         let post = GatePost(parts)
         let desk = QuestionDesk(deciding: database, recording: parts.database, logger: parts.logger) { answer, gate in
             try await post.send(answer, to: gate, kind: .answer)
