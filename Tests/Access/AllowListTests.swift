@@ -68,7 +68,7 @@ import Testing
         let block = try await site.deliver()
         #expect(block.count == 1 && block.first?.since == before && block.first?.add == [])
         #expect(block.first?.remove == [GateList.Entry(card: "AA0001", user: user)])
-        #expect(try await database.read { try AllowList.card(ofUser: user, school: school, in: $0) }?.id == own)
+        #expect(try await database.read { try AllowList.cards(ofUsers: [user], school: school, in: $0) }[user]?.id == own)
         try await site.set(own, .active)
         #expect(try await site.deliver().flatMap(\.add) == [GateList.Entry(card: "AA0001", user: user)])
 

@@ -16,11 +16,7 @@ enum EdgeMessage: Sendable, Equatable {
 
     func brokerMessage(from device: String, to exchange: String) throws -> BrokerMessage {
         func message(_ kind: String, _ body: some Encodable) throws -> BrokerMessage {
-            let encoder = JSONEncoder()
-            encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-            return BrokerMessage(
-                exchange: exchange, routingKey: "device.\(device).\(kind)", body: Array(try encoder.encode(body)),
-                contentType: "application/json")
+            BrokerMessage(exchange: exchange, routingKey: "device.\(device).\(kind)", body: try body.edgeJSON(), contentType: "application/json")
         }
         switch self {
         // No make marks a backlog, so every reading travels as stored: its own time counts however long it has waited.

@@ -18,7 +18,7 @@ struct DeviceMessage: Sendable, Equatable {
         case unreadableCard, unknownNotation, unknownCard, unknownUser, unreadableTime, wrongClock, unknownResult
         /// The device itself reports a problem.
         case reportsProblem
-        case wrongPassword, wrongAddress, unknownAccessPoint
+        case wrongPassword, wrongAddress
     }
 
     /// The device's name. A message of an unknown device is not kept.

@@ -87,7 +87,7 @@ enum Admission: Sendable, Equatable {
         try Candidates(for: [seen], in: tx).admission(of: seen, at: school, on: day)
     }
 
-    /// The cards that some numbers may be, with their owners' schools: one statement for a batch of readings.
+    /// The cards that some numbers may be, with their owners' schools, read with one statement.
     struct Candidates: Sendable {
         private let byLowBits: [Int: [(card: Card, schools: [UUID])]]
 

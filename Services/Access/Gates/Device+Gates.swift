@@ -2,6 +2,11 @@ import Foundation
 import Postgres
 
 extension Device {
+    /// The name in `device.<name>.<kind>`: the broker lets a device speak under its own name only.
+    static func name(inKey routingKey: String) -> String {
+        routingKey.split(separator: ".", omittingEmptySubsequences: false).dropFirst().first.map(String.init) ?? ""
+    }
+
     /// A school's hardware that is in service.
     static func gates(of school: UUID, in tx: borrowing Transaction) throws -> [Device] {
         try all(of: school, in: tx).filter { !$0.isEnded }

@@ -1,6 +1,15 @@
 import Foundation
 import Kernel
 
+extension Encodable {
+    /// As the body of a message on `school.edge`.
+    func edgeJSON() throws -> [UInt8] {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        return Array(try encoder.encode(self))
+    }
+}
+
 /// `device.<name>.status`: a sign of life, and the confirmation of a list.
 struct GateStatus: Codable, Sendable, Equatable {
     /// The version of the list that the gate holds wholly; 0 asks for the whole list.

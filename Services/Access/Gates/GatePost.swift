@@ -23,11 +23,9 @@ struct GatePost: Sendable {
         let body: [UInt8]
 
         init(_ body: some Encodable, to name: String, kind: Kind) throws {
-            let encoder = JSONEncoder()
-            encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
             self.name = name
             self.kind = kind
-            self.body = Array(try encoder.encode(body))
+            self.body = try body.edgeJSON()
         }
     }
 

@@ -12,8 +12,7 @@ enum WhenStatusArrives {
     }
 
     static func react(to messages: [RawMessage], replies: ModeReplies.Owed, in tx: borrowing Transaction) throws {
-        // device.<name>.status: the broker lets a device speak under its own name only.
-        let names = messages.map { $0.routingKey.split(separator: ".").dropFirst().first.map(String.init) ?? "" }
+        let names = messages.map { Device.name(inKey: $0.routingKey) }
         let devices = try Device.named(Set(names), in: tx)
         let heard = zip(names, messages).compactMap { name, message in
             devices[name].flatMap {

@@ -6,11 +6,7 @@ import Postgres
 enum WhenReadingArrives {
     /// - Parameter report: is told of the batch once it is committed.
     static func react(to messages: [RawMessage], in transaction: borrowing Transaction, outbox: Outbox, report: ReadingReport? = nil) throws {
-        // device.<name>.reading: the broker lets a device speak under its own name only.
-        let names = messages.map { message in
-            let words = message.routingKey.split(separator: ".", omittingEmptySubsequences: false)
-            return words.count > 1 ? String(words[1]) : ""
-        }
+        let names = messages.map { Device.name(inKey: $0.routingKey) }
         let senders = try RecordReadings.Senders(Set(names), in: transaction)
         var unreadable: [ReadingReport.Unreadable] = []
         var arrivals: [RecordReadings.Arrival] = []

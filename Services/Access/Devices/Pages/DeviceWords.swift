@@ -40,7 +40,6 @@ extension Visit {
         case .reportsProblem: tr("The device reports a problem.")
         case .wrongPassword: tr("The password is wrong.")
         case .wrongAddress: tr("The call came from an address that is not allowed.")
-        case .unknownAccessPoint: tr("No device is this access point. Register one with its number.")
         }
     }
 

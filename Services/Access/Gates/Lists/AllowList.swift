@@ -46,12 +46,7 @@ struct AllowList: Sendable, Equatable {
         }
     }
 
-    /// The card that a school's lists have given this number, whatever has become of it since; nil after its owner's erasure.
-    static func card(ofUser user: Int, school: UUID, in tx: borrowing Transaction) throws -> Card? {
-        try cards(ofUsers: [user], school: school, in: tx)[user]
-    }
-
-    /// The same for a batch of readings.
+    /// The cards that a school's lists have given these numbers, whatever has become of them since; none after its owner's erasure.
     static func cards(ofUsers users: [Int], school: UUID, in tx: borrowing Transaction) throws -> [Int: Card] {
         guard !users.isEmpty else { return [:] }
         let found = try tx.records(

@@ -39,8 +39,7 @@ final class QuestionDesk: Sendable {
     func handle(_ delivery: Delivery, at now: Date) async {
         // It has waited for a consumer that died: its gate has long decided by itself.
         guard !delivery.isRedelivered else { return DecideAtGate.count("stale") }
-        // device.<name>.question: the broker lets a device speak under its own name only.
-        let name = delivery.routingKey.split(separator: ".").dropFirst().first.map(String.init) ?? ""
+        let name = Device.name(inKey: delivery.routingKey)
         let (question, fault) = Self.read(delivery.body)
         guard let question else {
             DecideAtGate.count("notUnderstood")
