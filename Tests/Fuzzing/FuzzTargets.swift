@@ -71,6 +71,24 @@ enum FuzzTargets {
         precondition(log.marks.allSatisfy { (0...60).contains($0.second) }, "a mark at an impossible second")
     }
 
+    /// A call of IronLogic, Sigur or ZKTeco. The bridge acknowledges what it has translated, so Access must be able to read all of that.
+    static func controller(_ input: Data) async {
+        let (now, body) = (Date(timeIntervalSince1970: 1_795_000_000), Array(input))
+        let device = BridgedDevice(name: "gate", passwordHash: "", settings: DeviceSettings(), direction: nil, zone: .moscow)
+        var translations = [ZKTecoPush.attendance(body, from: device, now: now).translation]
+        _ = (ZKTecoPush.returns(body), ZKTecoPush.userCount(in: String(decoding: body, as: UTF8.self)))
+        if let wire = Lenient<IronLogicCall.Wire>.read(body) {
+            translations.append(IronLogicCall(wire, from: device, now: now).translation)
+        }
+        if let passages = Lenient<SigurServer.Passages>.read(body) {
+            translations += SigurServer(device: device, points: []).translate(passages, now: now).translations.values
+        }
+        for sent in translations.map(\.readings) where !sent.isEmpty {
+            let read = try? ReadingMessage(["readings": sent].edgeJSON(), from: device.name)
+            precondition(read?.readings.count == sent.count, "a reading that is acknowledged and cannot be read")
+        }
+    }
+
     /// What people type into one field.
     static func typing(_ input: Data) async {
         let text = String(decoding: input, as: UTF8.self)

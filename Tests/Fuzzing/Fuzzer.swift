@@ -10,6 +10,7 @@ private let target: @Sendable (Data) async -> Void =
     case "multipart": FuzzTargets.multipart
     case "bounces": FuzzTargets.bounce
     case "readings": FuzzTargets.reading
+    case "controllers": FuzzTargets.controller
     case "typing": FuzzTargets.typing
     default: fatalError("ZVONOK_FUZZ names no parser")
     }

@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Kernel
+import RabbitMQ
 
 extension Bridge {
     /// From where a terminal without a list of addresses may call: the bridge's own network, or a tunnel into it.
@@ -51,5 +52,12 @@ extension Bridge {
     /// Whether a text can be a device's name or serial number.
     private static func isName(_ text: String) -> Bool {
         text.utf8.count <= 41 && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-" || $0 == "_") }
+    }
+}
+
+extension BridgedDevice {
+    func hasPassword(_ password: String) -> Bool {
+        guard let stored = Data(base64Encoded: passwordHash), stored.count > 4 else { return false }
+        return PasswordHash.make(password, salt: Array(stored.prefix(4))) == passwordHash
     }
 }

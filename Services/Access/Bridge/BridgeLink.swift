@@ -1,6 +1,4 @@
 import Foundation
-import Kernel
-import RabbitMQ
 
 /// What the bridge needs of the rest of the system. Inside Access the database gives it (`HostedLink`); beside the gates a file and the
 /// broker do (`StandaloneLink`).
@@ -27,35 +25,4 @@ protocol BridgeLink: Sendable {
 
     /// Tells the installer that a call in a device's name was turned away.
     func noteRefusal(_ fault: DeviceMessage.Fault, of device: BridgedDevice, from address: String) async throws
-}
-
-/// A controller, terminal or access point as the bridge knows it.
-struct BridgedDevice: Sendable, Equatable {
-    enum Lookup: Sendable, Equatable {
-        /// The device of this name, with the access points that sign in through it.
-        case name(String)
-        /// The ZKTeco terminal with this serial number.
-        case serial(String)
-
-        func matches(_ device: BridgedDevice) -> Bool {
-            switch self {
-            case .name(let name): device.name == name || device.settings.server == name
-            case .serial(let serial): device.settings.make == .zkTeco && device.settings.serial == serial
-            }
-        }
-    }
-
-    let name: String
-    /// As the broker keeps it.
-    let passwordHash: String
-    let settings: DeviceSettings
-    /// The only way through it, if there is only one.
-    let direction: Direction?
-    /// Its school's.
-    let zone: SchoolZone
-
-    func hasPassword(_ password: String) -> Bool {
-        guard let stored = Data(base64Encoded: passwordHash), stored.count > 4 else { return false }
-        return PasswordHash.make(password, salt: Array(stored.prefix(4))) == passwordHash
-    }
 }

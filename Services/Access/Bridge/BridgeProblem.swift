@@ -1,5 +1,3 @@
-import Web
-
 /// What the bridge tells an installer, as the `problem` of a device's status. It never quotes a body, which may hold anything.
 enum BridgeProblem: Sendable, Equatable {
     case unreadableCall, callTooLarge
@@ -21,16 +19,6 @@ enum BridgeProblem: Sendable, Equatable {
         case .removalsRefused: "The device does not remove some cards, so they may still open."
         case .commandRefused: "The device refuses a command to clear its cards or to change its mode."
         case .noConfirmation: "The device calls, but does not confirm commands. The answers may be getting lost."
-        }
-    }
-
-    /// In Russian, as a device would write it.
-    var text: String {
-        let text = GateVerdict.catalogue.text(english, .russian)
-        switch self {
-        case .unreadableRecords(let count), .outdatedRecords(let count): return text.replacing("%@", with: String(count))
-        case .unknownAccessPoint(let point): return text.replacing("%@", with: point.map(String.init) ?? "?")
-        default: return text
         }
     }
 }

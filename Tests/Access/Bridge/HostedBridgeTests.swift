@@ -106,7 +106,8 @@ import Testing
         let users = try NamedRows(Data("user,person_number\n1,P0217\n".utf8), name: "users.csv", as: CardList.users)
         let done = try #require(try await ImportLog(log, device: "door", users: users).run(site.database, site.outbox, at: Date()))
         #expect(done.strangers == ["900000002"] && done.result.passages == 1 && done.result.doubleTouches == 1)
-        let ways = try await site.database.rows("select direction from passage where person_id = \(masha) order by occurred_at", as: String.self)
+        let ways = try await site.database.rows(
+            "select direction from passage where person_id = \(masha) order by occurred_at", as: String.self)
         #expect(ways == ["entered", "left"])
     }
 
