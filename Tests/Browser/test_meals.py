@@ -224,7 +224,7 @@ def test_the_till_remembers_its_sales_when_the_network_goes(visitor, demo, size)
 
 @pytest.mark.parametrize("is_offline", [False, True], ids=["online", "offline"])
 def test_a_reader_is_understood_while_a_tile_has_the_focus(visitor, demo, family, is_offline):
-    """The next card comes in the Russian layout, or as two numbers with a dot."""
+    """The next card comes in the Russian layout, as two numbers with a dot, with 12 or 13 digits, or as the bytes of a Wiegand frame."""
     page = visitor("cashier").go("/canteen/till")
     wait_for(lambda: page.evaluate("Number(localStorage.getItem('till')) > 0"), "the till is kept")
     if is_offline:
@@ -238,7 +238,10 @@ def test_a_reader_is_understood_while_a_tile_has_the_focus(visitor, demo, family
 
     in_russian = f"{value(family[-1]):010X}".translate(str.maketrans("ABCDEF", "ФИСВУА"))
     with_dot = f"{value(family[0]) >> 16 & 0xFFFF:05}.{value(family[0]) & 0xFFFF:05}"
-    for child, signs in ((family[-1], in_russian), (family[0], with_dot)):
+    low = value(family[-1]) & 0xFFFFFF
+    frame = (low >> 12).bit_count() % 2 << 25 | low << 1 | 1 - (low & 0xFFF).bit_count() % 2
+    forms = [in_russian, with_dot, f"{value(family[-1]):012X}", f"{value(family[0]):013}", f"{frame << 6:08X}"]
+    for child, signs in zip((family[-1], family[0]) * 3, forms, strict=False):
         page.evaluate("""(keys) => {
             for (const key of keys)
                 document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
