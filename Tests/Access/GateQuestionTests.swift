@@ -158,6 +158,27 @@ import Testing
         }
     }
 
+    @Test("A device that asks without end is passed over, and another is answered meanwhile") func flood() async throws {
+        try await open()
+        try await site.addGate("gate-2", place: "Двор")
+        let (answered, answers) = AsyncStream.makeStream(of: String.self)
+        let (waits, waiting) = AsyncStream.makeStream(of: CheckedContinuation<Void, Never>.self)
+        let desk = QuestionDesk(deciding: site.database, recording: site.database, logger: logger, patience: .seconds(60)) { answer, _ in
+            if answer.id == "slow" { await withCheckedContinuation { waiting.yield($0) } } else { answers.yield(answer.id) }
+        }
+        let slow = question("slow", "in")
+        await withDiscardingTaskGroup { group in
+            for _ in 0..<QuestionDesk.mostOfOneDevice { group.addTask { _ = await Asker().ask(desk, slow) } }
+            let held = await waits.prefix(QuestionDesk.mostOfOneDevice).reduce(into: []) { $0.append($1) }
+            _ = await Asker().ask(desk, question("beyond", "in"))
+            _ = await Asker().ask(desk, question("neighbour", "in"), gate: "gate-2")
+            for one in held { one.resume() }
+        }
+        _ = await Asker().ask(desk, question("later", "in"))
+        answers.finish()
+        #expect(await answered.reduce(into: []) { $0.append($1) } == ["neighbour", "later"])
+    }
+
     @Test("Over the broker a question is answered to its gate, and one that waited too long is not") func overTheBroker() async throws {
         try await open()
         let prefix = "ask\(UInt32.random(in: 1...UInt32.max))-"

@@ -11,6 +11,8 @@ final class QuestionDesk: Sendable {
     private static let maximumBytes = (message: 4096, text: 200)
     /// How often a faultless question is kept for the device's page.
     private static let samplePause: TimeInterval = 60
+    /// How many questions of one device are in hand at once. All schools share the queue, and a device gone wild must not fill it.
+    static let mostOfOneDevice = 20
 
     private let deciding: Database
     private let recording: Database
@@ -19,6 +21,7 @@ final class QuestionDesk: Sendable {
     private let send: @Sendable (GateAnswer, _ gate: String) async throws -> Void
     /// By the device's name: its only direction as last read, for a time without the database.
     private let directions = Mutex<[String: Direction]>([:])
+    private let inHand = Mutex<[String: Int]>([:])
     private let lastSamples = Mutex<[UUID: Date]>([:])
 
     /// - Parameters:
@@ -40,6 +43,8 @@ final class QuestionDesk: Sendable {
         // It has waited for a consumer that died: its gate has long decided by itself.
         guard !delivery.isRedelivered else { return DecideAtGate.count("stale") }
         let name = Device.name(inKey: delivery.routingKey)
+        defer { count(-1, of: name) }
+        guard count(1, of: name) <= Self.mostOfOneDevice else { return DecideAtGate.count("tooMany") }
         let (question, fault) = Self.read(delivery.body)
         guard let question else {
             DecideAtGate.count("notUnderstood")
@@ -48,6 +53,16 @@ final class QuestionDesk: Sendable {
         guard let asked = await answer(question, of: name, at: now) else { return }
         let problem = fault ?? (asked.number == nil ? .unreadableCard : nil)
         if problem != nil || isSampleDue(asked.device.id, at: now) { await note(delivery, from: name, fault: problem, at: now) }
+    }
+
+    /// - Returns: how many of the device's questions are in hand now.
+    @discardableResult
+    private func count(_ change: Int, of name: String) -> Int {
+        inHand.withLock { counts in
+            let count = counts[name, default: 0] + change
+            counts[name] = count == 0 ? nil : count
+            return count
+        }
     }
 
     /// - Returns: nil when the device is not in service, or the database has failed.
