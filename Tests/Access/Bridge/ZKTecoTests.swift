@@ -108,4 +108,14 @@ import Testing
         try await confirm(again)
         #expect(try await poll(users: 0).isEmpty, "a terminal that miscounts is not loaded without end")
     }
+
+    @Test("AX-02: a block and a new card go before deletions of unknown users, also when those were sent and not confirmed")
+    func unconfirmedStrays() async throws {
+        try site.send(version: 1, add: [200])
+        try await confirm(try await poll(users: 5))
+        #expect(try await poll().count == ZKTecoPush.commandsInAnswer)
+        try site.send(version: 2, since: 1, add: [400], remove: [200])
+        let first = try await poll().prefix(2).map { String($0.text.prefix { $0 != "\t" }) }
+        #expect(first == ["DATA DELETE USERINFO PIN=900000200", "DATA UPDATE USERINFO PIN=900000400"])
+    }
 }

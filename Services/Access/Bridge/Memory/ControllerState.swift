@@ -129,7 +129,9 @@ struct ControllerState: Codable, Sendable, Equatable {
     mutating func send(_ command: ControllerCommand) -> NumberedCommand {
         switch command {
         case .clear: doubtCards()
-        case .add, .remove: for slot in command.slots { held[slot] = Self.doubt }
+        case .add: for slot in command.slots { held[slot] = Self.doubt }
+        // A stray stays one, or its unconfirmed removal would go before blocked and new cards.
+        case .remove(let slots): for slot in slots where held[slot] != Self.stray { held[slot] = Self.doubt }
         case .setFree: isFree = nil
         case .setOnline: isOnline = nil
         }
