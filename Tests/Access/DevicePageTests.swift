@@ -71,6 +71,41 @@ import Testing
         }
     }
 
+    @Test("the page tells of a direction, a clock or a missing key that would spoil passages, and which reading of a batch was wrong")
+    func slips() async throws {
+        try await story { [self] installer in
+            _ = try await installer.post(devices, ["name": "gate-1", "place": "Двор"])
+            let path = "/access/devices/\(try await device("gate-1").id.text)"
+            let card = #""card":"\#(SchoolWithLibrary.card)""#
+            let cases = [
+                (#"{\#(card),"key":"a","direction":"вход"}"#, "должно быть in или out"),
+                (#"{\#(card),"seq":1,"direction":"unknown"}"#, "только первое считывание"),
+                (#"{"readings":[{\#(card),"key":"b"},{"card":"FFFFFFFFFF","key":"c"}]}"#, "readings[1] FFFFFFFFFF"),
+                (#"{\#(card),"at":"\#((Date() + 10_800).iso8601)"}"#, "часы спешат на 3\u{a0}ч"),
+                (#"{\#(card),"at":"\#((Date() - 9000 * 86_400).iso8601)"}"#, "часы отстают на 9000\u{a0}дн."),
+            ]
+            for (body, said) in cases {
+                #expect(try await !installer.get(path).body.contains(said), "\(said)")
+                try await send(body, as: "gate-1")
+                #expect(try await installer.get(path).body.contains(said), "\(said)")
+            }
+        }
+    }
+
+    @Test("a controller is said not to be let in only until it is heard again") func letIn() async throws {
+        try await story { [self] installer in
+            _ = try await installer.post(devices, ["make": "ironlogic", "name": "gate-1", "place": "Двор"])
+            for (age, fault) in [(30.0, DeviceMessage.Fault.wrongPassword), (20, nil), (10, .wrongAddress)]
+                as [(Double, DeviceMessage.Fault?)]
+            {
+                let message = DeviceMessage(
+                    device: "gate-1", kind: fault == nil ? .status : .call, receivedAt: Date() - age, body: [], fault: fault)
+                try await school.database.transaction { try DeviceMessage.note([message], in: $0) }
+                #expect(try await installer.get(devices).body.contains("не может войти") == (fault != nil))
+            }
+        }
+    }
+
     @Test("each make is asked for its own settings, and none can be taken for another device") func makes() async throws {
         try await story { [self] installer in
             for make in DeviceMake.allCases {

@@ -88,6 +88,15 @@ import Testing
         #expect(try await database.rows("select outcome from raw_reading where outcome <> 'readings'", as: String.self) == ["not readable as JSON"])
     }
 
+    @Test("a list with a named notation does not advise ten digits, which it would refuse too") func namedNotation() async throws {
+        let (school, outbox) = (school, outbox)
+        let table = try NamedRows(text: "person_number,number\nP1,ABCDEF12\n")
+        let report = try await database.transaction {
+            try ImportCards(table, school: school, format: CardFormat(notation: .dez8)).run(in: $0, outbox: outbox)
+        }
+        #expect(report.bad.map(\.reason) == ["The number is not written in the way that was chosen for the list."])
+    }
+
     @Test("a card list is repeatable, reports bad lines and keeps those whose person has not come") func cardList() async throws {
         let (school, outbox) = (school, outbox)
         let table = try NamedRows(text: "person_number,kind,number\nP1,serviceCard,0012345678\nP2,serviceCard,\"188,24911\"\nP1,spoon,1\nP3,fob,12x\n")

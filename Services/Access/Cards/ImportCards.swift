@@ -82,6 +82,9 @@ struct ImportCards {
                 row: row.line, whose: person.isEmpty ? .name(name, ClassName(row["class"])) : .number(person), kind: kind,
                 number: number, written: isPlain ? row["number"] : "0x" + number.text)
         } catch {
+            if case .notANumber = error, format.notation != nil {
+                throw Refused(why: Sentence("The number is not written in the way that was chosen for the list."))
+            }
             throw Refused(why: Sentence(error.english))
         }
     }

@@ -8,7 +8,8 @@ struct DeviceHealth: Sendable, Equatable {
     var heardAt: Date?
     /// Whether it was found silent and has said nothing since.
     var isSilent = false
-    /// What is wrong with its newest message of some kind, if that came within a day. A card of nobody is no fault of the device.
+    /// What is wrong with its newest message of some kind, if that came within a day. A card of nobody is no fault of the device,
+    /// and a call that was not let in is over once the device has been heard again.
     var fault: DeviceMessage.Fault?
     /// Whether it was sent changes of its list again and again, and has confirmed none.
     var isListBehind = false
@@ -28,13 +29,15 @@ struct DeviceHealth: Sendable, Equatable {
         let behind = Set(deliveries.filter(\.isAway).map(\.device))
         let rows = try transaction.records(
             """
-            select device.id, \(heard) as heard_at,
+            select device.id, heard.at as heard_at,
                 (select since from device_silence s where s.device_id = device.id and not s.ended) as silent_since,
                 (select fault from (
                     select distinct on (kind) fault, received_at from device_message m
                     where m.device_id = device.id and m.received_at > \(now - 86_400) order by kind, received_at desc, id desc
-                ) newest where fault not in ('unknownCard', 'unknownUser') order by received_at desc limit 1) as fault
-            from device where school_id = \(school) and not ended
+                ) newest where fault not in ('unknownCard', 'unknownUser')
+                    and (fault not in ('wrongPassword', 'wrongAddress') or received_at >= coalesce(heard.at, received_at))
+                order by received_at desc limit 1) as fault
+            from device, lateral (select \(heard) as at) heard where school_id = \(school) and not ended
             """
         ) { row -> (UUID, DeviceHealth) in
             let (heardAt, since): (Date?, Date?) = try (row["heard_at"], row["silent_since"])

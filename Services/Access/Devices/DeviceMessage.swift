@@ -15,7 +15,9 @@ struct DeviceMessage: Sendable, Equatable {
         case notJSON, noReading, noCard, noText, tampered
         /// A field is missing or of another type.
         case wrongFields
-        case unreadableCard, unknownNotation, unknownCard, unknownUser, unreadableTime, wrongClock, unknownResult
+        case unreadableCard, unknownNotation, unknownCard, unknownUser, unreadableTime, wrongClock, unknownResult, unknownDirection
+        /// Nothing tells a reading from the card's last one.
+        case noRepeatKey
         /// The device itself reports a problem.
         case reportsProblem
         case wrongPassword, wrongAddress

@@ -68,8 +68,11 @@ struct JudgedReading {
     var fault: DeviceMessage.Fault? {
         if reading.slips.contains(.unknownNotation) { return .unknownNotation }
         if reading.slips.contains(.unknownResult) { return .unknownResult }
+        if reading.slips.contains(.unknownDirection), device.direction == nil { return .unknownDirection }
         if reason == .unreadable { return .unreadableCard }
         if reason == .unknownCard { return number == nil ? .unknownUser : .unknownCard }
+        if reason == .notOfThisSchool { return .unknownCard }
+        if !reading.hasRepeatKey { return .noRepeatKey }
         if reading.slips.contains(.unreadableTime) { return .unreadableTime }
         return clock.aheadSeconds == nil ? nil : .wrongClock
     }

@@ -22,6 +22,8 @@ struct Reading: Sendable, Equatable {
     /// The online question that it followed.
     var question: String?
     var slips: Set<Slip> = []
+    /// False when it has neither a number, a key nor a time: every later reading of its card then counts as a repeat.
+    var hasRepeatKey = true
 
     /// What the gate did.
     enum Result: String, Sendable {
@@ -31,7 +33,7 @@ struct Reading: Sendable, Equatable {
     }
 
     /// A field that was not understood and counts as absent.
-    enum Slip: Sendable { case unknownNotation, unreadableTime, unknownResult }
+    enum Slip: Sendable { case unknownNotation, unreadableTime, unknownResult, unknownDirection }
 }
 
 /// Which way somebody went.
@@ -158,6 +160,8 @@ struct ReadingMessage: Sendable, Equatable {
             if one.form != nil, notation == nil { reading.slips.insert(.unknownNotation) }
             if one.at != nil, reading.deviceTime == nil { reading.slips.insert(.unreadableTime) }
             if one.result != nil, result == nil { reading.slips.insert(.unknownResult) }
+            if reading.direction == nil, !["", "unknown"].contains(one.direction?.lowercased() ?? "") { reading.slips.insert(.unknownDirection) }
+            reading.hasRepeatKey = (wire.boot != nil && one.seq != nil) || one.key?.text != nil || one.at != nil
             readings.append(reading)
         }
         self.readings = readings

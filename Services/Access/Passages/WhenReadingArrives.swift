@@ -35,27 +35,39 @@ enum WhenReadingArrives {
             select * from unnest(\(names), \(messages.map(\.receivedAt)), \(messages.map { Bytes($0.body) }), \(outcomes))
             """)
         let result = try RecordReadings(arrivals: arrivals).run(from: senders, in: transaction, outbox: outbox)
-        let faults = understood.map { outcome -> DeviceMessage.Fault? in
+        let findings = understood.map { outcome -> Finding in
             switch outcome {
-            case .success(let indices): indices.lazy.compactMap { result.faults[$0] }.first
-            case .failure(let refused): fault(refused)
+            case .failure(let refused): return Finding(fault: fault(refused))
+            case .success(let indices):
+                guard let first = indices.first(where: { result.faults[$0] != nil }) else { return Finding() }
+                let place = indices.count > 1 ? "readings[\(first - indices.lowerBound)] \(arrivals[first].reading.cardText): " : ""
+                return Finding(fault: result.faults[first], place: place)
             }
         }
-        try note(messages, from: names, faults, in: transaction)
+        try note(messages, from: names, findings, in: transaction)
         GateNews.note(senders.devices.values.map(\.schoolID), in: transaction)
         let devices = arrivals.map(\.reading.device)
         transaction.afterCommit { [unreadable] in report?.add(result, from: devices, unreadable: unreadable) }
     }
 
+    /// What was wrong with a message, if anything.
+    private struct Finding {
+        var fault: DeviceMessage.Fault?
+        /// Which reading of a batch it was. It stands before the body, of which only the beginning is kept.
+        var place = ""
+    }
+
     /// For the devices' pages, which show the last few of each sort: the others are not even copied.
     private static func note(
-        _ messages: [RawMessage], from names: [String], _ faults: [DeviceMessage.Fault?], in transaction: borrowing Transaction
+        _ messages: [RawMessage], from names: [String], _ findings: [Finding], in transaction: borrowing Transaction
     ) throws {
-        let last = Dictionary(grouping: messages.indices) { [names[$0], faults[$0]?.rawValue] }.values
+        let last = Dictionary(grouping: messages.indices) { [names[$0], findings[$0].fault?.rawValue] }.values
             .flatMap { $0.suffix(DeviceMessage.mostOfOneSort) }
         try DeviceMessage.note(
             last.map {
-                DeviceMessage(device: names[$0], kind: .reading, receivedAt: messages[$0].receivedAt, body: messages[$0].body, fault: faults[$0])
+                DeviceMessage(
+                    device: names[$0], kind: .reading, receivedAt: messages[$0].receivedAt,
+                    body: Array(findings[$0].place.utf8) + messages[$0].body, fault: findings[$0].fault)
             }, in: transaction)
     }
 

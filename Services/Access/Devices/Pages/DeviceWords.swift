@@ -32,11 +32,14 @@ extension Visit {
         case .wrongFields: tr("A field is missing or of another type. «card» and «id» are texts; «seq», «boot» and «list» are numbers.")
         case .unreadableCard: tr("The number of the card cannot be read. Check in the settings how the device writes cards.")
         case .unknownNotation: tr("The field «form» names no known notation.")
-        case .unknownCard: tr("Nobody has this card. If somebody does, check its notation and the order of its bytes in the settings.")
+        case .unknownCard:
+            tr("Nobody at this school has this card. If somebody does, check its notation and the order of its bytes in the settings.")
         case .unknownUser: tr("Nobody has this user number. Load the list of the terminal's users.")
         case .unreadableTime: tr("The time cannot be read, so that of its arrival counts. Write it as 2026-12-01T08:05:11+03:00.")
         case .wrongClock: tr("The device's clock is wrong; the time was put right.")
         case .unknownResult: tr("The field «result» is none of passed, refused and abandoned.")
+        case .unknownDirection: tr("The field «direction» is neither in nor out, so it does not count.")
+        case .noRepeatKey: tr("Send «at», «key», or «boot» with «seq». Without them only the first reading of each card counts.")
         case .reportsProblem: tr("The device reports a problem.")
         case .wrongPassword: tr("The password is wrong.")
         case .wrongAddress: tr("The call came from an address that is not allowed.")
@@ -48,7 +51,16 @@ extension Visit {
     }
 
     func clock(of device: Device) -> String? {
-        device.clockAheadSeconds.map { $0 > 0 ? tr("its clock is %@ s ahead", $0) : tr("its clock is %@ s behind", -$0) }
+        guard let ahead = device.clockAheadSeconds else { return nil }
+        let seconds = ahead.magnitude
+        let span =
+            switch seconds {
+            case ..<600: tr("%@\u{a0}s", "\(seconds)")
+            case ..<3570: tr("%@\u{a0}min", "\((seconds + 30) / 60)")
+            case ..<172_800: tr("%@\u{a0}h", "\((seconds + 1800) / 3600)")
+            default: tr("%@\u{a0}d", "\((seconds + 43_200) / 86_400)")
+            }
+        return ahead > 0 ? tr("its clock is %@ ahead", span) : tr("its clock is %@ behind", span)
     }
 
     /// How far a device has got with its list, in sentences.
