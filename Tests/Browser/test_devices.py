@@ -13,7 +13,8 @@ def fits(page: Page) -> bool:
 def test_an_installer_tries_a_new_device_with_the_commands_of_its_page(visitor):
     """Both lines run as they are shown, and the page says in Russian what was wrong with a message."""
     page = visitor("operator", size=PHONE).go("/access/devices")
-    page.get_by_label("Название").fill(f"trial-{uuid.uuid4().hex[:6]}")
+    name = f"trial-{uuid.uuid4().hex[:6]}"
+    page.get_by_label("Название").fill(name)
     page.get_by_label("Место").fill("Проба")
     submit(page, "Зарегистрировать")
     lines = page.locator("pre").all_inner_texts()
@@ -27,6 +28,6 @@ def test_an_installer_tries_a_new_device_with_the_commands_of_its_page(visitor):
     page.get_by_text("Как подключить").click()
     assert fits(page)
     page.locator("summary", has_text="Вывести из работы").click()
-    with page.expect_navigation():
-        page.locator("form[action$='/end'] button").click()
-    expect(page.get_by_text("Проба", exact=True)).to_have_count(0)
+    submit(page, "Вывести из работы", within="form[action$='/end']")
+    expect(page.get_by_role("link", name="gate-1", exact=True)).to_be_visible()
+    expect(page.get_by_role("link", name=name)).to_have_count(0)
