@@ -174,12 +174,17 @@ import Testing
             _ = try await mother.post("\(childPath)/withdrawal", ["permission": excursion])
             #expect(try await isHeld(at: "10:00"))
             #expect(try await teacher.get(classPath).body.contains("4 ученика, 7Б"))
+            let overruled = "Белова Маша: разрешение уйти сегодня с 10:00 отозвано ("
+            #expect(try await teacher.get(classPath).body.contains(overruled))
             _ = try await teacher.post("\(classPath)/withdrawal", ["permission": excursion])
+            #expect(try await teacher.get(classPath).body.ranges(of: "разрешение уйти").count == 1, "her own withdrawal is no news")
+            #expect(try await mother.get(childPath).body.contains(overruled))
             #expect(try await site.count("leave_permission where withdrawn_at is null") == 0)
 
             _ = try await teacher.post(classPath, form(school.masha, "10:00"))
             _ = try await mother.post(childPath, ["day": school.today.iso, "from": "11:00"])
             #expect(try await !isHeld(at: "10:00"), "the earlier of the two counts")
+            #expect(try await !mother.get(childPath).body.contains(overruled), "the teacher has given another")
             let next = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 7, letter: "А", ended: false)
             let moved = PupilChanged(
                 personID: school.masha, version: 2, schoolID: school.school, classID: next.classID, accountNumber: "0270000000",

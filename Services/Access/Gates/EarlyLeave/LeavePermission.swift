@@ -25,6 +25,22 @@ struct LeavePermission: Sendable, Equatable {
         try holding("l.school_id = \(school) and l.day = \(day)", in: tx)
     }
 
+    /// What somebody else than its giver has withdrawn from some pupils, from a day on, unless that side has given another since.
+    static func overruled(pupils: [UUID], from day: Day, in tx: borrowing Transaction) throws -> [(permission: LeavePermission, by: UUID)] {
+        guard !pupils.isEmpty else { return [] }
+        return try tx.records(
+            """
+            select * from (
+                select distinct on (l.person_id, l.day, l.is_by_teacher)
+                    l.id, l.person_id, l.day, l.from_time, l.is_by_teacher, l.given_by, l.withdrawn_by
+                from leave_permission l join \(Directory.pupilsInClasses) p on p.person_id = l.person_id and p.class_id = l.class_id
+                where l.person_id = any(\(pupils)) and l.day >= \(day)
+                order by l.person_id, l.day, l.is_by_teacher, l.withdrawn_at desc nulls first, l.given_at desc
+            ) latest where withdrawn_by <> given_by order by day, from_time, id, person_id
+            """
+        ) { row in (try LeavePermission(row: row), try row["withdrawn_by", as: UUID.self]) }
+    }
+
     /// A pupil who has moved is no longer in the class for which it was given.
     private static func holding(_ condition: SQL, in tx: borrowing Transaction) throws -> [LeavePermission] {
         try tx.records(

@@ -44,6 +44,18 @@ extension PermissionRow {
         }
     }
 
+    /// A sentence for each permission of these pupils that another has withdrawn: its giver would go on expecting the child.
+    static func overruled(of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [String] {
+        let found = try LeavePermission.overruled(pupils: pupils.map(\.id), from: visit.today, in: tx)
+        guard !found.isEmpty else { return [] }
+        let people = try Directory.people(Array(Set(found.map(\.by))), in: tx)
+        return found.compactMap { permission, withdrawer in
+            guard let pupil = pupils.first(where: { $0.id == permission.personID }) else { return nil }
+            let said = visit.tr("%@: the permission to leave %@ is withdrawn", name(pupil), permission.when(for: visit))
+            return people[withdrawer].map { "\(said) (\($0.name.initials))" } ?? said
+        }
+    }
+
     /// A row for each of these pupils whose parents' note takes him out of today's lessons after he has come.
     static func notes(at school: UUID, of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [PermissionRow] {
         let notes = try tx.rows(

@@ -29,6 +29,8 @@ struct PermissionsPage: Page {
     /// Nil where the rule does not apply.
     let enforcement: Enforcement?
     let permissions: [PermissionRow]
+    /// Those that somebody else than their giver has withdrawn.
+    var overruled: [String] = []
     /// Nil for whoever only reads.
     let giving: Giving?
 }
@@ -52,6 +54,7 @@ extension PermissionsPage {
                 enforcement: applies ? try Enforcement(at: child.schoolID, for: visit, in: tx) : nil, permissions: rows,
                 giving: applies && mayGive
                     ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), who: nil) : nil)
+            page.overruled = try PermissionRow.overruled(of: applies ? [child] : [], for: visit, in: tx)
             page.back = Routes.address("/access/children/{child}/attendance", id)
             return page
         }
@@ -75,6 +78,7 @@ extension PermissionsPage {
                 enforcement: applies ? try Enforcement(at: school, for: visit, in: tx) : nil,
                 permissions: try PermissionRow.notes(at: school, of: pupils, for: visit, in: tx) + rows,
                 giving: applies ? Giving(form, action: Routes.address("/access/classes/{class}/early-leave", id), who: who) : nil)
+            page.overruled = try PermissionRow.overruled(of: pupils, for: visit, in: tx)
             if own.count > 1 { page.classes = links(to: own, current: id, for: visit) }
             return page
         }
