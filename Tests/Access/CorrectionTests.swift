@@ -118,6 +118,7 @@ import Testing
                 daysOff: [monday + 2])
             let marks = [
                 (0, "8:00", Direction.entered), (0, "14:05", .left), (1, "8:00", .entered), (3, "9:00", .entered), (3, "11:00", .left),
+                (35, "23:50", .entered), (36, "0:10", .left),
             ]
             try await school.database.transaction { tx in
                 try Directory.apply([Told(days)], in: tx)
@@ -137,6 +138,19 @@ import Testing
             // Three weekends, one day off, and a week of holidays.
             #expect(page.ranges(of: "calendar-off").count == 6 + 1 + 7)
             #expect(try await mother.get("/access/attendance?month=2025-09").body.contains("Сентябрь 2025: проходов нет"))
+            #expect(try await mother.get("/access/attendance?week=\(monday + 35)").body.contains("<td>23:50</td><td>0:10</td>"))
+
+            let next = ClassChanged(classID: .v7(), schoolID: .v7(), version: 1, grade: 7, letter: "А", ended: false)
+            let moved = PupilChanged(
+                personID: school.masha, version: 2, schoolID: next.schoolID, classID: next.classID, accountNumber: "0270000000",
+                pupilCode: "I44F2EUE0", rosterNumber: nil, ended: false)
+            let lessonDays = try await school.database.transaction { tx in
+                try Directory.apply([Told(next)], in: tx)
+                try Directory.apply([Told(moved)], in: tx)
+                return try AttendanceMonth.lessonDays(
+                    of: Directory.children([school.masha], in: tx), among: monday...(monday + 2), in: tx)
+            }
+            #expect(lessonDays[school.masha] == [monday, monday + 1], "after a move, the day off of her school of then")
             for odd in ["1900-01", "2199-12", "0000-00", "x"] {
                 #expect(try await mother.get("/access/attendance?month=\(odd)").status == .ok)
             }

@@ -86,6 +86,7 @@ import Testing
         #expect(days([("8:00", .entered), ("8:03", .entered), ("14:00", .left), ("14:02", .left)]) == ["360"])
         #expect(days([("8:00", .entered), ("13:00", .entered), ("14:00", .left)]) == ["60 no exit"])
         #expect(days([("8:00", .entered), ("38:00", .left)]) == ["0 no exit", "0 no entry"])
+        #expect(days([("8:10:50", .entered), ("14:00:10", .left)]) == ["350"], "as 8:10 and 14:00 are shown")
         #expect(days([("22:00", .entered), ("25:00", .left)]) == ["180", "0"])
         #expect(days([("8:00", .entered)], now: "9:00") == ["0 inside"] && days([("8:00", .entered)], now: "33:00") == ["0 no exit"])
     }

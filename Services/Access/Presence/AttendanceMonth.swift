@@ -1,6 +1,7 @@
 import Directory
 import Foundation
 import Kernel
+import Postgres
 import Web
 
 /// One child's month as a calendar, with the time spent at school.
@@ -54,9 +55,31 @@ extension AttendanceMonth {
         return first...(later - later.day)
     }
 
+    /// Each child's days with lessons, by the calendar of the school and class in which he learned on that day.
+    static func lessonDays(of children: [ChildRecord], among days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [UUID: Set<
+        Day
+    >] {
+        let stays = Dictionary(grouping: try Directory.stays(ofPupils: children.map(\.id), in: tx), by: \.personID)
+        func place(of child: ChildRecord, on day: Day) -> (school: UUID, schoolClass: UUID?) {
+            let stay = stays[child.id]?.first { day <= $0.until ?? day }
+            return stay.map { ($0.schoolID, $0.classID) } ?? (child.schoolID, child.classID)
+        }
+        var calendars: [UUID: SchoolDays] = [:]
+        for school in Set(children.flatMap { child in days.map { place(of: child, on: $0).school } }) {
+            calendars[school] = try Directory.schoolDays(of: school, in: tx)
+        }
+        return children.reduce(into: [:]) { found, child in
+            found[child.id] = Set(
+                days.filter { day in
+                    let (school, schoolClass) = place(of: child, on: day)
+                    return (calendars[school] ?? SchoolDays()).isSchoolDay(day, for: schoolClass)
+                })
+        }
+    }
+
     /// - Parameter address: of the page with a week, a month and a fragment.
     init(
-        _ days: ClosedRange<Day>, of child: ChildRecord, _ times: [Day: TimeAtSchool], _ calendar: SchoolDays, isOpen: Bool,
+        _ days: ClosedRange<Day>, of child: ChildRecord, _ times: [Day: TimeAtSchool], lessonDays: Set<Day>, isOpen: Bool,
         for visit: Visit,
         address: (_ week: Day?, _ month: Day, _ fragment: String) -> String
     ) {
@@ -87,7 +110,7 @@ extension AttendanceMonth {
             Week(
                 cells: (monday...(monday + 6)).map { day in
                     guard days.contains(day) else { return Cell() }
-                    var cell = Self.cell(day, times[day], isSchoolDay: calendar.isSchoolDay(day, for: child.classID), for: visit)
+                    var cell = Self.cell(day, times[day], isSchoolDay: lessonDays.contains(day), for: visit)
                     cell.address = times[day].map { _ in address(monday, day, "week-\(child.id.text)") }
                     return cell
                 })

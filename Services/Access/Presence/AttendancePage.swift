@@ -68,7 +68,8 @@ extension ChildToday {
         self.passages = passages.reversed().map {
             Pass(
                 time: visit.format.time($0.occurredAt), what: said($0),
-                repaired: $0.isCorrected ? visit.tr("corrected by the guard") : $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
+                repaired: $0.isCorrected
+                    ? visit.tr("corrected by the guard") : $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
         }
         hasPassages = !passages.isEmpty
         liveAddress = Routes.address("/access/children/{child}/attendance/live", child.id)
@@ -118,7 +119,7 @@ extension AttendancePage {
         let month = AttendanceMonth.days(around: asked ?? (monday < today.monday ? monday + 3 : today))
         // With the days on either side, for a stay may reach over midnight.
         let shown = [month, monday...(monday + 6), today...today].flatMap { ($0.lowerBound - 1)...($0.upperBound + 1) }
-        let (records, passages, calendars, earlyLeave) = try await database.read(keepingPlans: true) { tx in
+        let (records, passages, lessonDays, earlyLeave) = try await database.read(keepingPlans: true) { tx in
             var records: [ChildRecord]
             if let children {
                 records = try Directory.children(children, in: tx)
@@ -129,9 +130,8 @@ extension AttendancePage {
             }
             records.removeAll(where: \.hasLeft)
             let passages = try Passage.withTakenBack(of: records.map(\.id), on: Set(shown).sorted(), in: tx)
-            var calendars: [UUID: SchoolDays] = [:]
-            for school in Set(records.map(\.schoolID)) { calendars[school] = try Directory.schoolDays(of: school, in: tx) }
-            return (records, passages, calendars, try EarlyLeaveLink.of(records, for: visit, in: tx))
+            let lessonDays = try AttendanceMonth.lessonDays(of: records, among: month, in: tx)
+            return (records, passages, lessonDays, try EarlyLeaveLink.of(records, for: visit, in: tx))
         }
         func address(week: Day?, month: Day?, _ fragment: String?) -> String {
             let query: KeyValuePairs<String, (any AddressValue)?> = ["week": week, "month": month.map(AttendanceMonth.text)]
@@ -156,7 +156,7 @@ extension AttendancePage {
                 guard !events.isEmpty else { return nil }
                 let time = times[day] ?? TimeAtSchool()
                 let entered = events.first { $0.direction == .entered }?.occurredAt
-                let left = events.last?.direction == .left ? events.last?.occurredAt : nil
+                let left = events.last?.direction == .left ? events.last?.occurredAt : time.leftAfterMidnight
                 return DayRow(
                     day: visit.format.longDate(day), entered: entered.map(visit.format.time) ?? "—",
                     left: left.map(visit.format.time) ?? "—",
@@ -166,7 +166,7 @@ extension AttendancePage {
                 today: ChildToday(child, all.filter { $0.day == today }, for: visit), days: days.reversed(), hasDays: !days.isEmpty,
                 weekSum: days.count > 1 && !weekSum.isEmpty ? weekSum : nil,
                 month: AttendanceMonth(
-                    month, of: child, times, calendars[child.schoolID] ?? SchoolDays(), isOpen: asked != nil || records.count == 1, for: visit,
+                    month, of: child, times, lessonDays: lessonDays[child.id] ?? [], isOpen: asked != nil || records.count == 1, for: visit,
                     address: address),
                 notesPath: visit.viewer.isPupil
                     ? nil : Routes.address("/journal/children/{child}/absence-in-short", child.id, query: ["week": monday]),

@@ -3,7 +3,10 @@ import Kernel
 
 /// How long somebody was at school on one day, as far as the gates can tell: time counts only between an entry and the exit after it.
 struct TimeAtSchool: Sendable, Equatable {
-    private(set) var seconds: TimeInterval = 0
+    /// Between the times as a page shows them, without seconds, so that a reader's own count agrees.
+    private(set) var minutes = 0
+    /// The exit that ended this day's last stay on the day after.
+    private(set) var leftAfterMidnight: Date?
     /// An exit has no entry before it.
     private(set) var lacksEntry = false
     /// An entry has no exit after it, and never will.
@@ -14,7 +17,6 @@ struct TimeAtSchool: Sendable, Equatable {
     /// The same direction again within this time is a second door on one way.
     private static let oneWay: TimeInterval = 600
 
-    var minutes: Int { Int(seconds / 60) }
     var isIncomplete: Bool { lacksEntry || lacksExit }
 
     /// The days of one person that have a passage. A stay over midnight counts for the day on which it began.
@@ -29,7 +31,8 @@ struct TimeAtSchool: Sendable, Equatable {
             days[passage.day] = days[passage.day] ?? TimeAtSchool()
             if let last, last.direction == passage.direction, passage.occurredAt.timeIntervalSince(last.occurredAt) < oneWay { continue }
             if let open = entry, passage.direction == .left, open.schoolID == passage.schoolID, stays(open, at: passage.occurredAt) {
-                days[open.day]?.seconds += passage.occurredAt.timeIntervalSince(open.occurredAt)
+                days[open.day]?.minutes += minute(of: passage) - minute(of: open)
+                if open.day != passage.day { days[open.day]?.leftAfterMidnight = passage.occurredAt }
             } else {
                 if let entry { days[entry.day]?.lacksExit = true }
                 if passage.direction == .left { days[passage.day]?.lacksEntry = true }
@@ -39,4 +42,6 @@ struct TimeAtSchool: Sendable, Equatable {
         if let entry, stays(entry, at: now) { days[entry.day]?.isRunning = true } else if let entry { days[entry.day]?.lacksExit = true }
         return days
     }
+
+    private static func minute(of passage: Passage) -> Int { Int((passage.occurredAt.timeIntervalSince1970 / 60).rounded(.down)) }
 }
