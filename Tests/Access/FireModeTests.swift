@@ -66,6 +66,16 @@ import Testing
             let record = try await site.database.rows("select array[started_by, ended_by] from fire_mode", as: [UUID].self)
             #expect(record == [[site.school.gateGuard, site.head]])
             #expect(try await keeper.get(path).body.contains("Когда он включался"))
+
+            // A gate that only sends its readings cannot be told either, and at an alarm the guard's own page says so.
+            try await site.addGate("yard", place: "Двор", settings: DeviceSettings())
+            let desk = "/access/schools/\(site.school.school.text)/inside"
+            #expect(try await !keeper.get(desk).body.contains("вручную"))
+            _ = try await keeper.post("\(path)/start", [:])
+            for page in [try await keeper.get(desk).body, try await head.get(path).body] {
+                #expect(page.contains("откройте проход вручную") && page.contains("«Двор»"))
+                #expect(page.contains("/access/roll-call?school="))
+            }
         }
     }
 

@@ -15,8 +15,7 @@ struct FirePage: Page {
     let title: String
     let section = "fire"
     let fire: FireSwitch
-    /// The places of devices that can neither be told a mode nor ask.
-    let unreached: String?
+    let rollCall: String
     let earlier: [Earlier]
 }
 
@@ -32,21 +31,11 @@ extension FirePage {
         }
         title = visit.tr("Fire mode")
         let present = read.times.first { $0.endedAt == nil }
-        fire = FireSwitch(school: school, alarm: present?.beginning(read.people, for: visit), returnsToGate: false, for: visit)
-        unreached = Device.places(of: read.gates.filter { !$0.followsFireMode })
+        let alarm = present?.beginning(read.people, for: visit)
+        fire = FireSwitch(school: school, alarm: alarm, gates: read.gates, returnsToGate: false, for: visit)
+        rollCall = Routes.address("/access/roll-call", query: ["school": school])
         earlier = read.times.compactMap { time in
             time.ending(read.people, for: visit).map { Earlier(began: time.beginning(read.people, for: visit), ended: $0) }
-        }
-    }
-}
-
-extension Device {
-    /// Sigur's server hears of the mode only by the answers to its questions, and a ZKTeco terminal has no such mode.
-    fileprivate var followsFireMode: Bool {
-        switch settings.make {
-        case .own, .ironLogic: true
-        case .sigur: settings.asksOnline
-        case .zkTeco: false
         }
     }
 }

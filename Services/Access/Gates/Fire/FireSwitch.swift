@@ -8,20 +8,24 @@ import Web
 struct FireSwitch: Encodable, Sendable, Equatable {
     /// Since when, and by whom; nil while it is off.
     let alarm: String?
+    /// The places of devices that can neither be told a mode nor ask.
+    let unreached: String?
     let change: Confirmation
 }
 
 extension FireSwitch {
-    /// For the guard's page, to which its button leads back.
+    /// For the guard's page, to which its button leads back. It names unreached gates only during an alarm.
     init(school: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
         let present = try FireMode.latest(1, school: school, in: tx).first { $0.endedAt == nil }
         let people = try present?.startedBy.map { try Directory.people([$0], in: tx) } ?? [:]
-        self.init(school: school, alarm: present?.beginning(people, for: visit), returnsToGate: true, for: visit)
+        let gates = present == nil ? [] : try Device.gates(of: school, in: tx)
+        self.init(school: school, alarm: present?.beginning(people, for: visit), gates: gates, returnsToGate: true, for: visit)
     }
 
-    init(school: UUID, alarm: String?, returnsToGate: Bool, for visit: Visit) {
+    init(school: UUID, alarm: String?, gates: [Device], returnsToGate: Bool, for visit: Visit) {
         let back: String? = returnsToGate ? "gate" : nil
         self.alarm = alarm
+        unreached = Device.places(of: gates.filter { !$0.followsFireMode })
         if alarm == nil {
             change = Confirmation(
                 id: "fire-start", button: visit.tr("Fire mode"), heading: visit.tr("Switch fire mode on?"),
@@ -34,6 +38,19 @@ extension FireSwitch {
                 sentence: visit.tr("The gates check cards again. If a gate still reports a fire, the mode comes back."),
                 action: Routes.address("/access/schools/{school}/fire/end", school, query: ["back": back]),
                 decision: visit.tr("End fire mode"))
+        }
+    }
+}
+
+extension Device {
+    /// A device of our protocol reads nothing unless it keeps a list or asks. Sigur's server hears of the mode only by the answers to its
+    /// questions, and a ZKTeco terminal has no such mode.
+    fileprivate var followsFireMode: Bool {
+        switch settings.make {
+        case .own: settings.keepsList || settings.asksOnline
+        case .ironLogic: true
+        case .sigur: settings.asksOnline
+        case .zkTeco: false
         }
     }
 }
