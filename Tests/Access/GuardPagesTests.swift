@@ -41,7 +41,13 @@ import Web
             let lines: [Line]
             let found: [Found]
         }
+        struct Group: Decodable {
+            let name: String
+            let hasPeople: Bool
+        }
+        struct List: Decodable { let groups: [Group] }
         let desk: Desk
+        let list: List
     }
 
     private func json<Value: Decodable>(_ browser: Browser, _ path: String) async throws -> Value {
@@ -76,6 +82,8 @@ import Web
             }
             for (who, names) in [
                 ("бел ма", ["Белова Маша"]), ("ежова", ["Ежова Нина"]), (SchoolWithLibrary.gateCard(2), ["Гусева Анна"]), ("%_'", []),
+                ("t;jdf", ["Ежова Нина"]), ("гусева 7б", ["Гусева Анна"]), ("7 Б гус", ["Гусева Анна"]), ("гусева 8б", []),
+                ("б", ["Белова Маша"]), ("7,", SchoolWithLibrary.names),
             ] {
                 #expect((try await json(keeper, inside(who)) as Inside).desk.found.map(\.name) == names, "\(who)")
             }
@@ -126,6 +134,47 @@ import Web
             for stranger in [school.mother, school.teacher, try await school.neighbour().gateGuard] {
                 #expect(try await school.browser(client, stranger).get(path).status == .notFound)
             }
+        }
+    }
+
+    @Test("BY-09: a surname is not taken for a patronymic, and a pupil who has moved is found at his old school and is not of its staff")
+    func moved() async throws {
+        try await school.story { [self] client in
+            try await school.openGate()
+            try await school.pass(1, .entered, at: school.now - 5 * 86_400)
+            try await school.pass(0, .entered, at: school.now)
+            let (other, otherGuard) = try await school.neighbour()
+            let newClass = UUID.v7()
+            try await school.database.transaction { [school] tx in
+                let name = PersonName(surname: "Дятлов", given: "Пётр", patronymic: "Гусевич")
+                let person = PersonChanged(
+                    personID: school.pupils[3], version: 2, name: name, gender: .male, accent: .sea, rosterNumber: nil,
+                    schoolID: school.school, classID: school.schoolClass, isPupil: true, ended: false)
+                try Directory.apply([Told(person)], in: tx)
+                let record = ClassChanged(classID: newClass, schoolID: other, version: 1, grade: 7, letter: "А", ended: false)
+                try Directory.apply([Told(record)], in: tx)
+                let moves = (0..<2).map { place in
+                    Told(
+                        PupilChanged(
+                            personID: school.pupils[place], version: 2, schoolID: other, classID: newClass,
+                            accountNumber: "027000000\(place)", pupilCode: "I44F2EUE\(place)", rosterNumber: nil, ended: false))
+                }
+                try Directory.apply(moves, in: tx)
+            }
+            let keeper = try await school.browser(client, school.gateGuard)
+            func inside(_ who: String) async throws -> Inside {
+                try await json(keeper, Routes.address("/access/schools/{school}/inside", school.school, query: ["who": who]))
+            }
+            #expect(try await inside("гусев").desk.found.map(\.name) == ["Гусева Анна"])
+            #expect(try await inside("петр гусевич").desk.found.map(\.name) == ["Дятлов Пётр"])
+            let page = try await inside("белова")
+            #expect(page.desk.found.map(\.isInside) == [true])
+            #expect(page.list.groups.filter(\.hasPeople).map(\.name) == ["Не из этой школы"])
+            let log: Log = try await json(keeper, Routes.address("/access/schools/{school}/log", school.school, query: ["who": "волков"]))
+            #expect(log.lines.map(\.group) == ["не из этой школы"])
+            let next = try await school.browser(client, otherGuard)
+            let elsewhere: Log = try await json(next, Routes.address("/access/schools/{school}/log", other, query: ["who": "волков"]))
+            #expect(elsewhere.lines.isEmpty)
         }
     }
 

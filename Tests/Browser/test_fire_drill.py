@@ -6,6 +6,7 @@ from conftest import DESK, PHONE, sign_in, submit, wait_for
 from playwright.sync_api import expect
 
 KEPT = "Список сохранён на этом устройстве"
+LATIN_KEYS = str.maketrans("йцукенгшщзхъфывапролджэячсмитьбюё", "qwertyuiop[]asdfghjkl;'zxcvbnm,.`")
 
 
 def prepared(visitor, demo, who, size):
@@ -50,6 +51,8 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     box(guard, first).check()
     guard.get_by_role("button", name="Отменить").click()
     expect(box(guard, first)).not_to_be_checked()
+    guard.get_by_role("searchbox").fill(f"{second} {own}".lower().translate(LATIN_KEYS))
+    expect(guard.locator("#roll-people").get_by_role("checkbox")).to_have_accessible_name(re.compile(second))
     guard.get_by_role("searchbox").fill("Курьер с пиццей")
     guard.get_by_role("button", name="Вписать").click()
 

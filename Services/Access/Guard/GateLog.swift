@@ -132,8 +132,8 @@ struct GateLog: Sendable {
 }
 
 extension Visit {
-    /// What stands beside a name at the gate: the class, or that he is of the staff or has left.
+    /// What stands beside a name at the gate: the class, or that he is of the staff, or has left or never was of the school.
     func group(of person: Reader) -> String? {
-        person.hasLeft ? tr("has left") : person.isPupil ? person.className?.description : tr("staff")
+        person.hasLeft ? tr("not of this school") : person.isPupil ? person.className?.description : tr("staff")
     }
 }

@@ -43,7 +43,9 @@ extension GateLogPage {
             isRefusalsOnly: visit.isAsked(Self.query.refused), before: visit.query(Self.query.before))
         let read = try await database.read { tx in
             var log = wanted
-            if !typed.isEmpty { log.search = try GateSearch(typed, at: school, in: tx) }
+            if !typed.isEmpty {
+                log.search = try GateSearch(typed, at: school, on: wanted.day ?? visit.today, withFormerPupils: true, in: tx)
+            }
             let entries = try log.entries(limit: Self.pageSize + 1, in: tx)
             let shown = Array(entries.prefix(Self.pageSize))
             return (

@@ -4,40 +4,71 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whom the guard means by what he has typed: a class, the beginnings of a name, or a card in any state.
+/// Whom the guard means by what he has typed: a class, the beginnings of a name with or without a class, or a card in any state.
 struct GateSearch: Sendable {
-    /// Pupils by class and surname, then the staff.
+    /// Pupils by class and surname, then the staff, then those who are not of the school.
     let people: [Reader]
     /// The numbers that the text may be, for cards that are nobody's.
     let numbers: [CardNumber]
-    private let words: [String]
+    /// The text as it is on the Russian keys, then as it was typed: «7,» is 7 «Б» before it is the whole grade.
+    private let spellings: [String]
 
-    init(_ typed: String, at school: UUID, in tx: borrowing Transaction) throws {
-        words = typed.foldedWords
-        if let name = ClassName(typed), let found = try Directory.schoolClass(name, school: school, in: tx) {
-            numbers = []
-            people = try Self.ordered(Directory.pupils(of: found.id, in: tx).map(\.id), at: school, in: tx)
-            return
-        }
+    private struct Candidate {
+        let id: UUID
+        let name: PersonName?
+        var className: ClassName?
+    }
+
+    /// - Parameters:
+    ///   - day: whoever passed on that day or in the night before it is found too, such as a club's member from another school.
+    ///   - withFormerPupils: whether those who have left the school are found as well, for their passages stay in its log.
+    init(_ typed: String, at school: UUID, on day: Day, withFormerPupils: Bool = false, in tx: borrowing Transaction) throws {
+        spellings = [RussianTyping.onRussianKeys(typed), typed]
         numbers = CardNumber.lookUp(typed: typed) { [$0] }
-        let holders = try CardNumber.lookUp(typed: typed) { try Card.alike($0, in: tx) }.map(\.personID)
-        let pupils = try Directory.pupils(ofSchool: school, in: tx).map { ($0.id, $0.name?.full ?? "") }
-        let staff = try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: tx).map { ($0.id, $0.name.full) }
-        let words = words
-        let ids = (pupils + staff).filter { holders.contains($0.0) || Self.name($0.1, fits: words) }.map(\.0)
-        people = try Self.ordered(ids, at: school, in: tx)
+        let holders = Set(try CardNumber.lookUp(typed: typed) { try Card.alike($0, in: tx) }.map(\.personID))
+        let all = try Self.candidates(at: school, on: day, withFormerPupils: withFormerPupils, in: tx)
+        let named = Set(spellings.lazy.map { Self.named($0, among: all) }.first { !$0.isEmpty } ?? [])
+        let ids = all.map(\.id).filter { holders.contains($0) || named.contains($0) }
+        let found = try Reader.these(ids, at: school, in: tx)
+        people = ids.compactMap { found[$0] }
     }
 
     /// Whether a name that is on no roster, a visitor's, is meant.
-    func fits(_ name: String) -> Bool { Self.name(name, fits: words) }
+    func fits(_ name: String) -> Bool { spellings.contains { Self.name(name, fits: $0.foldedWords) } }
 
-    private static func name(_ name: String, fits words: [String]) -> Bool {
-        let parts = name.foldedWords
-        return !words.isEmpty && words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
+    private static func candidates(
+        at school: UUID, on day: Day, withFormerPupils: Bool, in tx: borrowing Transaction
+    ) throws -> [Candidate] {
+        var own = try Directory.pupils(ofSchool: school, in: tx).map { Candidate(id: $0.id, name: $0.name, className: $0.className) }
+        own += try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: tx).map { Candidate(id: $0.id, name: $0.name) }
+        var seen = try tx.rows(
+            "select distinct person_id from passage where school_id = \(school) and day between \(day - 1) and \(day)", as: UUID.self)
+        if withFormerPupils {
+            seen += try Directory.stays(inClasses: Directory.classes(ofSchool: school, in: tx).map(\.id), in: tx).map(\.personID)
+        }
+        let others = try Directory.people(Array(Set(seen).subtracting(own.map(\.id))), in: tx).values
+        return own + others.sorted { $0.name.full < $1.name.full }.map { Candidate(id: $0.id, name: $0.name) }
     }
 
-    private static func ordered(_ ids: [UUID], at school: UUID, in tx: borrowing Transaction) throws -> [Reader] {
-        let found = try Reader.these(ids, at: school, in: tx)
-        return ids.compactMap { found[$0] }
+    /// The pupils of a class, or those of a name. Patronymics count last: «артемов» is Артёмов, and not every Артёмович.
+    private static func named(_ text: String, among all: [Candidate]) -> [UUID] {
+        let classmates = ClassName(text).map { name in all.filter { $0.className == name } } ?? []
+        guard classmates.isEmpty else { return classmates.map(\.id) }
+        let words = text.foldedWords
+        let hasGrade = words.contains { $0.first?.isNumber == true }
+        func fitting(_ written: (PersonName) -> String) -> [UUID] {
+            all.filter { one in
+                let ofClass = hasGrade ? one.className.map { $0.compact.foldedWords + $0.text.foldedWords } : nil
+                return name(one.name.map(written) ?? "", fits: words, besides: ofClass ?? [])
+            }.map(\.id)
+        }
+        let listed = fitting(\.listed)
+        return listed.isEmpty ? fitting(\.full) : listed
+    }
+
+    /// Whether each word begins a part of the name, or is one of his class.
+    private static func name(_ name: String, fits words: [String], besides ofClass: [String] = []) -> Bool {
+        let parts = name.foldedWords
+        return !words.isEmpty && words.allSatisfy { word in ofClass.contains(word) || parts.contains { $0.hasPrefix(word) } }
     }
 }

@@ -69,12 +69,12 @@ extension GuardDesk {
         if read.found.count > Self.maximumFound {
             searchNote = visit.tr("Not all are shown: type more of the name.")
         } else {
-            searchNote = !typed.isEmpty && found.isEmpty ? visit.tr("Nobody at the school is called so.") : nil
+            searchNote = !typed.isEmpty && found.isEmpty ? visit.tr("Nobody is found. Check the name, class or card.") : nil
         }
     }
 
     private static func find(_ typed: String, at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> [Found] {
-        let search = try GateSearch(typed, at: school, in: tx)
+        let search = try GateSearch(typed, at: school, on: visit.today, in: tx)
         let inside = try Presence.inside(school: school, on: visit.today, in: tx)
         func state(_ since: Date?) -> String {
             since.map { visit.tr("at school since %@", visit.format.time($0)) } ?? visit.tr("not in the building")

@@ -83,11 +83,15 @@ extension InsideList {
                 count: inside.count,
                 of: visit.tr("of %@", pupils.count), people: inside, hasPeople: !inside.isEmpty)
         }
-        let staff = read.inside.compactMap { id, time in
-            others[id].map { Somebody(name: $0.name.listed, since: since(time, id), address: nil) }
-        }.sorted { $0.name < $1.name }
-        let ofStaff = Group(
-            id: "staff", name: visit.tr("Staff"), count: staff.count, of: "", people: staff, hasPeople: !staff.isEmpty)
+        func group(_ id: String, _ name: String, of people: [PersonRecord]) -> Group {
+            let inside = people.compactMap { person in
+                read.inside[person.id].map { Somebody(name: person.name.listed, since: since($0, person.id), address: nil) }
+            }.sorted { $0.name < $1.name }
+            return Group(id: id, name: name, count: inside.count, of: "", people: inside, hasPeople: !inside.isEmpty)
+        }
+        let ofStaff = group("staff", visit.tr("Staff"), of: others.values.filter { !$0.isPupil })
+        // Members of the school's clubs, and whoever has moved since he came in.
+        let ofOthers = group("other-pupils", visit.tr("Not of this school"), of: others.values.filter(\.isPupil))
         let guests = read.visitors.map { visitor -> Somebody in
             var name = visitor.facts.name
             if let host = visitor.facts.host.flatMap({ others[$0] }) { name = visit.tr("%@, to %@", name, host.name.initials) }
@@ -95,7 +99,7 @@ extension InsideList {
         }
         let ofGuests = Group(
             id: "visitors", name: visit.tr("Visitors"), count: guests.count, of: "", people: guests, hasPeople: !guests.isEmpty)
-        groups = classes + [ofStaff, ofGuests].filter(\.hasPeople)
+        groups = classes + [ofStaff, ofOthers, ofGuests].filter(\.hasPeople)
         let inside = pupils.intersection(read.inside.keys).count
         count = visit.trn(inside, "%d pupil is inside", "%d pupils are inside")
         asOf = visit.format.moment(Date(), now: Date())

@@ -11,6 +11,9 @@
   };
   const write = (element, text) => { if (element.textContent !== text) element.textContent = text; };
   const folded = (text) => text.toLowerCase().replaceAll("ё", "е").split(/[^\p{L}\p{N}]+/u).filter(Boolean);
+  // What the same keys give in the Russian layout.
+  const [latinKeys, russianKeys] = ["qwertyuiop[]asdfghjkl;'zxcvbnm,.`{}:\"<>~", "йцукенгшщзхъфывапролджэячсмитьбюёхъжэбюё"];
+  const onRussianKeys = (text) => [...text.toLowerCase()].map((key) => russianKeys[latinKeys.indexOf(key)] ?? key).join("");
   const written = (at, options) => new Date(at).toLocaleString(document.documentElement.lang, { timeZone: words.zone, ...options });
   const dayOf = (at) => written(at, { day: "numeric", month: "long" });
   const timeOf = (at) => written(at, { hour: "numeric", minute: "2-digit" });
@@ -84,10 +87,22 @@
     changed();
   }
 
+  // Those of whom each word begins a part of the name or, where a grade is typed, is of the class: «утесова 11а», «7 б».
+  function search(people, text) {
+    const words = folded(text), hasGrade = words.some((word) => /^\d/.test(word));
+    const exact = people.filter((one) => hasGrade && folded(one.group).join("") === words.join(""));
+    if (exact.length) return exact;
+    return people.filter((one) => {
+      const parts = folded(one.name), ofClass = hasGrade ? [...folded(one.group), folded(one.group).join("")] : [];
+      return words.every((word) => ofClass.includes(word) || parts.some((own) => own.startsWith(word)));
+    });
+  }
+
   function drawPeople(groups, list, isAsked) {
-    const sought = folded(part("name").value), group = groups.find((one) => one.id === (chosen ?? list.own));
-    const fits = (one) => sought.every((word) => folded(one.name).some((own) => own.startsWith(word)));
-    const people = sought.length ? groups.flatMap((one) => one.people).filter(fits).slice(0, 40) : group?.people ?? [];
+    const text = part("name").value, sought = folded(text), group = groups.find((one) => one.id === (chosen ?? list.own));
+    const everybody = groups.flatMap((one) => one.people);
+    const found = () => [onRussianKeys(text), text].map((spelling) => search(everybody, spelling)).find((some) => some.length) ?? [];
+    const people = sought.length ? found().slice(0, 40) : group?.people ?? [];
     part("add").hidden = !sought.length;
     part("people").hidden = !people.length;
     write(part("group"), sought.length ? words.found : group?.name ?? "");
