@@ -180,4 +180,20 @@ import Web
             #expect(try await keeper.postJSON("/access/roll-call/marks", #"{"starts":7}"#).status == .badRequest)
         }
     }
+
+    @Test("BY-09: a result in which more are missing than a class has begins folded, but not while ticks are taken") func folded()
+        async throws
+    {
+        try await school.story { [self] client in
+            let keeper = try await school.browser(client, school.gateGuard)
+            for number in 1...31 {
+                _ = try await keeper.post("/access/schools/\(school.school.text)/visitors", ["name": "Гость \(number)"])
+            }
+            let call = try #require(try await keeper.post("/access/roll-calls").location)
+            #expect(try await keeper.get(call).body.contains(#"id="missing-visitors" open"#))
+            _ = try await keeper.post(call + "/end")
+            #expect(try await result(call, keeper).missing.count == 31)
+            #expect(try await keeper.get(call).body.contains(#"id="missing-visitors" data-printed"#))
+        }
+    }
 }

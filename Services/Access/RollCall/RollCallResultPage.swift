@@ -29,6 +29,8 @@ struct RollCallResultPage: Page {
     /// The gates had nobody inside, so the list of the missing proves nothing.
     let isUnknown: Bool
     let missing: [Group]
+    /// It is over and more are missing than a class has, so their classes begin folded.
+    let isFolded: Bool
     let out: [Group]
     /// Where ticks go; nil once it is over.
     let ticks: String?
@@ -38,6 +40,8 @@ struct RollCallResultPage: Page {
 }
 
 extension RollCallResultPage {
+    private static let maximumUnfolded = 30
+
     private struct Read: Sendable {
         let school: SchoolRecord
         let call: RollCall
@@ -81,6 +85,7 @@ extension RollCallResultPage {
         summary = visit.tr("Not ticked: %@. Came out: %@.", missing.reduce(0) { $0 + $1.count }, out.reduce(0) { $0 + $1.count })
         isUnknown = !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isExpected(at: call) } }
         let isRunning = call.isRunning(at: visit.now)
+        isFolded = !isRunning && missing.flatMap(\.people).count > Self.maximumUnfolded
         ticks = isRunning ? Routes.address("/access/roll-calls/{call}/ticks", call.id) : nil
         other = try await FormRenderer(for: visit, errors: errors).field(RollCallForms.ticks.name)
         let question = Confirmation(
