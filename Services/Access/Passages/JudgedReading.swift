@@ -28,15 +28,20 @@ struct JudgedReading {
     /// Why the card does not open; nil when it does.
     private var reason: RefusalReason?
 
-    init(_ arrival: RecordReadings.Arrival, index: Int, device: Device, zone: SchoolZone) {
+    init(_ arrival: RecordReadings.Arrival, index: Int, device: Device, zone: SchoolZone, outage: Outage?) {
+        let waited = arrival.clockAtSending.flatMap {
+            outage?.arrival(ofSent: $0, ahead: device.clockAheadSeconds, takenAt: arrival.receivedAt)
+        }
+        // What has not waited long is judged as ever, by our own clock.
+        let came = waited.flatMap { $0 < arrival.receivedAt - DeviceClock.tolerance ? $0 : nil } ?? arrival.receivedAt
         clock = DeviceClock.verdict(
-            deviceTime: arrival.reading.deviceTime, sentAt: arrival.sentAt, receivedAt: arrival.receivedAt, isStored: arrival.isStored)
+            deviceTime: arrival.reading.deviceTime, sentAt: arrival.sentAt, receivedAt: came, isStored: arrival.isStored)
         self.index = index
         self.device = device
         reading = arrival.reading
         receivedAt = arrival.receivedAt
         day = zone.day(of: clock.occurredAt)
-        judgedAt = arrival.isStored ? clock.occurredAt : arrival.receivedAt
+        judgedAt = arrival.isStored ? clock.occurredAt : came
         number = reading.card
         person = reading.person
     }

@@ -16,6 +16,9 @@ struct RecordReadings {
         let receivedAt: Date
         let sentAt: Date?
         let isStored: Bool
+
+        /// What the device's clock showed when it sent the message, where that is known.
+        var clockAtSending: Date? { sentAt ?? (isStored ? nil : reading.deviceTime) }
     }
 
     let arrivals: [Arrival]
@@ -51,9 +54,13 @@ struct RecordReadings {
     func run(from senders: Senders? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws -> Result {
         var result = Result()
         let senders = try senders ?? Senders(Set(arrivals.map(\.reading.device)), in: transaction)
+        let hasOddClock = arrivals.contains { arrival in
+            arrival.clockAtSending.map { abs($0.timeIntervalSince(arrival.receivedAt)) > DeviceClock.tolerance } ?? false
+        }
+        let outage = try hasOddClock ? arrivals.last.flatMap { try Outage.recent(at: $0.receivedAt, in: transaction) } : nil
         var all = arrivals.enumerated().compactMap { index, arrival -> JudgedReading? in
             guard let device = senders.devices[arrival.reading.device], !device.isEnded else { return nil }
-            return JudgedReading(arrival, index: index, device: device, zone: senders.zone(of: device))
+            return JudgedReading(arrival, index: index, device: device, zone: senders.zone(of: device), outage: outage)
         }
         result.unknownDevices = arrivals.count - all.count
         guard !all.isEmpty else { return result }
