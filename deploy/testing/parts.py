@@ -98,8 +98,8 @@ def operations(run: Run, choice: list[str]) -> None:
 
 
 def cost(run: Run, choice: list[str]) -> None:
-    """On the same ports, last."""
-    pytest(run, "cost of pages", choice, installation(run, "cost", run.ports))
+    """On the same ports, last. Its few tests are long, so each ends with a line of its own: silence ends a phase."""
+    pytest(run, "cost of pages", ["-vv", *choice], installation(run, "cost", run.ports))
 
 
 def browser(run: Run, choice: list[str]) -> None:
