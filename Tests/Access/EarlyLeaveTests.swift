@@ -134,7 +134,7 @@ import Testing
             #expect(try await site.verdict("out", at: "11:00") == .permitted)
             #expect(try await mother.get("/access/attendance").body.contains("разрешён сегодня с 11:00"))
             let guardsPage = try await school.browser(client, school.gateGuard).get(schoolPath).body
-            #expect(guardsPage.contains("Белова Маша, 7Б</b>: сегодня с 11:00") && !guardsPage.contains("с 9:00"))
+            #expect(guardsPage.contains("Белова Маша, 7\u{a0}«Б»</b>: сегодня с 11:00") && !guardsPage.contains("с 9:00"))
 
             let given = try permission(in: try await mother.get(childPath).body)
             for person in [school.masha, site.aunt, school.otherMother, school.gateGuard] {
@@ -168,13 +168,17 @@ import Testing
             #expect(try await isHeld(at: "10:00"))
             _ = try await teacher.post(classPath, form(school.schoolClass, "10:00"))
             let page = try await teacher.get(classPath).body
-            #expect(page.contains("5 учеников, 7Б") && !page.contains("с 9:00"))
+            #expect(page.contains("5 учеников, 7\u{a0}«Б»") && !page.contains("с 9:00"))
             #expect(try await !isHeld(at: "10:00"))
+            let named = PersonChanged(
+                personID: school.mother, version: 1, name: PersonName(surname: "Белова", given: "Ольга", patronymic: nil), gender: .female,
+                accent: .sea, rosterNumber: nil, schoolID: nil, classID: nil, isPupil: false, ended: false)
+            try await site.database.transaction { try Directory.apply([Told(named)], in: $0) }
             let excursion = try permission(in: page)
             _ = try await mother.post("\(childPath)/withdrawal", ["permission": excursion])
             #expect(try await isHeld(at: "10:00"))
-            #expect(try await teacher.get(classPath).body.contains("4 ученика, 7Б"))
-            let overruled = "Белова Маша: разрешение уйти сегодня с 10:00 отозвано ("
+            #expect(try await teacher.get(classPath).body.contains("4 ученика, 7\u{a0}«Б»"))
+            let overruled = "Белова Маша: разрешение уйти сегодня с 10:00 отозвано (О.\u{a0}Белова)"
             #expect(try await teacher.get(classPath).body.contains(overruled))
             _ = try await teacher.post("\(classPath)/withdrawal", ["permission": excursion])
             #expect(try await teacher.get(classPath).body.ranges(of: "разрешение уйти").count == 1, "her own withdrawal is no news")

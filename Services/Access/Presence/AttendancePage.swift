@@ -68,8 +68,7 @@ extension ChildToday {
         self.passages = passages.reversed().map {
             Pass(
                 time: visit.format.time($0.occurredAt), what: said($0),
-                repaired: $0.isCorrected
-                    ? visit.tr("corrected by the guard") : $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
+                repaired: $0.isCorrected ? visit.tr("corrected by the guard") : $0.isRepaired ? visit.tr("the time or direction was put right") : nil)
         }
         hasPassages = !passages.isEmpty
         liveAddress = Routes.address("/access/children/{child}/attendance/live", child.id)
