@@ -161,7 +161,9 @@ let executables: [Target] = [
             "Refunds/keep_request_ended",
         ]),
     .service("Canteen", ["Lists", "Spreadsheet", "Tables", .crypto], manuals: ["Sales"]),
-    .service("Access", ["Curl", "Lists", "Tables", .crypto], functions: ["Gates/Lists/note_list_change"], manuals: ["Gates/Lists"]),
+    .service(
+        "Access", ["Curl", "Lists", "Tables", .crypto], functions: ["Gates/Lists/note_list_change"],
+        manuals: ["Gates/Lists", "RollCall"]),
     .service(
         "Journal", ["CArgon2", "Files", "Lists", "Spreadsheet", "Tables"],
         functions: ["Family/Statistics/stamp_marks", "Timetable/stamp_timetable"],

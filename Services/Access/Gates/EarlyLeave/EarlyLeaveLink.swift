@@ -13,8 +13,7 @@ struct EarlyLeaveLink: Encodable, Sendable, Equatable {
     /// The links of those children to whom the rule applies.
     static func of(_ children: [ChildRecord], for visit: Visit, in tx: borrowing Transaction) throws -> [UUID: EarlyLeaveLink] {
         let rules = try EarlyLeaveRule.lastGrades(at: Array(Set(children.map(\.schoolID))), in: tx)
-        let covered = children.filter { !$0.hasLeft && EarlyLeaveRule.covers(grade: $0.className?.grade, lastGrade: rules[$0.schoolID]) }
-            .map(\.id)
+        let covered = children.filter { !$0.hasLeft && EarlyLeaveRule.covers($0, lastGrade: rules[$0.schoolID]) }.map(\.id)
         let permissions = try LeavePermission.of(pupils: covered, from: visit.today, in: tx)
         return covered.reduce(into: [:]) { links, child in
             links[child] = EarlyLeaveLink(

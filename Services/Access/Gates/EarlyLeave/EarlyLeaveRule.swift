@@ -1,4 +1,6 @@
+import Directory
 import Foundation
+import Kernel
 import Postgres
 
 /// A school's choice of the grades whose pupils need a permission to leave before their lessons end.
@@ -21,6 +23,11 @@ enum EarlyLeaveRule {
     static func covers(grade: Int?, lastGrade: Int?) -> Bool {
         guard let grade, let lastGrade else { return false }
         return grade <= lastGrade
+    }
+
+    /// Inlined into a filter, this crashes the optimiser of Swift 6.3.1 (CopyPropagation).
+    @inline(never) static func covers(_ child: ChildRecord, lastGrade: Int?) -> Bool {
+        covers(grade: child.className?.grade, lastGrade: lastGrade)
     }
 
     /// - Parameter lastGrade: nil switches the rule off.

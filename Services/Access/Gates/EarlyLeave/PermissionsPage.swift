@@ -45,7 +45,7 @@ extension PermissionsPage {
             let mayGive = try Directory.decide(visit.viewer, .permitEarlyLeave, about: .child(id), on: visit.today, in: tx) == .allowed
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
             let lastGrade = try EarlyLeaveRule.lastGrade(at: child.schoolID, in: tx)
-            let applies = !child.hasLeft && EarlyLeaveRule.covers(grade: child.className?.grade, lastGrade: lastGrade)
+            let applies = !child.hasLeft && EarlyLeaveRule.covers(child, lastGrade: lastGrade)
             let rows = try PermissionRow.rows(
                 LeavePermission.of(pupils: applies ? [id] : [], from: visit.today, in: tx), of: [child],
                 withdrawal: mayGive ? Routes.address("/access/children/{child}/early-leave/withdrawal", id) : nil, for: visit, in: tx)

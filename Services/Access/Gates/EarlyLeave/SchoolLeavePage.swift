@@ -64,7 +64,7 @@ extension SchoolLeavePage {
 
     private static func today(at school: UUID, _ lastGrade: Int?, for visit: Visit, in tx: borrowing Transaction) throws -> Today {
         let pupils = try Directory.pupils(ofSchool: school, in: tx).filter {
-            EarlyLeaveRule.covers(grade: $0.className?.grade, lastGrade: lastGrade)
+            EarlyLeaveRule.covers($0, lastGrade: lastGrade)
         }
         let permissions = try LeavePermission.of(school: school, on: visit.today, in: tx)
         return Today(
