@@ -52,6 +52,18 @@ import Testing
         #expect(try await refusals() == ["blocked 0 through", "unknownCard nobody through"])
     }
 
+    @Test("a card that is refused in the second of its block is refused as blocked") func sameSecond() async throws {
+        try await school.open()
+        try await school.addGate("gate-1")
+        let outbox = school.outbox
+        let card = try #require(try await school.database.rows("select id from card", as: UUID.self).first)
+        try await change(daysAgo: 6) { _ in }
+        try await change(daysAgo: 4) { try ChangeCard(card: card, status: .blocked).run(in: $0, outbox: outbox) }
+        try await school.database.execute("update former_card_status set until_at = until_at + interval '0.1 seconds'")
+        try await school.deliver(["11:59:59", "12:00:00"].map { school.held(4, $0, ["result": "refused"]) })
+        #expect(try await refusals() == ["byGate 0", "blocked 0"])
+    }
+
     @Test("AX-04: a temporary card is its holder's from the moment he gets it to its last day") func temporary() async throws {
         try await school.open()
         try await school.addGate("gate-1")

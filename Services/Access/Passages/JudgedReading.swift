@@ -41,7 +41,9 @@ struct JudgedReading {
         reading = arrival.reading
         receivedAt = arrival.receivedAt
         day = zone.day(of: clock.occurredAt)
-        judgedAt = arrival.isStored ? clock.occurredAt : came
+        // Gates count whole seconds: what made one refuse may have happened within that second.
+        let stored = clock.occurredAt + (arrival.reading.result == .refused ? 1 : 0)
+        judgedAt = arrival.isStored ? stored : came
         number = reading.card
         person = reading.person
     }
