@@ -3,8 +3,10 @@ import Kernel
 import Postgres
 
 extension TerminalLog {
-    /// Those of its users that the device's allow-list has numbered.
+    /// Those of its users that the device's allow-list has numbered. Only a ZKTeco terminal has them apart from its own: at any
+    /// other, its user 901 would be taken for the child who is 901 in the list.
     func listUsers(at device: Device, in tx: borrowing Transaction) throws -> Set<String> {
+        guard device.settings.make == .zkTeco else { return [] }
         let numbered = Set(marks.map(\.user)).compactMap { user in device.listUser(user).map { (user: user, number: $0) } }
         let cards = try AllowList.cards(ofUsers: numbered.map(\.number), school: device.schoolID, in: tx)
         return Set(numbered.filter { cards[$0.number] != nil }.map(\.user))
