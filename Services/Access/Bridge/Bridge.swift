@@ -21,7 +21,14 @@ struct Bridge: Sendable {
     let failedSignIns = FailedSignIns()
 
     func listener(listening: @escaping @Sendable (Int) -> Void = { _ in }) -> HardwareListener {
-        HardwareListener(host: options.host, port: options.port, logger: logger, listening: listening) { await respond(to: $0, peer: $1) }
+        // Prometheus sees no increase in the first value of a series.
+        Counter(label: "zvonok_bridge_unanswered_questions_total").increment(by: 0)
+        for make in [DeviceMake.ironLogic, .sigur, .zkTeco] {
+            Counter(label: "zvonok_bridge_calls_total", dimensions: [("make", make.rawValue), ("status", "200")]).increment(by: 0)
+        }
+        return HardwareListener(host: options.host, port: options.port, logger: logger, listening: listening) {
+            await respond(to: $0, peer: $1)
+        }
     }
 
     func respond(to request: Request, peer: String) async -> Response {
