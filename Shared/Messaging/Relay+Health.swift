@@ -64,7 +64,9 @@ extension Relay {
             standing.askingSince = nil
             standing.databaseFailure = nil
         }
-        defer { standing.withLock { $0.askingSince = Date() } }
+        // Inlined, Swift 6.3.1 looks up the thread's number before the task moves to another thread, and the unlock then traps.
+        @inline(never) func askAgain() { standing.withLock { $0.askingSince = Date() } }
+        defer { askAgain() }
         try await publisher.publish(messages)
     }
 
