@@ -53,6 +53,7 @@ import Testing
     func uncheckedIsExplained() throws {
         let unsafe = /@unchecked Sendable|nonisolated\(unsafe\)|unsafeBitCast|\btry!/
         for file in Self.swift {
+            // The words that are looked for: no check is switched off here.
             let code = try SourceTree.code(file, mentioning: "@unchecked", "unsafe", "try!")
             let lines = try SourceTree.text(file).components(separatedBy: "\n")
             for (number, line) in code.enumerated() where line.contains(unsafe) {
