@@ -36,5 +36,4 @@ if __name__ == "__main__":
     if len(sys.argv) < 3:
         sys.exit(__doc__)
     began = datetime.datetime.fromisoformat(sys.argv[1]).replace(tzinfo=datetime.UTC)
-    # The library adds a variable to the first program's own, and a Swift program would then not find its arguments: `env` is the first.
-    os.execvpe("env", ["env", *sys.argv[2:]], os.environ | environment(began))
+    os.execvpe(sys.argv[2], sys.argv[2:], os.environ | environment(began))

@@ -66,8 +66,7 @@ class Installation:
             supervisor.stop()
 
     def run(self, *command: str, given: str | None = None) -> str:
-        # A Swift program that is the first under another clock does not find its arguments.
-        done = subprocess.run(["env", *command], input=given, capture_output=True, text=True, env=self.environment, check=False)
+        done = subprocess.run(command, input=given, capture_output=True, text=True, env=self.environment, check=False)
         if done.returncode != 0:
             raise RuntimeError(f"{command[0]} ended with {done.returncode}: {done.stdout}{done.stderr}")
         return done.stdout
