@@ -20,7 +20,7 @@ public enum EventCatalogue {
             facts: [
                 SchoolChanged.self, ClassChanged.self, PersonChanged.self, PupilChanged.self, RightsChanged.self,
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
-                ConsentChanged.self, PersonErased.self, SignInsEnded.self,
+                ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self,
             ]),
         Publisher(
             service: "ledger",
@@ -90,7 +90,7 @@ public enum EventCatalogue {
             "journal",
             people + [
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
-                PassageChanged.self,
+                PassageChanged.self, ParticularsChanged.self,
             ]
         ),
         (
