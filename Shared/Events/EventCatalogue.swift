@@ -29,7 +29,7 @@ public enum EventCatalogue {
                 TopUpPosted.self, RefundPosted.self, BalanceLow.self, AllowanceChanged.self, AccountTransferred.self,
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self,
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
-                CertificateChanged.self, ChargesReported.self, BooksRewound.self,
+                CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -50,7 +50,7 @@ public enum EventCatalogue {
                 RemarkChanged.self, CommentChanged.self, DiaryTransferred.self, GroupChanged.self, AbsenceNoteChanged.self,
                 ResultChanged.self, ControlWorkRequestChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
-                SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self,
+                SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self,
             ]),
         Publisher(service: "notifier", facts: [DigestSent.self]),
     ]
@@ -73,7 +73,7 @@ public enum EventCatalogue {
         (
             "ledger",
             people.filter { $0 != PersonChanged.self } + [
-                TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self,
+                TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
             ]
         ),
         (
@@ -90,7 +90,7 @@ public enum EventCatalogue {
             "journal",
             people + [
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
-                PassageChanged.self, ParticularsChanged.self,
+                PassageChanged.self, FundingChanged.self, ParticularsChanged.self,
             ]
         ),
         (
