@@ -20,7 +20,7 @@ public enum EventCatalogue {
             facts: [
                 SchoolChanged.self, ClassChanged.self, PersonChanged.self, PupilChanged.self, RightsChanged.self,
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
-                ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self,
+                ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
             ]),
         Publisher(
             service: "ledger",
@@ -30,6 +30,7 @@ public enum EventCatalogue {
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self,
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
+                CertificateAccountChanged.self, CertificateTermsChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -50,7 +51,7 @@ public enum EventCatalogue {
                 RemarkChanged.self, CommentChanged.self, DiaryTransferred.self, GroupChanged.self, AbsenceNoteChanged.self,
                 ResultChanged.self, ControlWorkRequestChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
-                SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self,
+                SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
             ]),
         Publisher(service: "notifier", facts: [DigestSent.self]),
     ]
@@ -59,6 +60,7 @@ public enum EventCatalogue {
         CommandRoute(command: Charge.self, senders: ["canteen"], receiver: "ledger"),
         CommandRoute(command: WithdrawCharge.self, senders: ["canteen"], receiver: "ledger"),
         CommandRoute(command: SendAccessLetter.self, senders: ["identity"], receiver: "notifier"),
+        CommandRoute(command: RegisterCertificate.self, senders: ["identity"], receiver: "ledger"),
         CommandRoute(
             command: RecordLooks.self, senders: ["identity", "ledger", "canteen", "access", "journal", "notifier"],
             receiver: "identity"),
@@ -68,12 +70,16 @@ public enum EventCatalogue {
     public static let listeners: [(service: String, facts: [any Event.Type])] = [
         (
             "identity",
-            people + [AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self]
+            people + [
+                AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
+                CertificateAccountChanged.self, CertificateTermsChanged.self,
+            ]
         ),
         (
             "ledger",
             people.filter { $0 != PersonChanged.self } + [
                 TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
+                CertificateTyped.self, CertificatePrinted.self, PersonErased.self,
             ]
         ),
         (
@@ -90,7 +96,8 @@ public enum EventCatalogue {
             "journal",
             people + [
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
-                PassageChanged.self, FundingChanged.self, ParticularsChanged.self,
+                PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
+                CertificateTermsChanged.self,
             ]
         ),
         (
@@ -103,7 +110,7 @@ public enum EventCatalogue {
                 AttendanceChanged.self, RemarkChanged.self, CommentChanged.self, ResultChanged.self, TransferChanged.self, ConsentChanged.self,
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
-                CertificateChanged.self, ControlWorkRequestChanged.self,
+                CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
             ]
         ),
