@@ -18,6 +18,8 @@ struct OrganisationsPage: Page {
     let section = "navigator"
     let child: UUID?
     let back: String
+    /// Says from where distances are counted, or why they are not.
+    let nearness: String?
     let settings: String?
     let line: Field
     let fields: [Field]
@@ -38,7 +40,7 @@ extension OrganisationsPage {
             let chosen = try ChosenChild(visit, page: { Routes.address("/journal/organisations", query: ["child": $0]) }, in: tx)
             let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
             // The same words behind the question mark mean the same in both searches.
-            let form = SearchFields(visit, born: nil, near: chosen.address, municipalities: municipalities).search
+            let form = SearchFields(visit, born: nil, near: chosen.address?.place, municipalities: municipalities).search
             let search = Organisation.Search(
                 words: form.words, municipality: form.municipality, direction: form.direction, near: form.near, within: form.within)
             return (chosen, form, try search.run(in: tx), municipalities)
@@ -46,10 +48,11 @@ extension OrganisationsPage {
         title = visit.tr("Organisations")
         child = chosen.id
         back = Routes.address("/journal/programmes", query: ["child": chosen.id])
+        nearness = chosen.nearness(visit)
         settings = chosen.settings
         line = SearchFields.line(visit)
         var fields = [SearchFields.direction(form.direction, visit), SearchFields.municipality(form.municipality, municipalities, visit)]
-        if chosen.address != nil { fields.append(SearchFields.within(form.within, visit)) }
+        if chosen.address?.place != nil { fields.append(SearchFields.within(form.within, visit)) }
         self.fields = fields
         isNarrowed = form.direction != nil || form.municipality != nil || form.within != nil
         organisations = found.map { one in
@@ -102,8 +105,7 @@ extension OrganisationPage {
         back = Routes.address("/journal/organisations", query: ["child": chosen.id])
         about = organisation.about.split(whereSeparator: \.isNewline).map(String.init)
         address = given([organisation.municipality, organisation.address].filter { !$0.isEmpty }.joined(separator: ", "))
-        distance = chosen.address.flatMap { from in organisation.place.map { from.place.kilometres(to: $0) } }
-            .map { visit.tr("%@ from your convenient address", ProgrammeWords.distance($0, visit)) }
+        distance = chosen.distance(to: organisation, visit)
         phone = given(organisation.phone)
         number = given(organisation.phone.filter { $0.isASCII && ($0.isNumber || $0 == "+") })
         site = given(organisation.site)

@@ -45,6 +45,17 @@ struct ChosenChild: Sendable {
                 children.map { LinkRow.Link($0.name, page($0.id), isCurrent: $0.id == chosen?.id, accent: $0.accent) })
     }
 
+    /// Says from where distances are counted, or why they are not; nil without a convenient address.
+    func nearness(_ visit: Visit) -> String? {
+        address.map { $0.warning(visit) ?? visit.tr("The nearest stand first, counted from: %@.", $0.text(visit)) }
+    }
+
+    /// `1,4 км от удобного вам адреса`; nil where either place is unknown.
+    func distance(to organisation: Organisation, _ visit: Visit) -> String? {
+        guard let from = address?.place, let place = organisation.place else { return nil }
+        return visit.tr("%@ from your convenient address", ProgrammeWords.distance(from.kilometres(to: place), visit))
+    }
+
     /// The children about whom he holds a permission.
     private static func open(_ permission: Permission, to visit: Visit, in transaction: borrowing Transaction) throws -> Set<UUID> {
         Set(try Directory.children(of: visit.viewer, permission, at: visit.now, in: transaction).map(\.id))

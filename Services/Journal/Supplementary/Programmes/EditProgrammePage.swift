@@ -72,7 +72,7 @@ extension EditProgrammePage {
             form.field(inputs.title, programme.title), form.field(inputs.direction, programme.direction),
             form.field(inputs.about, programme.about), form.field(inputs.fromAge, ages?.lowerBound),
             form.field(inputs.untilAge, ages?.upperBound), form.field(inputs.payment, programme.payment), form.field(inputs.price, price),
-            form.field(inputs.takesSpecialNeeds, programme.takesSpecialNeeds),
+            form.field(inputs.takesSpecialNeeds, programme.takesSpecialNeeds), form.field(inputs.hours, programme.hours),
         ]
     }
 }

@@ -62,7 +62,7 @@ extension NavigatorPage {
         let read = try await database.read { tx in
             let chosen = try ChosenChild(visit, page: { Routes.address("/journal/programmes", query: ["child": $0]) }, in: tx)
             let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
-            let form = SearchFields(visit, born: chosen.born, near: chosen.address, municipalities: municipalities)
+            let form = SearchFields(visit, born: chosen.born, near: chosen.address?.place, municipalities: municipalities)
             let found = try form.search.run(on: visit.today, after: after, limit: Self.pageSize + 1, in: tx)
             let programmes = try Programme.all(found.map(\.id), in: tx)
             return Reading(
@@ -79,7 +79,7 @@ extension NavigatorPage {
         let born = chosen.born.map {
             visit.tr("%@ was born on %@: what is for another age is not shown.", chosen.name, visit.format.date($0, thisYear: 0))
         }
-        let near = chosen.address.map { visit.tr("The nearest stand first, counted from: %@.", $0.name) }
+        let near = chosen.nearness(visit)
         known = [born, near].allSatisfy { $0 == nil } ? nil : [born, near].compactMap(\.self).joined(separator: " ")
         line = form.line
         fields = form.fields

@@ -45,10 +45,13 @@ struct Programme: Sendable, Equatable, Identifiable {
     var price = Money.zero
     var isPublished = false
     var takesSpecialNeeds = false
+    /// Academic hours of the whole period, as the organisation gives them. Nil where each group's are counted: ``ProgrammeGroup/hours``.
+    var hours: Int?
 
     static let (youngest, oldest) = (3, 18)
     static let maximumTitleLength = 120
     static let maximumTextLength = 5000
+    static let maximumHours = 5000
 
     /// The address of its page for families, with the child for whom they search.
     func page(for child: UUID?) -> String { Routes.address("/journal/programmes/{programme}", id, query: ["child": child]) }
@@ -59,7 +62,7 @@ struct Programme: Sendable, Equatable, Identifiable {
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Programme] {
         try transaction.records(
             """
-            select id, organisation_id, title, direction, about, from_age, until_age, payment, price, is_published, special_needs
+            select id, organisation_id, title, direction, about, from_age, until_age, payment, price, is_published, special_needs, hours
             from programme where \(condition) order by title, id
             """, as: Programme.self)
     }
@@ -76,13 +79,14 @@ struct Programme: Sendable, Equatable, Identifiable {
     func save(in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
-            insert into programme
-                (id, organisation_id, title, direction, about, from_age, until_age, payment, price, is_published, special_needs, words)
+            insert into programme (id, organisation_id, title, direction, about, from_age, until_age, payment, price, is_published,
+                special_needs, hours, words)
             values (\(id), \(organisationID), \(title), \(direction.rawValue), \(about), \(ages.lowerBound), \(ages.upperBound),
-                \(payment.rawValue), \(price), \(isPublished), \(takesSpecialNeeds), \(SearchWords.vector([title, about])))
+                \(payment.rawValue), \(price), \(isPublished), \(takesSpecialNeeds), \(hours), \(SearchWords.vector([title, about])))
             on conflict (id) do update set title = excluded.title, direction = excluded.direction, about = excluded.about,
                 from_age = excluded.from_age, until_age = excluded.until_age, payment = excluded.payment, price = excluded.price,
-                is_published = excluded.is_published, special_needs = excluded.special_needs, words = excluded.words
+                is_published = excluded.is_published, special_needs = excluded.special_needs, hours = excluded.hours,
+                words = excluded.words
             """)
     }
 
@@ -98,6 +102,6 @@ extension Programme: Record {
             id: row["id"], organisationID: row["organisation_id"], title: row["title"],
             direction: Direction(rawValue: row["direction"]) ?? .social, about: row["about"],
             ages: row["from_age", as: Int.self]...row["until_age", as: Int.self], payment: Payment(rawValue: row["payment"]) ?? .paid,
-            price: row["price"], isPublished: row["is_published"], takesSpecialNeeds: row["special_needs"])
+            price: row["price"], isPublished: row["is_published"], takesSpecialNeeds: row["special_needs"], hours: row["hours"])
     }
 }

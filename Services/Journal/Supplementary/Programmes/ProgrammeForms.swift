@@ -70,11 +70,13 @@ struct ProgrammeForms {
         case .paid where !isPriced, .certificate where !isPriced: errors[inputs.price] = visit.tr("Write a sum in roubles.")
         default: break
         }
+        let hours = reader.read(inputs.hours, noting: &errors)
         let (title, direction, about, from, until, payment, price) = try reader.read(
             inputs.title, inputs.direction, inputs.about, inputs.fromAge, inputs.untilAge, inputs.payment, inputs.price, besides: errors)
         var programme = old
         (programme.title, programme.direction, programme.about, programme.ages) = (title, direction, about, from...until)
         (programme.payment, programme.price) = (payment, price ?? .zero)
+        if reader.has(inputs.hours) { programme.hours = hours }
         programme.takesSpecialNeeds = reader[inputs.takesSpecialNeeds] ?? false
         return programme
     }

@@ -25,10 +25,26 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     var times: [Time] = []
     /// How many places are taken.
     var taken = 0
+    /// The programme's ``Programme/hours``.
+    var statedHours: Int?
 
     static let maximumPlaces = 1000
 
     var free: Int { max(0, places - taken) }
+
+    /// An academic hour, in minutes.
+    private static let academicHour = 45
+
+    /// Academic hours of the whole period, by which a municipality pays (CE-4): the programme's, or else the whole ones that the
+    /// weekly times add up to from the first day to the last.
+    var hours: Int {
+        if let statedHours { return statedHours }
+        let minutes = times.map { time in
+            let first = starts + (time.weekday - starts.weekday + 7) % 7
+            return first > ends ? 0 : (first.days(until: ends) / 7 + 1) * (time.ends.minutes - time.starts.minutes)
+        }
+        return minutes.reduce(0, +) / Self.academicHour
+    }
 
     /// The first day on which somebody who applies now learns here: by it his age counts (DO-3).
     func firstDay(on today: Day) -> Day { max(starts, today) }
@@ -47,13 +63,13 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     private static func found(_ condition: SQL, on day: Day, in transaction: borrowing Transaction) throws -> [ProgrammeGroup] {
         var groups = try transaction.records(
             """
-            select g.id, g.programme_id, g.title, g.starts_on, g.ends_on, g.places, g.is_open, \(taken(on: day)) as taken
-            from programme_group g where \(condition) order by g.starts_on, g.title, g.id
+            select g.id, g.programme_id, g.title, g.starts_on, g.ends_on, g.places, g.is_open, \(taken(on: day)) as taken, p.hours
+            from programme_group g join programme p on p.id = g.programme_id where \(condition) order by g.starts_on, g.title, g.id
             """
         ) { row in
             try ProgrammeGroup(
                 id: row["id"], programmeID: row["programme_id"], title: row["title"], starts: row["starts_on"], ends: row["ends_on"],
-                places: row["places"], isOpen: row["is_open"], taken: row["taken"])
+                places: row["places"], isOpen: row["is_open"], taken: row["taken"], statedHours: row["hours"])
         }
         let times = try transaction.records(
             """

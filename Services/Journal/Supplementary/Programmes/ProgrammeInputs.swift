@@ -15,6 +15,10 @@ struct ProgrammeInputs: Inputs {
         "price", .tr("Price of the whole period"), in: Money.zero...Money(roubles: 1_000_000),
         hint: .tr("Empty where it is free of charge.")
     ).optional
+    let hours = Input.whole(
+        "hours", .tr("Academic hours"), in: 1...Programme.maximumHours,
+        hint: .tr("Of the whole period; the certificate pays by them. If empty, they are counted from the timetable, 45 minutes each.")
+    ).optional
     let takesSpecialNeeds = Input<Bool>.choice(
         "needs", .tr("Special needs"),
         among: [

@@ -76,14 +76,12 @@ extension ProgrammePage {
         self.organisation = read.organisationName
         organisationAddress = organisation.page(for: chosen.id)
         about = programme.about.split(whereSeparator: \.isNewline).map(String.init)
-        let far = chosen.address.flatMap { from in organisation.place.map { from.place.kilometres(to: $0) } }
-        let place = [
-            organisation.address, far.map { visit.tr("%@ from your convenient address", ProgrammeWords.distance($0, visit)) } ?? "",
-        ]
+        let place = [organisation.address, chosen.distance(to: organisation, visit) ?? ""]
         let said: [(name: String, value: String)] = [
             (visit.tr("Direction"), visit.tr(programme.direction.english)),
             (visit.tr("For whom"), ProgrammeWords.ages(programme.ages, visit)),
             (visit.tr("Payment"), ProgrammeWords.price(programme, visit)),
+            (visit.tr("Academic hours"), programme.hours.map { "\($0)" } ?? ""),
             (visit.tr("Where"), place.filter { !$0.isEmpty }.joined(separator: ", ")),
             (visit.tr("Special needs"), programme.takesSpecialNeeds ? visit.tr("for children with special needs too") : ""),
         ]

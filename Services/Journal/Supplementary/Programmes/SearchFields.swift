@@ -31,14 +31,14 @@ struct SearchFields: Sendable {
     /// - Parameters:
     ///   - born: the chosen child's birthday, where it is known.
     ///   - municipalities: of the organisations that there are.
-    init(_ visit: Visit, born: Day?, near: ConvenientAddress?, municipalities: [String]) {
+    init(_ visit: Visit, born: Day?, near: Coordinates?, municipalities: [String]) {
         let inputs = Self.inputs
         var search = ProgrammeSearch()
         search.words = visit.query(inputs.words) ?? ""
         search.direction = visit.query(inputs.direction)
         search.born = born
         search.municipality = visit.query(inputs.municipality)
-        search.near = near?.place
+        search.near = near
         search.within = near == nil ? nil : visit.query(inputs.within)
         search.weekday = visit.query(inputs.weekday)
         search.from = visit.query(inputs.from)
