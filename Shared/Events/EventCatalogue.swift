@@ -110,7 +110,7 @@ public enum EventCatalogue {
                 AttendanceChanged.self, RemarkChanged.self, CommentChanged.self, ResultChanged.self, TransferChanged.self, ConsentChanged.self,
                 PersonErased.self, DiscrepancyChanged.self, AbsenceNoteChanged.self, ComplaintAnswered.self, MenuDue.self, LoanChanged.self,
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
-                CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self,
+                CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self, FundingChanged.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
             ]
         ),
