@@ -30,16 +30,19 @@ extension Directory {
         let events = states.map(\.event)
         try tx.execute(
             """
-            insert into directory_school as t (id, name, time_zone, modules, contacts, ended, epoch, version, told_at)
+            insert into directory_school as t (
+                id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id)
             select id, name, time_zone, array(select jsonb_array_elements_text(modules)), contacts, ended, epoch,
-                version, told_at
+                version, told_at, is_municipality, municipality_id
             from unnest(
                 \(events.map(\.schoolID)), \(events.map(\.name)), \(events.map(\.timeZone)),
                 \(events.map { JSON($0.modules) }), \(events.map { JSON(names ? $0.contacts : []) }), \(events.map(\.ended)),
-                \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at))
-            ) as s (id, name, time_zone, modules, contacts, ended, epoch, version, told_at)
+                \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)),
+                \(events.map { $0.isMunicipality ?? false }), \(events.map(\.municipalityID))
+            ) as s (id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id)
             on conflict (id) do update set
                 name = excluded.name, time_zone = excluded.time_zone, modules = excluded.modules,
+                is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id,
                 contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at
             where (excluded.epoch, excluded.version) > (t.epoch, t.version)

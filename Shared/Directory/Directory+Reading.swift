@@ -44,6 +44,13 @@ public struct SchoolRecord: Sendable, Hashable {
     /// The modules connected for it (SC-03).
     public let modules: [String]
     public let contacts: [SchoolContact]
+    /// A municipality has staff, but no classes, pupils or modules.
+    public internal(set) var isMunicipality = false
+    /// The municipality in which a school or an organisation lies.
+    public internal(set) var municipalityID: UUID?
+
+    /// Who keeps the certificates of its pupils: its municipality, or the school itself.
+    public var registerID: UUID { municipalityID ?? id }
 }
 
 // MARK: - Children

@@ -23,6 +23,12 @@ extension Directory {
         union all select person_id, school_id from directory_role)
         """
 
+    /// `person_id, school_id, register_id`: pupils who have not left, with who keeps their certificates. Ask by person, or by school.
+    public static let pupilsOfRegisters: SQL = """
+        (select p.id as person_id, p.school_id, coalesce(s.municipality_id, p.school_id) as register_id
+        from directory_pupil p left join directory_school s on s.id = p.school_id where not p.ended)
+        """
+
     /// `guardian_id, child_id, until_on, time_zone`: children who have not left, with the last day of the grant and the school's zone.
     public static let childrenOfGuardians: SQL = """
         (select g.guardian_id, g.child_id, g.until_on, s.time_zone

@@ -54,13 +54,18 @@ extension Directory {
 extension Directory {
     /// By name.
     private static func schools(where condition: SQL, _ recalled: Recalled, in tx: borrowing Transaction) throws -> [SchoolRecord] {
-        try tx.records("select id, name, time_zone, modules, contacts, ended from directory_school where \(condition) order by name, id") {
-            row in
+        try tx.records(
+            """
+            select id, name, time_zone, modules, contacts, is_municipality, municipality_id, ended
+            from directory_school where \(condition) order by name, id
+            """
+        ) { row in
             let id = try row["id", as: UUID.self]
             if let known = recalled.schools[id] { return known.record }
             let record = try SchoolRecord(
                 id: id, name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
-                contacts: row["contacts", as: JSON<[SchoolContact]>.self].value)
+                contacts: row["contacts", as: JSON<[SchoolContact]>.self].value, isMunicipality: row["is_municipality"],
+                municipalityID: row["municipality_id"])
             recalled.schools.note((record, try row["ended"]), for: id)
             recalled.zones[id] = record.zone
             return record
@@ -73,19 +78,26 @@ extension Directory {
         return recalled.schools[id]
     }
 
-    /// One school; also one that has ended.
+    /// One school or municipality; also one that has ended.
     public static func school(_ id: UUID, in tx: borrowing Transaction) throws -> SchoolRecord? { try anySchool(id, in: tx)?.record }
 
     public static func school(named name: String, in tx: borrowing Transaction) throws -> SchoolRecord? {
-        try schools(where: "name = \(name) and not ended", tx.memory(Recalled.self), in: tx).first
+        try schools(where: "name = \(name) and not ended and not is_municipality", tx.memory(Recalled.self), in: tx).first
     }
 
-    /// These schools by name; all that there are, when no ids are given.
+    /// These schools or municipalities by name. When no ids are given, all schools that there are, and no municipality.
     public static func schools(_ ids: [UUID]? = nil, in tx: borrowing Transaction) throws -> [SchoolRecord] {
-        guard let ids = ids?.withoutRepeats.sorted() else { return try schools(where: "not ended", tx.memory(Recalled.self), in: tx) }
+        guard let ids = ids?.withoutRepeats.sorted() else {
+            return try schools(where: "not ended and not is_municipality", tx.memory(Recalled.self), in: tx)
+        }
         if ids.count > 1 { return try schools(where: "id = any(\(ids)) and not ended", tx.memory(Recalled.self), in: tx) }
         guard let only = ids.first, let school = try anySchool(only, in: tx), !school.hasEnded else { return [] }
         return [school.record]
+    }
+
+    /// The schools and organisations that lie in a municipality, by name.
+    public static func schools(ofMunicipality id: UUID, in tx: borrowing Transaction) throws -> [SchoolRecord] {
+        try schools(where: "municipality_id = \(id) and not ended", tx.memory(Recalled.self), in: tx)
     }
 
     /// The time zones in which there are schools.

@@ -66,7 +66,7 @@ public struct Permission: Sendable, Hashable {
     var asksGroups: Bool { roles.values.contains(.ownGroups) }
 
     private static let heads: [Role] = [.deputyHead, .director]
-    private static let wholeStaff: [Role] = Role.allCases.filter { $0 != .classTeacher && $0 != .tutor }
+    private static let wholeStaff: [Role] = Role.ofSchools.filter { $0 != .classTeacher && $0 != .tutor }
 }
 
 // MARK: - What a family reads
@@ -288,6 +288,18 @@ extension Permission {
     /// ID-29: two accounts of one guardian become one.
     public static let mergeAccounts = Permission("mergeAccounts", wholeSchool: [.curator])
 
+    /// CE-2, CE-3: issue and activate the certificates of a register, which is a municipality or a school that lies in none.
+    public static let keepCertificates = Permission("keepCertificates", wholeSchool: [.registerKeeper, .socialPedagogue])
+    /// CE-1: a register's nominal, cap, rates and Regulation.
+    public static let setCertificateTerms = Permission("setCertificateTerms", wholeSchool: [.authorisedBody, .accountant, .socialPedagogue])
+    /// CE-11, CE-13: what a register has reserved and paid, and to which organisations; without names.
+    public static let seeCertificateMoney = Permission(
+        "seeCertificateMoney", wholeSchool: [.authorisedBody, .registerKeeper, .accountant, .socialPedagogue])
+    /// CE-11: what certificates owe one's own organisation for a month.
+    public static let seeOwnCertificateRegister = Permission("seeOwnCertificateRegister", wholeSchool: heads + [.curator, .accountant])
+    /// Enter, invite, appoint and dismiss the people of a municipality.
+    public static let keepMunicipalStaff = Permission("keepMunicipalStaff", wholeSchool: [.authorisedBody])
+
     /// All of them: the tests walk it, so a new one is put here too.
     public static let all: [Permission] = [
         seeDiary, seeMarks, seeRemarks, seeAttendance, seeMeals, seePurchases, seeMoney, setLimit, topUpByCard, moveMoney, takeMoneyOut,
@@ -311,6 +323,7 @@ extension Permission {
         chooseCourses,
         seeContracts,
         announceVisitors,
+        keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
     ]
 
     /// Whether using it about a child is a look at the child (BY-10). Choosing one's own letters and reading one's own messages is

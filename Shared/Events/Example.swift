@@ -4,6 +4,7 @@ import Kernel
 /// The people and things that the examples tell of: one school day of Anna Vetrova, 7 «Б».
 enum Example {
     static let school = id(1)
+    static let municipality = id(120)
     static let schoolClass = id(2)
     static let child = id(3)
     static let guardian = id(4)

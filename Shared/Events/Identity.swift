@@ -1,7 +1,7 @@
 public import Foundation
 public import Kernel
 
-/// What a person does in a school. Being somebody’s guardian is no role but a `Guardianship`.
+/// What a person does in a school or a municipality. Being somebody’s guardian is no role but a `Guardianship`.
 public enum Role: String, DescribedEnum {
     case classTeacher
     case subjectTeacher
@@ -20,6 +20,15 @@ public enum Role: String, DescribedEnum {
     case gateGuard = "guard"
     case accountant
     case operatorOfSystem = "operator"
+    /// Sets a municipality's terms of certificates, reads its reports and appoints its staff (уполномоченный орган, CE-1).
+    case authorisedBody
+    /// Issues and activates a municipality's certificates (держатель реестра, CE-1).
+    case registerKeeper
+
+    /// Those that are held at a municipality, and nowhere else.
+    public static let ofMunicipalities: [Role] = [.authorisedBody, .registerKeeper]
+    /// Those that are held at a school or an organisation.
+    public static let ofSchools: [Role] = allCases.filter { !ofMunicipalities.contains($0) }
 }
 
 /// What of a child a guardian’s grant covers.
@@ -73,12 +82,16 @@ public struct SchoolChanged: VersionedEvent {
     /// Connected modules: meals, access, journal, notices …
     public let modules: [String]
     public let contacts: [SchoolContact]
+    /// True for a municipality, which has staff but no classes, pupils or modules; nil in messages from before it was said.
+    public let isMunicipality: Bool?
+    /// The municipality that keeps the certificates of this school's pupils; nil where the school keeps them itself.
+    public let municipalityID: UUID?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
-        contacts: [SchoolContact], ended: Bool = false
+        contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, ended: Bool = false
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -86,6 +99,8 @@ public struct SchoolChanged: VersionedEvent {
         self.timeZone = timeZone
         self.modules = modules
         self.contacts = contacts
+        self.isMunicipality = isMunicipality
+        self.municipalityID = municipalityID
         self.ended = ended
     }
 
@@ -96,7 +111,7 @@ public struct SchoolChanged: VersionedEvent {
             schoolID: Example.school, version: 3, name: "Гимназия № 7", timeZone: "Europe/Moscow",
             modules: ["access", "journal", "meals"],
             contacts: [SchoolContact(question: "Питание", name: "Зоя Петровна Лаптева", phone: "+74950000107")],
-            ended: false)
+            isMunicipality: false, municipalityID: Example.municipality, ended: false)
     }
 }
 
@@ -289,44 +304,6 @@ public struct Guardianship: Codable, Sendable, Hashable {
     /// Whether he answers for the child by law. Where it was not said, only of the first guardian it is certain: nobody whom a
     /// family let in is ever that.
     public var answersByLaw: Bool { isLegal ?? isPrimary }
-}
-
-/// The whole truth of what a person may do; it replaces everything known of him before.
-/// Its version is the rights number that the person’s tokens carry.
-public struct RightsChanged: VersionedEvent {
-    public static let name = "identity.rights.changed.v1"
-
-    public let personID: UUID
-    /// Grows with every change of this one; only a higher one applies.
-    public let version: Int64
-    public let roles: [RoleHeld]
-    public let children: [Guardianship]
-    /// True when it exists no more; the other fields then say what was last known.
-    public let ended: Bool
-
-    public init(
-        personID: UUID, version: Int64, roles: [RoleHeld], children: [Guardianship], ended: Bool = false
-    ) {
-        self.personID = personID
-        self.version = version
-        self.roles = roles
-        self.children = children
-        self.ended = ended
-    }
-
-    public var aggregate: UUID { personID }
-
-    public static var example: RightsChanged {
-        RightsChanged(
-            personID: Example.guardian, version: 12,
-            roles: [RoleHeld(schoolID: Example.school, role: .classTeacher, classID: Example.schoolClass)],
-            children: [
-            Guardianship(
-            childID: Example.child, topics: [.diary, .meals, .money, .remarks], isPrimary: true,
-            until: Example.lastDay, isLegal: true)
-            ],
-            ended: false)
-    }
 }
 
 /// How to reach a person. Only Notifier hears it.

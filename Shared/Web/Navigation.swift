@@ -39,8 +39,11 @@ enum Navigation {
         entries += staff.filter { visit.sections.contains($0.section) && !known.contains($0.address) }
         // Who decides about arrivals finds the notices of them on the same page: one section, not two.
         if entries.contains(where: { $0.section == "transfers" }) { entries.removeAll { $0.section == "arrivals" } }
-        entries += talk
-        if !viewer.isPupil { entries.append(letters) }
+        // Messages and letters are a school's: whoever only works at a municipality has none.
+        if !viewer.children.isEmpty || visit.schools.isEmpty || !visit.schools.allSatisfy(\.isMunicipality) {
+            entries += talk
+            if !viewer.isPupil { entries.append(letters) }
+        }
         if !viewer.children.isEmpty { entries.append(relatives) }
         return entries.filter { isConnected($0, at: visit.schools) } + [profile]
     }
@@ -52,6 +55,7 @@ enum Navigation {
 
     /// Whether one of the schools has connected a module; a school that has named none has said nothing.
     static func isConnected(_ module: String?, at schools: [SchoolRecord]) -> Bool {
+        let schools = schools.filter { !$0.isMunicipality }
         guard let module, !schools.isEmpty else { return true }
         return schools.contains { $0.modules.isEmpty || $0.modules.contains(module) }
     }

@@ -20,6 +20,8 @@ extension Role {
         case .gateGuard: "guard"
         case .accountant: "accountant"
         case .operatorOfSystem: "operator"
+        case .authorisedBody: "authorised body"
+        case .registerKeeper: "register keeper"
         }
     }
 }

@@ -11,13 +11,13 @@ import Testing
 @Suite("Who gives roles") struct AppointmentRuleTests {
     @Test("SC-06: whoever holds whatever, nobody gives what stands above him, nothing to himself, and ordinary staff nothing at all")
     func everyCombination() {
-        let ordinary = Role.allCases.filter { !Role.administering.contains($0) }
+        let ordinary = Role.ofSchools.filter { !Role.administering.contains($0) }
         // Every set of administering roles with and without some ordinary one.
         for bits in 0..<8 {
             let above = Role.administering.enumerated().filter { bits >> $0.offset & 1 == 1 }.map(\.element)
             for extra in [nil] + ordinary.map(Optional.some) {
                 let own = Set(above + [extra].compactMap(\.self))
-                for role in Role.allCases {
+                for role in Role.ofSchools {
                     let refusal = Appointment(own: own, isOneself: false).refusal(of: role)
                     if above.isEmpty {
                         #expect(refusal == .notYours)
@@ -162,7 +162,7 @@ import Testing
         #expect(again == (id, curator))
         #expect(try await school.said(SchoolChanged.name) == 1)
         let roles = try await school.database.read { try Appointment.of(curator, at: id, about: nil, in: $0).roles }
-        #expect(Set(roles) == Set(Role.allCases))
+        #expect(Set(roles) == Set(Role.ofSchools))
         var invitations = IssueInvitations(circle: .staff(school: id), kinds: [.staff], issuedBy: nil, now: Date())
         invitations.only = [curator]
         let code = try #require(try await invitations.run(school.database, school.bench).first?.code.text)

@@ -135,7 +135,7 @@ import Web
 
     @Test("No role was forgotten: each has a first page that its own permissions open")
     func everyRole() {
-        for role in Role.allCases { #expect(!StaffSections.of([role]).isEmpty, "\(role.rawValue)") }
+        for role in Role.ofSchools { #expect(!StaffSections.of([role]).isEmpty, "\(role.rawValue)") }
     }
 
     @Test("Every state that others hear can be said again")

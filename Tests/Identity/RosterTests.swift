@@ -49,7 +49,7 @@ import Testing
         #expect(roster.bad.map(\.line) == [5, 4] || roster.bad.map(\.line) == [4, 5])
     }
 
-    @Test("SC-06: every role is understood, however its words are joined", arguments: Role.allCases)
+    @Test("SC-06: every role is understood, however its words are joined", arguments: Role.ofSchools)
     func roles(_ role: Role) throws {
         let text = "school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email\n"
             + "demo,S1,Савина,Инна,Петровна,f,\(role.rawValue.uppercased()),7Б,,,\n"

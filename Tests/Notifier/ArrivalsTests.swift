@@ -115,7 +115,7 @@ import Testing
     @Test("SC-02: for every holder of every role the page and the rule agree on who reads a notice", arguments: TransferState.allCases)
     func audience(state: TransferState) throws {
         let notices = StaffNotice.notices(of: event(state, version: 1), at: school.at(9))
-        for role in Role.allCases {
+        for role in Role.ofSchools {
             for (place, classes) in [(school.school, [nil, school.schoolClass]), (other, [nil, otherClass]), (UUID.v7(), [nil, UUID.v7()])] {
                 for held in classes.map({ RoleHeld(schoolID: place, role: role, classID: $0) }) {
                     let read = Set(StaffNotice.unique(notices, for: [held]).map(\.kind))

@@ -65,7 +65,7 @@ struct TalkingSchool: Sendable {
         for school in schools {
             let teachers = (1...2).map { _ in add("Учитель") { $0.roles = [RoleHeld(schoolID: school, role: .subjectTeacher)] } }
             let coach = add("Тренер") { $0.roles = [RoleHeld(schoolID: school, role: .subjectTeacher)] }
-            for role in Role.allCases where ![.classTeacher, .subjectTeacher, .tutor].contains(role) {
+            for role in Role.ofSchools where ![.classTeacher, .subjectTeacher, .tutor].contains(role) {
                 _ = add(role.rawValue) { $0.roles = [RoleHeld(schoolID: school, role: role)] }
             }
             var pupils: [UUID] = []

@@ -122,7 +122,7 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         #expect(
             try addresses(visit(viewer: mother)) == [
                 "home", "diary", "timetable", "results", "absence", "attendance", "meals", "library", "security", "money", "services",
-                "portfolio", "classmates", "navigator", "contracts", "announcements", "messages", "letters", "family", "profile",
+                "portfolio", "classmates", "navigator", "contracts", "certificate", "announcements", "messages", "letters", "family", "profile",
             ])
         let pupil = Viewer(personID: .v7(), sessionID: .v7(), rightsNumber: 1, name: "Маша", isPupil: true)
         #expect(
@@ -145,8 +145,18 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         #expect(
             try Navigation.entries(for: visit(schools: [school], viewer: mother)).map(\.section) == [
                 "home", "diary", "timetable", "results", "absence", "money", "services", "portfolio", "classmates", "navigator",
-                "contracts", "announcements", "messages", "letters", "family", "profile",
+                "contracts", "certificate", "announcements", "messages", "letters", "family", "profile",
             ])
+    }
+
+    @Test("a municipality's staff have their own sections only, and it connects no module for their children") func municipality() throws {
+        let town = SchoolRecord(id: .v7(), name: "Округ", zone: .moscow, modules: [], contacts: [], isMunicipality: true)
+        let school = SchoolRecord(id: .v7(), name: "Школа", zone: .moscow, modules: ["wallet"], contacts: [])
+        let keeper = Viewer(personID: .v7(), sessionID: .v7(), rightsNumber: 1, name: "Анна")
+        let work = ["certificate-desk", "certificate-money"]
+        #expect(try Navigation.entries(for: visit(sections: work, schools: [town], viewer: keeper)).map(\.section) == work + ["profile"])
+        let both = try visit(sections: work, schools: [town, school], viewer: mother).menuSections
+        #expect(both == (try visit(schools: [school], viewer: mother).menuSections.union(work)))
     }
 
     @Test("every section has a title in Russian, a sign and a place on a phone") func entries() throws {

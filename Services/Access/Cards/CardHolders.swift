@@ -28,7 +28,7 @@ struct CardHolders: Sendable {
         let pupils = try Directory.pupils(ofSchool: school, in: transaction).compactMap { pupil in
             pupil.name.map { Person(id: pupil.id, name: $0, className: pupil.className) }
         }
-        let staff = try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: transaction).map {
+        let staff = try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: transaction).map {
             Person(id: $0.id, name: $0.name, className: nil)
         }
         names = Dictionary(grouping: pupils + staff) { $0.name.listed.folded }

@@ -40,7 +40,7 @@ struct GateSearch: Sendable {
         at school: UUID, on day: Day, withFormerPupils: Bool, in tx: borrowing Transaction
     ) throws -> [Candidate] {
         var own = try Directory.pupils(ofSchool: school, in: tx).map { Candidate(id: $0.id, name: $0.name, className: $0.className) }
-        own += try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: tx).map { Candidate(id: $0.id, name: $0.name) }
+        own += try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: tx).map { Candidate(id: $0.id, name: $0.name) }
         var seen = try tx.rows(
             "select distinct person_id from passage where school_id = \(school) and day between \(day - 1) and \(day)", as: UUID.self)
         if withFormerPupils {

@@ -39,7 +39,7 @@ struct Roll: Sendable {
         }
 
         var pupils = try Directory.pupils(ofSchool: school.id, in: tx)
-        var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.allCases).subtracting([.operatorOfSystem]), in: tx)
+        var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools).subtracting([.operatorOfSystem]), in: tx)
         let others = gates.inside.union(gates.leftAt.keys).union(ticked).subtracting(pupils.map(\.id) + adults.map(\.id))
         let formerPupils = try Directory.children(Array(others), in: tx)
         pupils += formerPupils

@@ -13,7 +13,7 @@ struct Hosts: Sendable {
     private let staff: [PersonRecord]
 
     init(at school: UUID, in tx: borrowing Transaction) throws {
-        staff = try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: tx)
+        staff = try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: tx)
     }
 
     /// To choose from while typing.

@@ -56,7 +56,7 @@ struct EndMissing: Sendable {
         if !roster.staff.isEmpty, damaged.isDisjoint(with: roster.staff.map(\.file)) {
             let named = Set(roster.staff.map(\.content.school)).compactMap { schools[$0] }
             // Nobody takes by a list what he could not take by hand, and nobody takes his own.
-            let givable = try scope?.known(in: transaction).appointment.roles ?? Role.allCases
+            let givable = try scope?.known(in: transaction).appointment.roles ?? Role.ofSchools
             let left = try transaction.rows(
                 """
                 update role_held r set ended = true, ended_by = 'roster'

@@ -6,7 +6,7 @@ enum RoleTitle {
     /// - Returns: the role, with the class that stands behind it; nil for a post that opens nothing here.
     static func read(_ text: String) -> (role: Role, className: ClassName?)? {
         let wanted = bare(text)
-        if let role = Role.allCases.first(where: { bare($0.rawValue) == wanted }) { return (role, nil) }
+        if let role = Role.ofSchools.first(where: { bare($0.rawValue) == wanted }) { return (role, nil) }
         let words = text.foldedWords
         let title = words.joined(separator: " ")
         for (role, beginnings) in titles {

@@ -27,7 +27,7 @@ struct Appointment: Sendable {
     }
 
     /// The roles he may give, in the order in which they are shown.
-    var roles: [Role] { Role.allCases.filter { refusal(of: $0) == nil } }
+    var roles: [Role] { Role.ofSchools.filter { refusal(of: $0) == nil } }
 }
 
 extension Role {

@@ -133,7 +133,7 @@ struct RolesPage: Page {
                 })
         }
         hasNone = all.isEmpty
-        let givable = Role.allCases.filter { role in schools.contains { $0.appointment.refusal(of: role) == nil } }
+        let givable = Role.ofSchools.filter { role in schools.contains { $0.appointment.refusal(of: role) == nil } }
         mayGive = !givable.isEmpty && card.kind != .pupil
         refusal = mayGive
             ? nil : card.kind == .pupil ? visit.tr(AppointmentRefused.pupil.text) : visit.tr(AppointmentRefused.oneself.text)

@@ -61,7 +61,7 @@ struct Correspondents: Sendable {
         if people[id]?.isPupil == true {
             all = own.compactMap(\.className?.text)
         } else if let held = roles[id], !held.isEmpty {
-            all = Role.allCases.filter { role in held.contains { $0.role == role } }.prefix(2).map { visit.tr($0.english) }
+            all = Role.ofSchools.filter { role in held.contains { $0.role == role } }.prefix(2).map { visit.tr($0.english) }
         } else {
             all = own.map { [$0.name?.listed, $0.className?.text].compactMap(\.self).joined(separator: ", ") }
         }

@@ -27,7 +27,7 @@ struct EdgeSchool: Sendable {
         let (world, staff) = (world, staff)
         try await world.settle(in: database)
         try await database.transaction { tx in
-            let roles = Role.allCases.map {
+            let roles = Role.ofSchools.map {
                 RoleHeld(schoolID: world.school, role: $0, classID: $0 == .classTeacher ? world.ownClass : nil)
             }
             try Directory.apply([Told(RightsChanged(personID: staff, version: 1, roles: roles, children: []))], in: tx)
@@ -91,7 +91,7 @@ struct EdgeSchool: Sendable {
             try tx.execute(
                 "insert into person (id, kind, surname, given_name, gender, accent) values (\(staff), 'staff', 'Краева', 'Анна', 'female', 'sea')"
             )
-            for role in Role.allCases {
+            for role in Role.ofSchools {
                 let schoolClass: UUID? = role == .classTeacher ? world.ownClass : nil
                 try tx.execute(
                     """

@@ -115,7 +115,7 @@ struct NeighbourSchools: Sendable {
     func moveStaff(in database: Database, isIdentity: Bool) async throws {
         let (staff, there) = (own.staff, other.world)
         try await database.transaction { tx in
-            let roles = Role.allCases.map {
+            let roles = Role.ofSchools.map {
                 RoleHeld(schoolID: there.school, role: $0, classID: $0 == .classTeacher ? there.ownClass : nil)
             }
             try Directory.apply([Told(RightsChanged(personID: staff, version: 1000, roles: roles, children: []))], in: tx)

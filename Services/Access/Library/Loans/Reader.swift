@@ -101,7 +101,7 @@ struct Reader: Sendable, Equatable {
             return words.allSatisfy { word in parts.contains { $0.hasPrefix(word) } }
         }
         let pupils = try Directory.pupils(ofSchool: school, in: tx).filter { isCalledSo($0.name) }.map { Reader($0, at: school) }
-        let staff = try Directory.staff(ofSchool: school, roles: Set(Role.allCases), in: tx).filter { isCalledSo($0.name) }
+        let staff = try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: tx).filter { isCalledSo($0.name) }
             .map { Reader($0, hasLeft: false) }
         let all = pupils + staff
         return all.count == 1 ? .reader(all[0]) : all.isEmpty ? .nobody : .several(Array(all.prefix(maximumMatches)))

@@ -68,7 +68,7 @@ struct StaffInputs: Inputs {
     let person = PersonInputs()
     let phone = Input.phone
     let email = Input.email
-    let roles = Input<Role>.choice("role", of: Role.allCases).many
+    let roles = Input<Role>.choice("role", of: Role.ofSchools).many
         .checked(.tr("Choose what the person does at the school.")) { roles, _ in !roles.isEmpty }
     let className = Input.line("class", .tr("Class, for a class teacher or tutor"), maximumLength: 40).or("")
     let subjects = Input.line(

@@ -23,10 +23,10 @@ struct Audience: Sendable, Hashable, Codable {
             case .guardians, .pupils, .teachers: []
             case .classTeachers: [.classTeacher, .tutor]
             case .subjectTeachers: [.subjectTeacher]
-            case .staff: Set(Role.allCases).subtracting(teachers)
+            case .staff: Set(Role.ofSchools).subtracting(teachers)
             case .administration: heads
             case .specialists: [.socialPedagogue, .psychologist, .nurse, .librarian, .secretary]
-            case .colleagues: Set(Role.allCases)
+            case .colleagues: Set(Role.ofSchools)
             }
         }
     }

@@ -1,0 +1,86 @@
+public import Foundation
+
+/// The whole truth of what a person may do; it replaces everything known of him before.
+/// Its version is the rights number that the person’s tokens carry.
+public struct RightsChanged: VersionedEvent {
+    public static let name = "identity.rights.changed.v1"
+
+    /// The roles that every version knows. A reader refuses the whole message for another word among them, so this list never grows.
+    private enum CommonRole: String, DescribedEnum {
+        case classTeacher, subjectTeacher, deputyHead, director, socialPedagogue, psychologist, nurse, librarian, secretary, curator
+        case tutor, cashier, kitchen
+        case gateGuard = "guard"
+        case accountant
+        case operatorOfSystem = "operator"
+    }
+
+    private struct CommonRoleHeld: Codable, Hashable, Sendable {
+        let schoolID: UUID
+        let role: CommonRole
+        let classID: UUID?
+    }
+
+    /// Never over one class.
+    private struct FurtherRoleHeld: Codable, Hashable, Sendable {
+        let schoolID: UUID
+        let role: String
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case personID, version
+        case commonRoles = "roles"
+        case furtherRoles, children, ended
+    }
+
+    public let personID: UUID
+    /// Grows with every change of this one; only a higher one applies.
+    public let version: Int64
+    private let commonRoles: [CommonRoleHeld]
+    /// All other roles; a reader passes over those that he does not know. Nil when there are none.
+    private let furtherRoles: [FurtherRoleHeld]?
+    public let children: [Guardianship]
+    /// True when it exists no more; the other fields then say what was last known.
+    public let ended: Bool
+
+    public init(
+        personID: UUID, version: Int64, roles: [RoleHeld], children: [Guardianship], ended: Bool = false
+    ) {
+        self.personID = personID
+        self.version = version
+        commonRoles = roles.compactMap { held in
+            CommonRole(rawValue: held.role.rawValue).map { CommonRoleHeld(schoolID: held.schoolID, role: $0, classID: held.classID) }
+        }
+        let further = roles.filter { CommonRole(rawValue: $0.role.rawValue) == nil }
+        furtherRoles = further.isEmpty ? nil : further.map { FurtherRoleHeld(schoolID: $0.schoolID, role: $0.role.rawValue) }
+        self.children = children
+        self.ended = ended
+    }
+
+    /// The roles that he holds, of those that this version knows.
+    public var roles: [RoleHeld] {
+        let common = commonRoles.compactMap { held in
+            Role(rawValue: held.role.rawValue).map { RoleHeld(schoolID: held.schoolID, role: $0, classID: held.classID) }
+        }
+        let further = (furtherRoles ?? []).compactMap { held in
+            Role(rawValue: held.role).map { RoleHeld(schoolID: held.schoolID, role: $0) }
+        }
+        return common + further
+    }
+
+    public var aggregate: UUID { personID }
+
+    public static var example: RightsChanged {
+        RightsChanged(
+            personID: Example.guardian, version: 12,
+            roles: [
+                RoleHeld(schoolID: Example.school, role: .classTeacher, classID: Example.schoolClass),
+                RoleHeld(schoolID: Example.municipality, role: .registerKeeper),
+            ],
+            children: [
+                Guardianship(
+                    childID: Example.child, topics: [.diary, .meals, .money, .remarks], isPrimary: true,
+                    until: Example.lastDay, isLegal: true)
+            ],
+            ended: false)
+    }
+}
