@@ -7,7 +7,7 @@ public struct ParticularsChanged: VersionedEvent {
     public let particularsID: UUID
     public let guardianID: UUID
     public let childID: UUID
-    /// Grows with every change for this guardian and child, also when particulars that had ended come anew under another identifier.
+    /// Grows with every change for this guardian and child, also when particulars that had ended come back.
     public let version: Int64
     /// The convenient address for lessons, as it was typed.
     public let address: String?
