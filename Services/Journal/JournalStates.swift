@@ -9,6 +9,7 @@ enum JournalStates {
     static let all: [Republication] = [
         .of(GroupChanged.self) { tx, after, limit in try GroupStates.page(after: after, limit: limit, in: tx) },
         .of(EnrolmentChanged.self) { tx, after, limit in try EnrolmentStates.page(after: after, limit: limit, in: tx) },
+        .of(FundingRequested.self) { tx, after, limit in try FundingRequests.page(after: after, limit: limit, in: tx) },
         .of(CourseSignUpChanged.self) { tx, after, limit in try SignUpStates.page(after: after, limit: limit, in: tx) },
         .of(SchoolHoursChanged.self) { tx, after, limit in try TellSchoolHours.page(after: after, limit: limit, in: tx) },
         .of(SchoolDaysChanged.self) { tx, after, limit in try PublishSchoolDays.page(after: after, limit: limit, in: tx) },

@@ -80,6 +80,9 @@ enum WhatIsKept {
         KeptTable("course_offer", about: [], merely: ["made_by"], .kept("What a school has offered stays, without a name.")),
         KeptTable("course_sign_up", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("programme_rating", about: ["person_id"], merely: ["rated_by"], isForGuardians: true, .deleted),
+        KeptTable(
+            "contract_funding", about: [], merely: ["guardian_id"], isForGuardians: true,
+            where: { "t.contract_id in (select id from study_contract where person_id = \($0))" }, .deleted),
         KeptTable("study_contract", about: ["person_id"], merely: ["made_by", "closed_by"], isForGuardians: true, .deleted),
         KeptTable("study_application", about: ["person_id"], merely: ["filed_by", "decided_by"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["person_id"], merely: ["set_by"], hides: ["code_word_hash"], isForGuardians: true, .deleted),

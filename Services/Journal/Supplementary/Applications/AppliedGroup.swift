@@ -35,23 +35,43 @@ struct AppliedGroup: Sendable, Equatable {
     let starts: Day
     let ends: Day
     let places: Int
+    /// For the whole period.
+    let price: Money
+    /// The word of its ``Programme/Direction``.
+    let direction: String
+    /// Academic hours of the whole period.
+    let hours: Int
+
+    /// Whether a child's certificate pays for it.
+    var isCertified: Bool { payment == Programme.Payment.certificate.rawValue }
 
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AppliedGroup] {
         var groups = try transaction.records(
             """
             select g.id, g.title, p.id as programme_id, p.title as programme, p.organisation_id, p.from_age, p.until_age, p.payment,
-                p.is_published and o.is_open as is_published, g.is_open,
-                exists (select from programme_time t where t.group_id = g.id) as has_times, g.starts_on, g.ends_on, g.places
+                p.is_published and o.is_open as is_published, g.is_open, g.starts_on, g.ends_on, g.places, p.price, p.direction, p.hours,
+                t.weekdays, t.beginnings, t.endings
             from programme_group g join programme p on p.id = g.programme_id join organisation o on o.id = p.organisation_id
+                cross join lateral (
+                    select array_agg(weekday::bigint) as weekdays, array_agg(starts_at) as beginnings, array_agg(ends_at) as endings
+                    from programme_time where group_id = g.id) t
             where \(condition) order by p.title, g.starts_on, g.title, g.id
             """
         ) { row -> AppliedGroup in
             let youngest: Int = try row["from_age"]
+            let clock = try zip(row["beginnings", as: [TimeOfDay]?.self] ?? [], row["endings", as: [TimeOfDay]?.self] ?? [])
+            let times = try zip(row["weekdays", as: [Int]?.self] ?? [], clock).map {
+                ProgrammeGroup.Time(weekday: $0, starts: $1.0, ends: $1.1)
+            }
+            let timed = try ProgrammeGroup(
+                id: row["id"], programmeID: row["programme_id"], starts: row["starts_on"], ends: row["ends_on"], times: times,
+                statedHours: row["hours"])
             return try AppliedGroup(
                 id: row["id"], title: row["title"], programmeID: row["programme_id"], programme: row["programme"],
                 organisationID: row["organisation_id"], organisation: "", zone: .moscow,
                 ages: youngest...max(youngest, row["until_age", as: Int.self]), payment: row["payment"], isPublished: row["is_published"],
-                isOpen: row["is_open"], hasTimes: row["has_times"], starts: row["starts_on"], ends: row["ends_on"], places: row["places"])
+                isOpen: row["is_open"], hasTimes: !times.isEmpty, starts: timed.starts, ends: timed.ends, places: row["places"],
+                price: row["price"], direction: row["direction"], hours: timed.hours)
         }
         let schools = Dictionary(
             try Directory.schools(Array(Set(groups.map(\.organisationID))), in: transaction).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
@@ -79,11 +99,7 @@ struct AppliedGroup: Sendable, Equatable {
     static func taken(in groups: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Int] {
         guard !groups.isEmpty else { return [:] }
         let rows = try transaction.rows(
-            """
-            select g.id, (select count(distinct m.person_id) from study_group_member m
-                where m.group_id = g.id and (m.until_on is null or m.until_on >= greatest(g.starts_on, \(day))))
-            from programme_group g where g.id = any(\(groups))
-            """, as: UUID.self, Int.self)
+            "select g.id, \(ProgrammeGroup.taken(on: day)) from programme_group g where g.id = any(\(groups))", as: UUID.self, Int.self)
         return Dictionary(rows, uniquingKeysWith: { $1 })
     }
 

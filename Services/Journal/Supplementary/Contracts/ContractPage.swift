@@ -97,7 +97,7 @@ extension ContractPage {
             return visit.tr(
                 "If you agree, do nothing. You can refuse until %@; after that the contract counts as accepted.", visit.format.date(until))
         case .accepted: return visit.tr("It comes into force by itself on %@.", visit.format.date(term.starts))
-        case .active, .finished: return nil
+        case .waitsForLedger, .waitsForParent, .active, .ending, .finished: return nil
         case .terminated, .refused:
             guard let day = term.closedOn else { return nil }
             let date = visit.format.date(day)

@@ -30,6 +30,8 @@ enum ContractRoutes {
         let contract = "/journal/children/{child}/contracts/{contract}"
         book.page(contract, .seeContracts, about: child, inputs: done) { try await ContractPage(for: $0, database) }
         book.post("\(contract)/refusal", .representChild, about: child) { try await refusing.refuse($0) }
+        let agreeing = AgreeToSplit(database: database, outbox: outbox)
+        book.post("\(contract)/consent", .representChild, about: child, inputs: AgreeToSplit.part) { try await agreeing.agree($0) }
         book.page("\(contract)/rating", .representChild, about: child) { try await RatePage(for: $0, database) }
         book.post("\(contract)/rating", .representChild, about: child, inputs: RateProgramme.inputs) { try await rating.save($0) }
         let certificate = "/journal/children/{child}/certificate"

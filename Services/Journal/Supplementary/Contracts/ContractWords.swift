@@ -5,12 +5,27 @@ import Web
 enum ContractWords {
     static func tag(_ state: StudyTerm.State, _ visit: Visit) -> Tag {
         switch state {
+        case .waitsForLedger: .wait(visit.tr("the place is held, the money is being reserved"))
+        case .waitsForParent: .wait(visit.tr("the place is held, waits for the parent's consent"))
         case .awaiting: .wait(visit.tr("waits for your answer or for seven days"))
         case .accepted: .plain(visit.tr("accepted, waits for the beginning"))
         case .active: .plain(visit.tr("in force"))
+        case .ending: .plain(visit.tr("ends with this month"))
         case .finished: .plain(visit.tr("completed"))
         case .terminated: .plain(visit.tr("terminated"))
         case .refused: .plain(visit.tr("refused"))
+        }
+    }
+
+    /// Why a contract has not come about or is over, in words for the family and the organisation alike.
+    static func why(_ failure: ContractFailure, _ visit: Visit) -> String {
+        switch failure {
+        case .notActive: visit.tr("The certificate is not active on the first day of study, so it pays nothing.")
+        case .noNominal: visit.tr("The certificate has no nominal for the year of this contract yet.")
+        case .cap: visit.tr("The limit of money for certificates is reached, so the certificate cannot pay.")
+        case .noDays: visit.tr("The contract has no day of study that the certificate could pay for.")
+        case .unanswered: visit.tr("The parents' part had grown, and the family did not agree to it in time.")
+        case .pupilLeft: visit.tr("The child has left his school.")
         }
     }
 
@@ -33,6 +48,7 @@ enum ContractWords {
     enum Outcome: String, CaseIterable {
         case applied, withdrawn, refused, terminated, over, rated, activated
         case confirmed, rejected, decided, inactive, full, learns, ended, closed
+        case held, agreed, changed, ending, programmes, share
     }
 
     static let outcome = Input.choice("done", of: Outcome.allCases)
@@ -50,11 +66,17 @@ enum ContractWords {
         case .confirmed: visit.tr("The child is enrolled.")
         case .rejected: visit.tr("The application is rejected, the family reads why.")
         case .decided: visit.tr("Somebody has decided about this application already.")
-        case .inactive: visit.tr("The family has not activated the certificate: the child cannot be enrolled yet.")
+        case .inactive: visit.tr("The certificate is not activated: the child cannot be enrolled yet.")
         case .full: visit.tr("There is no free place in this group.")
         case .learns: visit.tr("The child has a contract with this group already.")
         case .ended: visit.tr("The period of this group is over.")
         case .closed: visit.tr("The contract is terminated.")
+        case .held: visit.tr("The place is held. The child is enrolled as soon as the certificate's money is reserved.")
+        case .agreed: visit.tr("You have agreed. The child is enrolled as soon as the certificate's money is reserved.")
+        case .changed: visit.tr("The contract has changed meanwhile. Read it once more.")
+        case .ending: visit.tr("The contract is terminated. Study goes on until the end of this month, which is paid in full.")
+        case .programmes: visit.tr("The child has as many programmes at the budget's expense as the certificate allows.")
+        case .share: visit.tr("The share is recorded. Its money goes back to the certificate and to the parents.")
         case nil: nil
         }
     }

@@ -13,9 +13,9 @@ struct ContractsPage: Page {
         /// Where a contract stands.
         init(_ state: StudyTerm.State) {
             switch state {
-            case .awaiting: self = .waiting
+            case .waitsForLedger, .waitsForParent, .awaiting: self = .waiting
             case .accepted: self = .confirmed
-            case .active: self = .active
+            case .active, .ending: self = .active
             case .finished, .terminated, .refused: self = .archive
             }
         }

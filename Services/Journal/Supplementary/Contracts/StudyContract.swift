@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -21,6 +22,24 @@ struct StudyContract: Sendable, Equatable {
     let reason: String?
     /// Whether another one has prolonged it.
     let isProlonged: Bool
+    /// The programme's when the contract was made; later changes of the programme do not reach it.
+    let payment: Programme.Payment
+    /// Likewise: from the group's first day to its last.
+    let wholePrice: Money
+    /// Nil where no money of a certificate moves.
+    let funding: ContractFunding?
+    /// Why it was closed, where no person closed it.
+    let failure: ContractFailure?
+
+    /// The last day on which a contract that the statement calls `c` holds; null for one that has ended at once.
+    static let holdsUntil: SQL = "(case when c.closed_on is null then c.ends_on else c.last_on end)"
+
+    /// Until when study goes on if it is ended on a day: a month that the certificate has paid is studied to its end (CE-10).
+    /// Nil where it ends at once.
+    func lastDay(ifEndedOn day: Day) -> Day? {
+        guard let funding, term.end(on: day) == .terminated, funding.chargedFrom ?? day <= day else { return nil }
+        return min(term.ends, ContractPrice.lastDay(ofMonth: day))
+    }
 
     /// The newest first.
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [StudyContract] {
@@ -28,16 +47,27 @@ struct StudyContract: Sendable, Equatable {
             """
             select c.id, c.group_id, c.organisation_id, c.person_id, c.certificate, c.full_name, c.application_id, c.starts_on, c.ends_on,
                 c.objection_until, c.closed_on, c.closed_as, c.made_at, coalesce(c.closed_by_family, false) as closed_by_family, c.reason,
-                exists (select from study_contract later where later.follows = c.id) as is_prolonged
-            from study_contract c where \(condition) order by c.starts_on desc, c.full_name, c.id
+                exists (select from study_contract later where later.follows = c.id and later.failure is null) as is_prolonged,
+                c.payment, c.whole_price, c.last_on, c.waits_for, c.consent_until, c.failure, \(ContractFunding.columns)
+            from study_contract c left join contract_funding f on f.contract_id = c.id
+            where \(condition) order by c.starts_on desc, c.full_name, c.id
             """, as: StudyContract.self)
     }
 
     /// The pupils whose contract with a group holds on a day or later. They leave the group only when it ends.
     static func learners(of group: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Set<UUID> {
         let people = try transaction.rows(
-            "select person_id from study_contract where group_id = \(group) and closed_on is null and ends_on >= \(day)", as: UUID.self)
+            "select c.person_id from study_contract c where c.group_id = \(group) and c.waits_for is null and \(holdsUntil) >= \(day)",
+            as: UUID.self)
         return Set(people)
+    }
+
+    /// A contract as it is once nobody else changes its organisation's groups and contracts.
+    static func locked(_ id: UUID, in transaction: borrowing Transaction) throws -> StudyContract? {
+        guard let organisation = try transaction.first("select organisation_id from study_contract where id = \(id)", as: UUID.self)
+        else { return nil }
+        try StudyGroups.lock(organisation, in: transaction)
+        return try found("c.id = \(id)", in: transaction).first
     }
 
     static func one(_ id: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> StudyContract? {
@@ -49,10 +79,13 @@ extension StudyContract: Record {
     init(row: DatabaseRow) throws {
         let term = try StudyTerm(
             starts: row["starts_on"], ends: row["ends_on"], objectionUntil: row["objection_until"], closedOn: row["closed_on"],
-            closedAs: row["closed_as", as: String?.self].flatMap(StudyTerm.End.init))
+            closedAs: row["closed_as", as: String?.self].flatMap(StudyTerm.End.init), lastOn: row["last_on"],
+            waitsFor: row["waits_for", as: String?.self].flatMap(StudyTerm.Wait.init), consentUntil: row["consent_until"])
         try self.init(
             id: row["id"], groupID: row["group_id"], organisationID: row["organisation_id"], childID: row["person_id"],
             certificate: row["certificate"], fullName: row["full_name"], applicationID: row["application_id"], term: term,
-            madeAt: row["made_at"], isClosedByFamily: row["closed_by_family"], reason: row["reason"], isProlonged: row["is_prolonged"])
+            madeAt: row["made_at"], isClosedByFamily: row["closed_by_family"], reason: row["reason"], isProlonged: row["is_prolonged"],
+            payment: Programme.Payment(rawValue: row["payment"]) ?? .paid, wholePrice: row["whole_price"],
+            funding: ContractFunding(joinedIn: row), failure: row["failure", as: String?.self].flatMap(ContractFailure.init))
     }
 }

@@ -52,11 +52,15 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     /// Whether a family can apply on a day: the group is open, its period not over, its timetable written.
     func isOffered(on day: Day) -> Bool { isOpen && ends >= day && !times.isEmpty }
 
-    /// How many places of the group that a statement calls `g` are taken: who learns there on a day, or from its first day on.
+    /// How many places of the group that a statement calls `g` are taken: who learns there on a day, or from its first day on,
+    /// and for whom a contract holds a place while it waits.
     static func taken(on day: Day) -> SQL {
         """
-        (select count(distinct m.person_id) from study_group_member m
-        where m.group_id = g.id and (m.until_on is null or m.until_on >= greatest(g.starts_on, \(day)::date)))
+        (select count(distinct m.person_id) from (
+            select person_id, until_on from study_group_member where group_id = g.id
+            union all
+            select person_id, ends_on from study_contract where group_id = g.id and waits_for is not null and closed_on is null
+        ) m where m.until_on is null or m.until_on >= greatest(g.starts_on, \(day)::date))
         """
     }
 

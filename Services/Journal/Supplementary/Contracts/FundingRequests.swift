@@ -1,0 +1,81 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Builds and publishes `FundingRequested`, the whole of what a contract asks of Ledger.
+enum FundingRequests {
+    /// After this many seconds without an answer a request is sent again: Ledger may not have had its queue yet.
+    static let patience: TimeInterval = 15 * 60
+    private static let portion = 500
+
+    private static func states(_ condition: SQL, in transaction: borrowing Transaction) throws -> [FundingRequested] {
+        try transaction.records(
+            """
+            select c.id, f.version, c.person_id, c.organisation_id, f.programme, f.direction, c.whole_price, f.hours, f.group_starts_on,
+                f.group_ends_on, c.starts_on, c.ends_on, f.confirmed_on, f.guardian_id, f.agreed_part, f.charged_from, f.reserved,
+                case when c.closed_as = 'terminated' then coalesce(c.last_on, c.closed_on - 1) end as last_on, f.undelivered,
+                c.closed_as is not distinct from 'refused' as is_withdrawn
+            from contract_funding f join study_contract c on c.id = f.contract_id
+            where f.hours is not null and \(condition)
+            """
+        ) { row in
+            try FundingRequested(
+                contractID: row["id"], version: row["version"], personID: row["person_id"], organisationID: row["organisation_id"],
+                programme: row["programme"], direction: row["direction"], wholePrice: row["whole_price"], hours: row["hours"],
+                groupFrom: row["group_starts_on"], groupUntil: row["group_ends_on"], from: row["starts_on"], until: row["ends_on"],
+                confirmedOn: row["confirmed_on"], guardianID: row["guardian_id"], agreedParentsPart: row["agreed_part"],
+                chargedFrom: row["charged_from"], reservedBefore: row["reserved"], endsOn: row["last_on"],
+                undelivered: row["undelivered", as: JSON<[UndeliveredShare]>.self].value, isWithdrawn: row["is_withdrawn"])
+        }
+    }
+
+    /// All requests, paged by contract, for republishing.
+    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [FundingRequested] {
+        try states("(\(after)::uuid is null or f.contract_id > \(after)::uuid) order by f.contract_id limit \(limit)", in: transaction)
+    }
+
+    /// Publishes the requests of these contracts that have changed since they were last sent.
+    static func tell(_ contracts: [UUID], at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        guard !contracts.isEmpty else { return }
+        try send("contract_id = any(\(contracts)) and told_version < version order by contract_id for update", now, transaction, outbox)
+    }
+
+    /// Publishes a portion of the requests that were never sent, as those of inherited contracts, and of those that have no answer.
+    ///
+    /// - Returns: how many were sent.
+    static func tellOverdue(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+        let next: SQL = "limit \(portion) for update skip locked"
+        return try send("told_version < version order by contract_id \(next)", now, transaction, outbox)
+            + send("answered_version < told_version and told_at <= \(now - patience) order by told_at \(next)", now, transaction, outbox)
+    }
+
+    @discardableResult
+    private static func send(_ chosen: SQL, _ now: Date, _ transaction: borrowing Transaction, _ outbox: Outbox) throws -> Int {
+        let sent = try transaction.rows(
+            """
+            with chosen as materialized (select contract_id from contract_funding where \(chosen))
+            update contract_funding f set told_version = f.version, told_at = \(now)
+            from chosen join study_contract c on c.id = chosen.contract_id where f.contract_id = chosen.contract_id
+            returning c.id, c.group_id, f.hours is null
+            """, as: UUID.self, UUID.self, Bool.self)
+        guard !sent.isEmpty else { return 0 }
+        try countHours(ofGroups: sent.filter(\.2).map(\.1), in: transaction)
+        let ids = sent.map(\.0)
+        try outbox.publish(try states("f.contract_id = any(\(ids)) order by c.made_at, c.id", in: transaction), in: transaction)
+        return sent.count
+    }
+
+    /// Gives inherited contracts the hours of their groups.
+    private static func countHours(ofGroups ids: [UUID], in transaction: borrowing Transaction) throws {
+        let groups = Array(try AppliedGroup.all(ids, in: transaction).values)
+        guard !groups.isEmpty else { return }
+        try transaction.execute(
+            """
+            update contract_funding f set hours = g.hours
+            from unnest(\(groups.map(\.id)), \(groups.map(\.hours))) as g (id, hours) join study_contract c on c.group_id = g.id
+            where f.contract_id = c.id and f.hours is null
+            """)
+    }
+}
