@@ -166,7 +166,10 @@ let executables: [Target] = [
         manuals: ["Gates/Lists", "RollCall"]),
     .service(
         "Journal", ["CArgon2", "Files", "Lists", "Spreadsheet", "Tables"],
-        functions: ["Family/Statistics/stamp_marks", "Supplementary/Contracts/take_place_in_group", "Timetable/stamp_timetable"],
+        functions: [
+            "Family/Statistics/stamp_marks", "Supplementary/Contracts/take_place_in_group", "Supplementary/Organisations/keep_school_words",
+            "Timetable/stamp_timetable",
+        ],
         manuals: ["Lessons", "Results", "Supplementary"]),
     .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Digests", "Mailing"]),
     .executableTarget(

@@ -19,10 +19,17 @@ public enum SearchWords {
 
     /// The `tsquery` that finds texts with all the words, or words that begin so; nil when none was typed.
     public static func query(_ text: String) -> SQL? {
-        let words = of(text).prefix(maximumWords).map { "\($0):*" }
-        guard let first = words.first else { return nil }
-        func either(_ word: String) -> SQL { "(to_tsquery('russian', \(word)) || to_tsquery('simple', \(word)))" }
-        return words.dropFirst().reduce(either(first)) { "\($0) && \(either($1))" }
+        let words = queries(text)
+        return words.first.map { first in words.dropFirst().reduce(first) { "\($0) && \($1)" } }
+    }
+
+    /// A `tsquery` for each word, for a search in which the words may stand in different texts.
+    public static func queries(_ text: String) -> [SQL] {
+        of(text).prefix(maximumWords).map { word in
+            let beginning = "\(word):*"
+            let forms = ([beginning] + FleetingVowels.otherForms(of: word)).joined(separator: " | ")
+            return "(to_tsquery('russian', \(beginning)) || to_tsquery('simple', \(forms)))"
+        }
     }
 
     /// Whether a name has all the words, or words that begin so. It is asked of every name, so only the beginning of a long text counts.

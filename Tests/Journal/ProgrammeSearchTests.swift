@@ -13,7 +13,7 @@ import Testing
     /// Words in several of their forms.
     private static let words = [
         ["шахматы", "Шахматами", "шахмат"], ["Гитара", "гитары", "гитарой"], ["плавание", "плаванию", "Плаванием"],
-        ["танцы", "танцев", "танцами"],
+        ["танцы", "танец", "танцами"], ["кружки", "Кружок", "кружке"],
         ["полёт", "полета", "Полёты"],
     ]
     private static let districts = ["Речной район", "Заречный район", "Лесной район"]
@@ -170,13 +170,37 @@ import Testing
         }
     }
 
+    @Test("a noun is found with and without its fleeting vowel, and finds no stranger", .database(JournalService.migrations))
+    func fleetingVowels() async throws {
+        let nouns = [
+            ["танец", "танцы", "танцев"], ["кружок", "кружки", "кружком"], ["рисунок", "рисунки"], ["игрушек", "игрушка"],
+            ["конёк", "коньки"], ["боец", "бойцы"], ["заяц", "зайцы"], ["кукол", "куклы"], ["песен", "песня"], ["огонь", "огни"],
+            ["камень", "камни"], ["ветер", "ветра"], ["лёд", "льду", "льдом"], ["день", "дни"],
+        ]
+        var cases = nouns.flatMap { forms in forms.flatMap { typed in forms.map { (typed, $0, true) } } }
+        cases += [("танец", "танцевальный", true), ("игры", "Игорь", false), ("карты", "карета", false), ("хор", "храм", false)]
+        cases += [("набор", "наброски", false), ("танец", "танк", false)]
+        for (typed, written, isFound) in cases {
+            let query = try #require(SearchWords.query(typed))
+            let found = try await TestDatabase.current.database.rows("select \(SearchWords.vector([written])) @@ (\(query))", as: Bool.self)
+            #expect(found == [isFound], "«\(typed)» in «\(written)»")
+        }
+    }
+
     @Test("words find a programme by its organisation's name as well", .database(JournalService.migrations)) func names() async throws {
-        let database = TestDatabase.current.database
-        try await teach(.v7(), database)
+        let (database, school) = (TestDatabase.current.database, UUID.v7())
+        try await teach(school, database)
         let today = try #require(Day("2026-11-20"))
         for (words, count) in [("маяк", 1), ("робототехнику в Маяке", 1), ("робототехника маяк", 1), ("маяк шахматы", 0), ("!", 1)] {
             let found = try await database.read { try ProgrammeSearch(words: words).run(on: today, limit: 9, in: $0) }
             #expect(found.count == count, "\(words)")
+        }
+        let renamed = SchoolChanged(
+            schoolID: school, version: 2, name: "Центр «Орлёнок-2»", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
+        try await database.transaction { try Directory.apply([Told(renamed)], in: $0) }
+        for (words, count) in [("маяк", 0), ("Орленок 2", 1), ("роботы в Орлёнке", 1)] {
+            let found = try await database.read { try ProgrammeSearch(words: words).run(on: today, limit: 9, in: $0) }
+            #expect(found.count == count, "\(words), after the renaming")
         }
     }
 
@@ -192,6 +216,21 @@ import Testing
             let found = try await database.read { try ProgrammeSearch(born: born).run(on: today, limit: 9, in: $0) }
             #expect(found.count == count, "\(day)")
         }
+    }
+
+    @Test("CE-4: a group's hours are the programme's, or what its weekly times add up to") func hours() throws {
+        // Tuesdays and Fridays from Tuesday, 1 September to Tuesday, 15 September: three and two meetings.
+        let times = [
+            ProgrammeGroup.Time(weekday: 2, starts: try Self.time(16), ends: try Self.time(17).adding(minutes: 30)),
+            ProgrammeGroup.Time(weekday: 5, starts: try Self.time(16), ends: try Self.time(17)),
+        ]
+        let first = try #require(Day("2026-09-01"))
+        var group = ProgrammeGroup(id: .v7(), programmeID: .v7(), starts: first, ends: first + 14, times: times)
+        #expect(group.hours == (3 * 90 + 2 * 60) / 45)
+        group.ends = first + 2
+        #expect(group.hours == 2)
+        group.statedHours = 72
+        #expect(group.hours == 72)
     }
 
     @Test("a way is as long as on a map; what is typed otherwise than maps write it is no place") func coordinates() throws {

@@ -25,7 +25,7 @@ import Web
     private static let chess = [
         "title": "Шахматы для начинающих", "direction": "sport", "about": "Дебюты и эндшпиль, лёгкие задачи", "from-age": "7",
         "until-age": "9",
-        "payment": "paid", "price": "12000", "needs": "yes", "once": "a",
+        "payment": "paid", "price": "12000", "needs": "yes", "hours": "72", "once": "a",
     ]
     private static let group = [
         "title": "Группа 1", "starts": "2026-09-01", "ends": "2027-05-31", "places": "2", "from-2": "16:00", "until-2": "17:30",
@@ -81,6 +81,7 @@ import Web
             Self.isWhole(read)
             for text in [
                 "12\u{A0}000\u{A0}₽ за весь период", "Физкультурно-спортивная", "Дебюты и эндшпиль", "есть условия для детей с ОВЗ",
+                "<dd>72</dd>",
             ] {
                 #expect(read.body.contains(text), "\(text)")
             }
@@ -144,12 +145,63 @@ import Web
         }
     }
 
+    @Test("SE-10: a typed address is placed by an organisation of its street; where there is none, pages say so and offer a choice")
+    func typedAddress() async throws {
+        try await school.story { [self] client in
+            _ = try await make(try await school.reader(school.director, client))
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let own = "/journal/children/\(school.masha.text)/navigator"
+            func save(_ address: String, near: String = "") async throws -> String? {
+                try await mother.post(own, ["address": address, "near": near, "coordinates": ""]).location
+            }
+            func allSay(_ text: String, _ pages: [String] = ["/journal/programmes", "/journal/organisations"]) async throws {
+                for page in pages { #expect(try await mother.get(page).body.contains(text), "\(page): \(text)") }
+            }
+            let (near, list) = (school.school.text, "/journal/programmes?child=\(school.masha.text)")
+            #expect(try await save("ул. Набережная, д. 9, кв. 4") == list)
+            try await allSay("ул. Набережная, д. 9, кв. 4 (рядом: ")
+            try await allSay("0 км")
+
+            // The organisation that still stands in the form was the old address's.
+            #expect(try await save("Лесная, 3", near: near) == "\(own)?saved=1")
+            try await allSay("Мы не знаем, где находится «Лесная, 3»", [own, "/journal/programmes?within=1", "/journal/organisations"])
+            try await allSay("Шахматы для начинающих", ["/journal/programmes?within=1"])
+            for _ in 1...2 { #expect(try await save("Лесная, 3", near: near) == list) }
+            try await allSay("Лесная, 3 (рядом: ")
+
+            #expect(try await save("") == list)
+            #expect(try await school.database.rows("select count(*) from convenient_address", as: Int.self) == [0])
+        }
+    }
+
+    @Test("SE-10: only a change of the text that Identity keeps changes the convenient address") func identitysText() async throws {
+        try await school.story { [self] client in
+            _ = try await make(try await school.reader(school.director, client))
+            let guardian = school.mother
+            func hear(_ typed: String, after earlier: String?) async throws -> ConvenientAddress? {
+                try await school.database.transaction { tx in
+                    try ConvenientAddress.follow(typed, after: earlier, of: guardian, in: tx)
+                    return try ConvenientAddress.of(guardian, in: tx)
+                }
+            }
+            #expect(try await hear("Набережная 7", after: nil)?.place == Coordinates(55.75, 37.62))
+            #expect(try await hear("Лесная 3", after: "Набережная 7") == ConvenientAddress(typed: "Лесная 3"))
+            #expect(try await hear("", after: "Лесная 3") == nil)
+            let chosen = ConvenientAddress(place: Coordinates(55.1, 37.1), placeName: "55.1, 37.1")
+            try await school.database.transaction { try ConvenientAddress.save(chosen, of: guardian, in: $0) }
+            #expect(try await hear("Лесная 3", after: nil) == chosen)
+            #expect(try await hear("Лесная 3", after: "Лесная 3") == chosen)
+            #expect(try await hear("", after: "Лесная 3") == chosen)
+        }
+    }
+
     @Test("what was typed wrong comes back with words beside it; nothing of it is kept")
     func wrongForms() async throws {
         try await school.story { [self] client in
             let director = try await school.reader(school.director, client)
             for (field, value) in [
                 ("title", " "), ("from-age", "два"), ("until-age", "5"), ("price", "дорого"), ("price", ""), ("payment", "free"),
+                ("hours", "0"),
                 ("about", String(repeating: "а", count: 5001)),
             ] {
                 let seen = try await director.post("\(root)/new-programme", Self.chess.merging([field: value]) { $1 })

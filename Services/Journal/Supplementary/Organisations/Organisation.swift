@@ -31,6 +31,13 @@ struct Organisation: Sendable, Equatable, Identifiable {
     /// Those that families find.
     static func open(in transaction: borrowing Transaction) throws -> [Organisation] { try found("is_open", in: transaction) }
 
+    /// The municipalities that open organisations name, in the order of the alphabet.
+    static func municipalities(in transaction: borrowing Transaction) throws -> [String] {
+        let names: [String] = try transaction.rows(
+            "select distinct municipality from organisation where is_open and municipality <> ''", as: String.self)
+        return names.sorted()
+    }
+
     /// What is written about a school; nothing yet, where nobody has written.
     static func of(_ school: UUID, in transaction: borrowing Transaction) throws -> Organisation {
         try found("id = \(school)", in: transaction).first ?? Organisation(id: school)

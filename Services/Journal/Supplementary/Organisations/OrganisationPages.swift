@@ -38,7 +38,7 @@ extension OrganisationsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let (chosen, form, found, municipalities) = try await database.read { tx in
             let chosen = try ChosenChild(visit, page: { Routes.address("/journal/organisations", query: ["child": $0]) }, in: tx)
-            let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
+            let municipalities = try Organisation.municipalities(in: tx)
             // The same words behind the question mark mean the same in both searches.
             let form = SearchFields(visit, born: nil, near: chosen.address?.place, municipalities: municipalities).search
             let search = Organisation.Search(

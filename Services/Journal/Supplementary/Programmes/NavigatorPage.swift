@@ -59,9 +59,10 @@ extension NavigatorPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let after = visit.query(Self.after) ?? 0
-        let read = try await database.read { tx in
+        // Planned for its values, the search sorts every programme before it takes the first thirty.
+        let read = try await database.read(keepingPlans: true) { tx in
             let chosen = try ChosenChild(visit, page: { Routes.address("/journal/programmes", query: ["child": $0]) }, in: tx)
-            let municipalities = Set(try Organisation.open(in: tx).map(\.municipality)).filter { !$0.isEmpty }.sorted()
+            let municipalities = try Organisation.municipalities(in: tx)
             let form = SearchFields(visit, born: chosen.born, near: chosen.address?.place, municipalities: municipalities)
             let found = try form.search.run(on: visit.today, after: after, limit: Self.pageSize + 1, in: tx)
             let programmes = try Programme.all(found.map(\.id), in: tx)

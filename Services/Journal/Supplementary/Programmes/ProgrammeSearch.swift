@@ -36,37 +36,40 @@ struct ProgrammeSearch: Sendable, Equatable {
     ///
     /// - Parameter after: how many stand on the pages before.
     func run(on today: Day, after: Int = 0, limit: Int, in transaction: borrowing Transaction) throws -> [Found] {
-        // Programmes are found by the name of their organisation too, which only Directory knows.
-        var (schools, names): ([UUID], [String]) = ([], [])
-        var hasWords: SQL = "true"
-        let meant = SearchWords.of(words).filter { !Self.small.contains($0) }.joined(separator: " ")
-        if let query = SearchWords.query(meant) {
-            let open = try Organisation.open(in: transaction).map(\.id)
-            for (id, name) in try Organisation.names(of: open, in: transaction) {
-                schools.append(id)
-                names.append(SearchWords.of(name).joined(separator: " "))
-            }
-            hasWords = """
-                (p.words || to_tsvector('russian', coalesce(called.words, '')) || to_tsvector('simple', coalesce(called.words, '')))
-                    @@ (\(query))
-                """
-        }
         let kilometres = Coordinates.kilometres(from: near)
+        // `offset 0` fixes the order of the work: a distance for each organisation, then its programmes, and last their groups, which
+        // are looked at only until the page is full.
         return try transaction.records(
             """
-            select p.id, \(kilometres) as kilometres
-            from programme p join organisation o on o.id = p.organisation_id
-                left join unnest(\(schools), \(names)) as called(id, words) on called.id = o.id
-            where p.is_published and o.is_open and \(hasWords)
-                and (\(direction?.rawValue)::text is null or p.direction = \(direction?.rawValue))
-                and (\(municipality)::text is null or o.municipality = \(municipality))
-                and (\(payment?.rawValue)::text is null or p.payment = \(payment?.rawValue))
-                and (p.special_needs or not \(forSpecialNeeds))
-                and (\(within)::int8 is null or \(kilometres) <= \(within))
-                and exists (select from programme_group g where g.programme_id = p.id and \(group(on: today)))
-            order by kilometres nulls last, p.title, p.id offset \(after) limit \(limit)
+            select p.id, p.kilometres
+            from (
+                select p.id, p.title, p.from_age, p.until_age, o.kilometres
+                from (
+                    select o.id, \(kilometres) as kilometres from organisation o
+                    where o.is_open and (\(municipality)::text is null or o.municipality = \(municipality))
+                        and (\(within)::int8 is null or \(kilometres) <= \(within))
+                    order by kilometres offset 0) o
+                join programme p on p.organisation_id = o.id
+                where p.is_published and \(hasWords)
+                    and (\(direction?.rawValue)::text is null or p.direction = \(direction?.rawValue))
+                    and (\(payment?.rawValue)::text is null or p.payment = \(payment?.rawValue))
+                    and (p.special_needs or not \(forSpecialNeeds))
+                order by o.kilometres, p.title, p.id offset 0) p
+            where exists (select from programme_group g where g.programme_id = p.id and \(group(on: today)) offset 0)
+            order by p.kilometres, p.title, p.id offset \(after) limit \(limit)
             """
         ) { row in try Found(id: row["id"], kilometres: row["kilometres"]) }
+    }
+
+    /// Whether each word stands in the programme that a statement calls `p`, or in the name of its organisation.
+    private var hasWords: SQL {
+        let meant = SearchWords.of(words).filter { !Self.small.contains($0) }.joined(separator: " ")
+        return SearchWords.queries(meant).reduce("true") { (before: SQL, query: SQL) -> SQL in
+            """
+            \(before) and (p.id in (select id from programme where words @@ \(query))
+                or p.organisation_id in (select school_id from school_words where words @@ \(query)))
+            """
+        }
     }
 
     /// Whether the group that a statement calls `g`, of the programme `p`, has what is wanted.
@@ -79,7 +82,8 @@ struct ProgrammeSearch: Sendable, Equatable {
         and (not \(hasFreePlaces) or \(ProgrammeGroup.taken(on: today)) < g.places)
         and exists (
             select from programme_time t where t.group_id = g.id and (\(weekday)::int8 is null or t.weekday = \(weekday))
-                and (\(from)::time is null or t.starts_at >= \(from)) and (\(until)::time is null or t.ends_at <= \(until)))
+                and (\(from)::time is null or t.starts_at >= \(from)) and (\(until)::time is null or t.ends_at <= \(until))
+            offset 0)
         """
     }
 }
