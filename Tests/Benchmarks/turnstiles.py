@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import multiprocessing
-import os
 import random
 import re
 import statistics
-import subprocess
 import sys
 import threading
 import time
@@ -17,7 +15,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pika
 from context import Context
-from system import ROOT, System, percentile
+from empty_system import EmptySystem
+from system import ROOT, percentile
 from table import Row
 
 sys.path.append(str(ROOT / "Tests" / "Gates"))
@@ -36,17 +35,8 @@ RATE, QUESTIONS, WARM = 100, 550, 50
 
 
 def gates(context: Context) -> list[Row]:
-    """In the place of the system with the demo school, where `deploy/bench` looks for what it has to stop."""
-    System.stop()
-    folder = context.raw.parent / "system"
-    os.environ["ZVONOK_DEMO"] = str(folder / "demo.json")
-    environment = os.environ | {"ZVONOK_RUN": str(folder), "ZVONOK_PORTS": str(context.ports + 100), "ZVONOK_BIN": str(context.bin)}
-    subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=environment, stdout=subprocess.DEVNULL)
-    try:
-        subprocess.run([ROOT / "deploy" / "up", "--detach", "--empty"], env=environment, check=True, stdout=sys.stderr)
-        return measure(Demo(), CARDS, context.rounds)
-    finally:
-        subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=environment, stdout=subprocess.DEVNULL)
+    with EmptySystem(context) as system:
+        return measure(system.demo, CARDS, context.rounds)
 
 
 def measure(demo: Demo, cards: int, rounds: int) -> list[Row]:
