@@ -53,7 +53,9 @@ import Web
             return try tx.subscriptions(.page(after: after, limit: limit)).compactMap { try tx.subscriptionChanged($0, on: today) }
         },
         .of(SubsidyChanged.self) { tx, after, limit in try tx.subsidiesTold(after: after, limit: limit) },
-        .of(CertificateChanged.self) { tx, after, limit in try tx.certificatesTold(after: after, limit: limit) },
+        .of(CertificateChanged.self) { try CertificateNews.nominalsTold(after: $1, limit: $2, in: $0) },
+        .of(CertificateAccountChanged.self) { try CertificateStates.told(after: $1, limit: $2, in: $0) },
+        .of(CertificateTermsChanged.self) { try RegisterTerms.told(after: $1, limit: $2, in: $0) },
         .of(AllowanceChanged.self) { tx, after, limit in
             try tx.allowances(
                 tx.rows(
@@ -70,6 +72,7 @@ import Web
             RollUpOrganisations(database: parts.database, logger: parts.logger),
             AccrueSubsidies(database: parts.database, logger: parts.logger),
             ChargeSubscriptions(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            TellCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             TellBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ListBookedCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             VerifyNightly(database: parts.database, zone: parts.zone, logger: parts.logger),

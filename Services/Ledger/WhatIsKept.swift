@@ -35,6 +35,17 @@ enum WhatIsKept {
         KeptTable("card_payment", about: ["person_id"], hides: ["pay_at", "receipt"], .kept(books)),
         KeptTable("certificate", about: ["person_id"], .kept(books)),
         KeptTable("chosen_programme", about: ["person_id"], .kept(books)),
+        // Its number stays: the monthly registers of organisations name it.
+        KeptTable(
+            "certificate_account", about: ["person_id"],
+            .blanked(
+                """
+                is_erased = true, last_on = null, requested_number = null, requested_last_on = null, declined_reason = null,
+                declined_on = null
+                """)),
+        KeptTable("certificate_claim", about: ["person_id"], .deleted),
+        KeptTable("certificate_command", about: ["person_id"], merely: ["given_by"], .kept(books)),
+        KeptTable("certificate_told", about: ["person_id"], .kept(books)),
         // Canteen says when the child is forgotten.
         KeptTable("known_bans", about: ["person_id"], .blanked("bans = '[]'")),
         ListTables.kept,

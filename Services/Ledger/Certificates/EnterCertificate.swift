@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -42,19 +43,32 @@ struct EnterCertificate {
     static let most = Money(kopecks: 50_000_000)
     static let mostProgrammes = 20
 
+    /// Another child has the number.
+    struct NumberIsTaken: Error {}
+
+    /// The number becomes the child's in every year, and the certificate is active: staff has seen it.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        let former = try StoredCertificate.locked(child, in: transaction)
+        if number != former.number, try CertificateNumbers.isTaken(number, fromOtherThan: child, in: transaction) { throw NumberIsTaken() }
         try transaction.execute(
             """
-            insert into certificate (person_id, year, school_id, number, nominal, programmes, chosen_on, entered_by, entered_at)
+            insert into certificate (person_id, year, school_id, number, nominal, programmes, chosen_on, entered_by, entered_at, is_registered)
             values (\(child), \(year), \(school), \(number), \(nominal), \(programmes),
                 coalesce(\(chosenOn), (select chosen_on from chosen_programme where person_id = \(child) and year = \(year))),
-                \(by), greatest(\(now), (select max(entered_at) + interval '1 millisecond' from certificate where person_id = \(child))))
+                \(by), greatest(\(now), (select max(entered_at) + interval '1 millisecond' from certificate where person_id = \(child))), true)
             on conflict (person_id, year) do update
             set school_id = excluded.school_id, number = excluded.number, nominal = excluded.nominal,
                 programmes = excluded.programmes, chosen_on = excluded.chosen_on, entered_by = excluded.entered_by,
-                entered_at = greatest(excluded.entered_at, certificate.entered_at + interval '1 millisecond')
+                entered_at = greatest(excluded.entered_at, certificate.entered_at + interval '1 millisecond'), is_registered = true
             """)
-        try transaction.tellCertificates(of: [child], outbox)
+        // A correction counts for a frozen balance too, which still never falls below what is reserved and paid.
+        try transaction.execute("update chosen_programme set frozen = null where person_id = \(child) and year = \(year)")
+        try transaction.execute("update certificate_claim set is_open = false where person_id = \(child) and source = 'ledger'")
+        var entered = former
+        entered.take(number, from: .ledger)
+        entered.activate(on: (try CertificatePlace.of(child, in: transaction)?.zone ?? .moscow).day(of: now))
+        try entered.note(number, from: .ledger, at: now, in: transaction)
+        try entered.save(was: former, in: transaction, outbox, at: now)
     }
 }
 
@@ -66,6 +80,7 @@ struct NoteCap {
     let by: UUID
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        _ = try CertificateTerms.locked(school, year, in: transaction)
         if isReached {
             try transaction.execute(
                 """
@@ -75,13 +90,7 @@ struct NoteCap {
         } else {
             try transaction.execute("delete from certificate_cap where school_id = \(school) and year = \(year)")
         }
-        // What they can pay has changed for all of them.
-        let children = try transaction.rows(
-            """
-            update certificate set entered_at = entered_at + interval '1 millisecond' where school_id = \(school) and year = \(year)
-            returning person_id
-            """, as: UUID.self)
-        try transaction.tellCertificates(of: children, outbox)
+        try RegisterTerms.tell(school, changesNominals: true, in: transaction, outbox)
     }
 }
 

@@ -1,0 +1,118 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// Where a child's certificate is kept: in the register of his present school, or of the last one when he has left.
+struct CertificatePlace: Sendable, Equatable {
+    let schoolID: UUID
+    let registerID: UUID
+    let zone: SchoolZone
+
+    /// `person_id, school_id, register_id, time_zone` of every pupil whom Ledger knows.
+    static let all: SQL = """
+        (select m.person_id, m.school_id, coalesce(s.municipality_id, m.school_id) as register_id, m.time_zone
+        from meals_account m left join directory_school s on s.id = m.school_id)
+        """
+
+    static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> CertificatePlace? {
+        try transaction.records("select school_id, register_id, time_zone from \(all) p where person_id = \(child)", as: Self.self).first
+    }
+}
+
+extension CertificatePlace: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            schoolID: row["school_id"], registerID: row["register_id"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow)
+    }
+}
+
+/// Reads children's certificates whole, in four statements for any number of them.
+enum CertificateStates {
+    struct State: Sendable {
+        let place: CertificatePlace
+        let event: CertificateAccountChanged
+    }
+
+    /// By child. One of whom Ledger has no certificate or has not heard is left out.
+    static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [State] {
+        guard !children.isEmpty else { return [] }
+        let years = try years(of: children, in: transaction)
+        let claims = try openClaims(of: children, in: transaction)
+        return try transaction.records(
+            """
+            select \(StoredCertificate.columns), a.version, p.school_id, p.register_id, p.time_zone,
+                not a.is_erased and exists (
+                    select from certificate_account o where o.number = a.number and o.person_id <> a.person_id and not o.is_erased
+                ) as is_shared
+            from certificate_account a join \(CertificatePlace.all) p on p.person_id = a.person_id
+            where a.person_id = any(\(children)) order by a.person_id
+            """
+        ) { row in
+            let (stored, place) = (try StoredCertificate(row: row), try CertificatePlace(row: row))
+            let open = claims[stored.child] ?? []
+            return try State(
+                place: place,
+                event: CertificateAccountChanged(
+                    personID: stored.child, version: row["version"], registerID: place.registerID, number: stored.number,
+                    state: stored.state, lastDay: stored.lastDay, activatedOn: stored.activatedOn, request: stored.request(in: place.zone),
+                    declined: stored.declined, claims: open.contains { $0.number != stored.number } ? open : [],
+                    isNumberShared: row["is_shared"], years: years[stored.child] ?? [], answer: stored.answer, ended: stored.isErased))
+        }
+    }
+
+    /// A page of all that have been published, for republishing.
+    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateAccountChanged] {
+        let children = try transaction.rows(
+            """
+            select person_id from certificate_account
+            where version > 0 and (\(after)::uuid is null or person_id > \(after)::uuid) order by person_id limit \(limit)
+            """, as: UUID.self)
+        return try of(children, in: transaction).map(\.event)
+    }
+
+    /// The claims that the keeper has not decided between, and those that name the child's number; the weightiest source first.
+    private static func openClaims(of children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [CertificateClaim]] {
+        let rows = try transaction.rows(
+            """
+            select c.person_id, c.source, c.number from certificate_claim c join certificate_account a on a.person_id = c.person_id
+            where c.person_id = any(\(children)) and c.source <> 'request' and (c.is_open or c.number = a.number)
+            order by array_position(array['ledger', 'journal', 'identity'], c.source), c.number
+            """, as: UUID.self, String.self, String.self)
+        return Dictionary(grouping: rows, by: \.0).mapValues { claims in
+            claims.compactMap { _, source, number in
+                CertificateSource(rawValue: source).map { CertificateClaim(source: $0, number: number) }
+            }
+        }
+    }
+
+    private static func years(of children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [CertificateYear]] {
+        var sums = try FundingSums.of(children: children, in: transaction)
+        var years: [UUID: [CertificateYear]] = [:]
+        let rows = try transaction.records(
+            """
+            select person_id, year, c.nominal, c.programmes, coalesce(c.chosen_on, p.chosen_on) as chosen_on, p.frozen
+            from (select * from certificate where person_id = any(\(children))) c
+                full join (select * from chosen_programme where person_id = any(\(children))) p using (person_id, year)
+            """
+        ) { row in
+            try (
+                child: row["person_id", as: UUID.self],
+                own: CertificateYear(
+                    year: row["year"], nominal: row["nominal"], programmes: row["programmes"], chosenOn: row["chosen_on"],
+                    frozen: row["frozen"])
+            )
+        }
+        for (child, own) in rows {
+            let sum = sums[child]?.removeValue(forKey: own.year)
+            years[child, default: []].append(
+                CertificateYear(
+                    year: own.year, nominal: own.nominal, programmes: own.programmes, chosenOn: own.chosenOn, frozen: own.frozen,
+                    reserved: sum?.reserved ?? .zero, paid: sum?.paid ?? .zero))
+        }
+        for (child, others) in sums {
+            years[child, default: []] += others.map { CertificateYear(year: $0.key, reserved: $0.value.reserved, paid: $0.value.paid) }
+        }
+        return years.mapValues { $0.sorted { $0.year < $1.year } }
+    }
+}

@@ -1,0 +1,95 @@
+import Events
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import Service
+
+/// Publishes certificates that have changed without being touched: by new terms, a move, a school that joined or left a municipality,
+/// the eighteenth birthday or the new year. A municipality has tens of thousands, so it goes by portions.
+struct TellCertificates: RepeatedWork {
+    static let name = "certificates"
+    private static let portion = 200
+
+    let database: Database
+    let outbox: Outbox
+    let logger: Logger
+    var pause: Duration { .seconds(10) }
+
+    func round() async throws -> Int { try await tell(at: Date()) }
+
+    /// Marks the certificate of a pupil who is at another school than was published. Call it before his account is moved: that is the
+    /// order of locks.
+    static func follow(_ pupil: PupilChanged, version: Int64, in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            """
+            update certificate_account set tell_at = 'epoch'
+            where person_id = \(pupil.personID) and school_id <> \(pupil.schoolID) and not exists (
+                select from meals_account where person_id = \(pupil.personID) and pupil_version >= \(version))
+            """)
+    }
+
+    /// - Returns: how many certificates and registers were looked at.
+    @discardableResult
+    func tell(at now: Date) async throws -> Int {
+        var count = 0
+        while !Task.isCancelled {
+            let told = try await database.transaction { [outbox] in try Self.tellPortion(in: $0, outbox, at: now) }
+            guard told > 0 else { break }
+            count += told
+        }
+        return count
+    }
+
+    /// Does a portion of the first kind of work that there is. Rows that somebody holds wait for the next round.
+    private static func tellPortion(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Int {
+        let registers = try transaction.rows(
+            "select register_id from certificate_register where version = 0 limit \(portion) for update skip locked", as: UUID.self)
+        for register in registers { try RegisterTerms.tell(register, changesNominals: false, in: transaction, outbox) }
+        guard registers.isEmpty else { return registers.count }
+        if try registerOneEntry(in: transaction, outbox, at: now) { return 1 }
+        for source in changed(at: now) {
+            let children = try locked(source, in: transaction)
+            guard !children.isEmpty else { continue }
+            try CertificateNews.tell(children, in: transaction, outbox, at: now)
+            return children.count
+        }
+        let behind = try locked(
+            "certificate_register g join certificate_account a on a.register_id = g.register_id and a.terms_round < g.round",
+            in: transaction)
+        return try CertificateNews.tellNominals(of: behind, in: transaction, outbox, at: now).count
+    }
+
+    /// The certificates whose time has come, whose pupil has become known, and whose school has another register.
+    private static func changed(at now: Date) -> [SQL] {
+        [
+            "certificate_account a join meals_account m on m.person_id = a.person_id and a.tell_at <= \(now)",
+            "certificate_account a join meals_account m on m.person_id = a.person_id and a.school_id is null",
+            """
+            directory_school s join certificate_account a on a.school_id = s.id
+                and (a.register_id < coalesce(s.municipality_id, s.id) or a.register_id > coalesce(s.municipality_id, s.id))
+            """,
+        ]
+    }
+
+    private static func locked(_ source: SQL, in transaction: borrowing Transaction) throws -> [UUID] {
+        try transaction.rows("select a.person_id from \(source) limit \(portion) for no key update of a skip locked", as: UUID.self)
+    }
+
+    /// Gives its place in the register to a certificate that a copy of the earlier version entered during the upgrade.
+    private static func registerOneEntry(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Bool {
+        let entries = try transaction.rows(
+            "select person_id, year, number from certificate where not is_registered order by person_id, year limit 1",
+            as: UUID.self, Int.self, String.self)
+        guard let (child, year, number) = entries.first else { return false }
+        let former = try StoredCertificate.locked(child, in: transaction)
+        try transaction.execute("update certificate set is_registered = true where person_id = \(child) and year = \(year)")
+        var stored = former
+        stored.take(number, from: .ledger)
+        stored.keepActive()
+        try stored.note(number, from: .ledger, at: now, in: transaction)
+        try stored.save(was: former, in: transaction, outbox, at: now)
+        return true
+    }
+}
