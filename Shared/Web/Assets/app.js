@@ -210,10 +210,10 @@ for (const place of document.querySelectorAll("[data-names]")) {
     .catch(() => {});
 }
 
-// <form data-once>: a second press changes nothing.
-for (const form of document.querySelectorAll("form[data-once]")) {
-  form.addEventListener("submit", () => setTimeout(() => { for (const button of form.querySelectorAll("button")) button.disabled = true; }));
-}
+// <form data-once>, also in a fragment: a second press changes nothing.
+addEventListener("submit", ({ target: form }) => {
+  if (form.matches("[data-once]")) setTimeout(() => { for (const button of form.querySelectorAll("button")) button.disabled = true; });
+}, true);
 // Back in history: buttons that were pressed can be pressed again.
 addEventListener("pageshow", (event) => {
   if (event.persisted) for (const button of document.querySelectorAll("form[data-once] button")) button.disabled = false;
