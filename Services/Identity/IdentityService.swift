@@ -10,8 +10,8 @@ import Web
 
 /// Who people are: schools, classes, pupils, guardians and staff, what they may do, and how they come in.
 ///
-/// Of the others it hears what goes with a pupil who moves, who looked at which child, and where banks send money. Its own Directory is
-/// filled by its own events, so that the one decision is the same here as everywhere. Everything it knows leaves as whole states with
+/// Of the others it hears what goes with a pupil who moves, who looked at which child, where banks send money, and certificates. Its own
+/// Directory is filled by its own events, so that the one decision is the same here as everywhere. Everything it knows leaves as whole states with
 /// versions; tokens leave in a cookie.
 @main struct IdentityService: SchoolService {
     static let name = "identity"
@@ -29,7 +29,10 @@ import Web
     static func checks(_ parts: Parts) -> [ReadinessCheck] { [ConfiguredPortal.check(parts)] }
 
     static func hearings(_ parts: Parts) -> [Hearing] {
-        [DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing, WhenBankDetailsChange.hearing]
+        [
+            DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing,
+            WhenBankDetailsChange.hearing, WhenCertificateChanges.hearing,
+        ]
     }
 
     static func routes(_ parts: Parts) -> RouteBook {
@@ -58,7 +61,8 @@ import Web
         AuditRoutes(cabinet: cabinet).add(to: &book)
         ConsentRoutes(cabinet: cabinet).add(to: &book)
         ExportRoutes(cabinet: cabinet).add(to: &book)
-        CertificateRoutes(cabinet: cabinet).add(to: &book)
+        CertificateRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
+        CertificateDeskRoutes(parts: parts).add(to: &book)
         ModuleRoutes(cabinet: cabinet).add(to: &book)
         FamilyRoutes(cabinet: cabinet).add(to: &book)
         LookRoutes(cabinet: cabinet).add(to: &book)
@@ -76,11 +80,16 @@ import Web
         .of(TransferChanged.self) { try TransferFacts.page(after: $1, limit: $2, in: $0) },
         .of(ConsentChanged.self) { try ConsentFacts.page(after: $1, limit: $2, in: $0) },
         .of(PersonErased.self) { try ErasePerson.facts(after: $1, limit: $2, in: $0) },
+        .of(ParticularsChanged.self) { try ParticularsFacts.page(after: $1, limit: $2, in: $0) },
+        .of(CertificatePrinted.self) { try TellStoredCertificates.printed(after: $1, limit: $2, in: $0) },
         .of(SigningKeyChanged.self) { try SigningKeys.facts(nil, after: $1, limit: $2, in: $0) },
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
-        [Housekeeping(database: parts.database, outbox: parts.outbox, logger: parts.logger), ForgetLists(parts.database, logger: parts.logger)]
+        [
+            Housekeeping(database: parts.database, outbox: parts.outbox, logger: parts.logger), ForgetLists(parts.database, logger: parts.logger),
+            TellStoredCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+        ]
     }
 
     static let commands: [any AsyncParsableCommand.Type] = [

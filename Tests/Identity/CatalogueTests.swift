@@ -33,7 +33,7 @@ import Web
             for match in file.text.matches(of: /trn\([^,]+, "([^"]+)"/) { #expect(pages.catalogue.hasPlural(String(match.output.1))) }
         }
         // What is said of lines in the school's lists.
-        for file in try Self.files(".swift") where file.path.hasPrefix("Roster/") {
+        for file in try Self.files(".swift") where file.path.hasPrefix("Roster/") || file.path.hasPrefix("Certificates/") {
             texts += file.text.matches(of: /(?:\.refused|LineRefused|Sentence|refused)\(\s*"([^"\\]+)"|otherNumber = "([^"]+)"/)
                 .compactMap { ($0.output.1 ?? $0.output.2).map(String.init) }
         }
@@ -144,6 +144,7 @@ import Web
             "identity.school.changed.v1", "identity.class.changed.v1", "identity.person.changed.v1", "identity.pupil.changed.v1",
             "identity.rights.changed.v1", "identity.contact.changed.v1", "identity.signing-key.changed.v1",
             "identity.transfer.changed.v1", "identity.consent.changed.v1", "identity.person.erased.v1",
+            "identity.particulars.changed.v1", "identity.certificate.printed.v1",
         ])
     }
 }

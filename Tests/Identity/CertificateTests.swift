@@ -38,18 +38,21 @@ import Web
             let mother = try await browser(client, "olga")
             let empty = try await mother.get(path)
             #expect(empty.status == .ok)
-            for text in ["Удобный адрес для посещения занятий", "Не задано", "Сформировать новую выписку", "Персональные данные для подачи заявлений"] {
+            for text in ["/journal/children/", "Сформировать новую выписку", "Персональные данные для подачи заявлений"] {
                 #expect(empty.body.contains(text), "\(text)")
             }
-            let long = try await mother.post(path + "/particulars", ["address": String(repeating: "я", count: 301), "passport": "4510 123456"])
-            #expect(long.status == .unprocessableContent && long.body.contains("address-wrong") && long.body.contains("4510 123456"))
+            let tooLong = String(repeating: "я", count: 301)
+            let long = try await mother.post(path + "/particulars", ["registered-at": tooLong, "passport": "4510 123456"])
+            #expect(long.status == .unprocessableContent && long.body.contains("registered-at-wrong") && long.body.contains("4510 123456"))
+            let far = try await mother.post(path + "/particulars", ["address": tooLong], accept: "application/json")
+            #expect(far.status == .unprocessableContent && far.body.contains("\"address\""))
             let saved = try await mother.post(path + "/particulars", ["address": " Набережная, 7 ", "passport": "4510 123456"])
             #expect(saved.location == path + "?done=1")
-            let seen = try await mother.get(path)
+            let seen = try await mother.get(path + ".json")
             #expect(seen.body.contains("Набережная, 7") && seen.body.contains("4510 123456") && seen.body.contains("Не задано"))
             // Another guardian of the same child has particulars of his own; the curator, the pupil and strangers have none.
             let father = try await browser(client, "misha")
-            let his = try await father.get(path)
+            let his = try await father.get(path + ".json")
             #expect(his.status == .ok && !his.body.contains("Набережная, 7") && !his.body.contains("4510"))
             for login in ["irina", "anna", "savina"] {
                 let stranger = try await browser(client, login)
@@ -58,7 +61,7 @@ import Web
                 #expect(try await stranger.post(path + "/particulars", ["address": "x"]).status == .notFound, "\(login)")
             }
             _ = try await mother.post(path + "/particulars", ["passport": "4510 123456"])
-            #expect(try await !mother.get(path).body.contains("Набережная, 7"))
+            #expect(try await !mother.get(path + ".json").body.contains("Набережная, 7"))
         }
     }
 
@@ -79,6 +82,9 @@ import Web
             let path = "/identity/children/\(try await school.id("P1").text)/certificate"
             let mother = try await browser(client, "olga")
             let elsewhere = try await browser(client, "olga")
+            try await school.database.execute("insert into certificate values (\(try await school.id("P1")), '9051273340', now())")
+            #expect(try await mother.get(path).body.contains("№ 9051273340"))
+            try await school.hearCertificate(of: "P1", number: "0123456789", state: .active)
             let refused = try await mother.post(path, ["password": "nonono"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("password-wrong"))
             let sheet = try await mother.post(path, ["password": "gz7mtk4q"])
@@ -87,6 +93,7 @@ import Web
                 #expect(sheet.body.contains(text), "\(text)")
             }
             let number = try #require(sheet.body.firstMatch(of: /№ ([0-9]{10})</)).output.1
+            #expect(number == "0123456789" && sheet.body.contains("6\u{a0}марта 2031"))
             let password = String(try #require(sheet.body.firstMatch(of: /sheet-number">([a-z0-9]{10})</)).output.1)
             #expect(try await mother.get(path).status == .ok)
             #expect(try await elsewhere.get(path, accept: "application/json").status == .unauthorized)

@@ -17,6 +17,7 @@ extension World {
         let role = UUID.v7()
         let session = UUID.v7()
         let upload = UUID.v7()
+        let list = UUID.v7()
         /// The first of the texts that every installation begins with.
         let text = UUID(uuidString: "00000000-0000-7000-8000-000000000c01") ?? UUID.v7()
 
@@ -28,7 +29,7 @@ extension World {
                     "person": path.contains("/merging") ? this.world.mother : this.world.child, "other": this.secondAccount,
                     "merging": this.merging, "transfer": this.transfer, "terminal": this.terminal, "role": this.role,
                     "session": this.session, "text": this.text, "upload": this.upload, "adult": this.world.mother,
-                    "parent": this.world.mother,
+                    "parent": this.world.mother, "child": this.world.child, "member": this.world.school, "list": this.list,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }
@@ -97,6 +98,12 @@ extension World {
                 """
                 insert into list_upload (id, school_id, uploaded_by, uploaded_at, file_name, content)
                 values (\(upload), \(world.school), \(curator), now(), 'Тайнова.csv', \(Data("Фамилия;Имя\nТайнова;Секретина\n".utf8)))
+                """)
+            try tx.execute(
+                """
+                insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content)
+                values (\(list), '/identity/schools/{school}/certificate-lists', \(world.school), \(curator), now(), 'Тайнова.csv',
+                    \(Data("ФИО;Дата рождения;Сертификат\nТайнова Секретина;14.05.2013;0123456789\n".utf8)))
                 """)
             try person(world.otherClassTeacher, "staff")
             try tx.execute(

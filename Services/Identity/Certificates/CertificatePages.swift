@@ -1,8 +1,11 @@
+import Events
 import Foundation
 import Kernel
 import Web
 
 /// The settings of the certificate cabinet (ID-36 to ID-39, SC-09), for a guardian alone.
+///
+/// They are a fragment of the family's one page in Journal, and a page of their own for a browser without scripts and for a refused form.
 struct CertificatePage: Page {
     static let template = "certificates/show"
 
@@ -14,7 +17,7 @@ struct CertificatePage: Page {
     }
 
     let title: String
-    let section = "profile"
+    let section = "certificate"
     let child: UUID
     let accent: String
     let name: String
@@ -33,13 +36,23 @@ struct CertificatePage: Page {
     let isOpen: Bool
     let password: Field
     let done: String?
+    /// `particulars` and `fields` without the convenient address, which only programs still give here.
+    let applicationLines: [Line]
+    let applicationFields: [Field]
+
+    enum CodingKeys: String, CodingKey {
+        case title, section, child, accent, name, number, representative, email, hasEmail, consent, consents, particulars, fields, isOpen
+        case password, done
+    }
 
     /// What the page is made of.
     struct Reading: Sendable {
         let child: UUID
         let name: String
         let accent: String
+        /// The one number; until Ledger has told of the child, that of an earlier statement.
         let number: String?
+        let state: CertificateState?
         let representative: String
         let email: String?
         let isEmailConfirmed: Bool
@@ -68,6 +81,8 @@ struct CertificatePage: Page {
                 item.rawValue, visit.tr(item.text), value: (typed?[item.rawValue]).map { String($0.prefix(400)) } ?? read.particulars[item] ?? "",
                 wrong: errors[item.rawValue], autocomplete: item == .address || item == .registeredAt ? "street-address" : "off", most: Particulars.most)
         }
+        applicationLines = zip(Particulars.Item.allCases, particulars).filter { $0.0 != .address }.map(\.1)
+        applicationFields = zip(Particulars.Item.allCases, fields).filter { $0.0 != .address }.map(\.1)
         isOpen = Particulars.Item.allCases.contains { errors[$0.rawValue] != nil }
         password = .password("password", visit.tr("Your present password"), wrong: errors["password"])
         self.done = done
@@ -78,9 +93,13 @@ struct CertificatePage: Page {
 struct CertificateSheetPage: Page {
     static let template = "certificates/sheet"
     let title: String
-    let section = "profile"
+    let section = "certificate"
     let child: UUID
+    /// Empty while the child has no certificate.
     let number: String
+    /// Nil then.
+    let state: String?
+    let lastDay: String?
     let pupil: String
     let birthDate: String?
     let school: String

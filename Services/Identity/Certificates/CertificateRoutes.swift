@@ -9,11 +9,16 @@ import Web
 /// «Сертификат» of a child: the e-mail for access, the consents, what applications need, and the certificate itself (ID-36 to ID-39).
 struct CertificateRoutes: Sendable {
     let cabinet: Cabinet
+    let pages: Pages
 
     func add(to book: inout RouteBook) {
         let child = RouteSubject.child(parameter: "child")
         book.page("/identity/children/{child}/certificate", .keepParticulars, about: child) { visit in
             try await page(visit, done: visit.query("done") == nil ? nil : visit.tr("The particulars are saved."))
+        }
+        book.get("/identity/children/{child}/certificate/part", .keepParticulars, about: child) { visit in
+            let text = pages.render(try await page(visit), template: "certificates/part", language: visit.language)
+            return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
         }
         book.form(
             "/identity/children/{child}/certificate/particulars", .keepParticulars, about: child,
@@ -27,7 +32,14 @@ struct CertificateRoutes: Sendable {
             } catch let error as Particulars.TooLong {
                 throw FieldErrors([error.item.rawValue: visit.tr("That is longer than %@ characters.", Particulars.most)])
             }
-            try await cabinet.database.transaction { try particulars.save(guardian: viewer, child: id, now: now, in: $0) }
+            // The form of the family's one page says `back`. It has no address, which is chosen on that page.
+            let (isOfOnePage, outbox) = (form["back"] != nil, cabinet.outbox)
+            try await cabinet.database.transaction { transaction in
+                var values = particulars.values
+                if isOfOnePage { values[.address] = try Particulars.read(guardian: viewer, child: id, in: transaction)[.address] }
+                try ParticularsFacts.save(Particulars(values: values), guardian: viewer, child: id, now: now, in: transaction, outbox)
+            }
+            if isOfOnePage { return .seeOther(Routes.address("/journal/children/{child}/certificate", id, query: ["saved": "1"])) }
             return .seeOther(Routes.address("/identity/children/{child}/certificate", id, query: ["done": "1"]))
         }
         book.form(
@@ -39,7 +51,7 @@ struct CertificateRoutes: Sendable {
     private func sheet(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("child")
         let command = PrintCertificate(
-            childID: id, guardianID: visit.viewer.personID, sessionID: visit.viewer.sessionID,
+            guardianID: visit.viewer.personID, sessionID: visit.viewer.sessionID,
             password: (try await visit.form())["password"] ?? "", now: visit.now)
         let printed: PrintCertificate.Printed
         do {
@@ -53,7 +65,9 @@ struct CertificateRoutes: Sendable {
         let read = try await reading(visit)
         return .page(
             CertificateSheetPage(
-                title: visit.tr("Certificate"), child: id, number: printed.number, pupil: card.name.full,
+                title: visit.tr("Certificate"), child: id, number: read.number ?? "", state: read.number.map { _ in (read.state ?? .issued).words(visit) },
+                lastDay: read.number == nil ? nil : card.birthDate.map { visit.format.date(RegisterCertificate.lastDay(born: $0), thisYear: 0) },
+                pupil: card.name.full,
                 birthDate: card.birthDate.map { visit.format.date($0, thisYear: 0) },
                 school: [card.className?.description, card.schoolName].compactMap(\.self).joined(separator: ", "),
                 representative: read.representative, address: cabinet.publicAddress, login: printed.login, password: printed.password,
@@ -73,12 +87,15 @@ struct CertificateRoutes: Sendable {
                 """
                 select p.surname, p.given_name, p.patronymic, coalesce(c.new_email, c.email) as email,
                     coalesce(c.email_confirmed and c.new_email is null, false) as email_confirmed,
-                    (select number from certificate where child_id = \(id)) as number
-                from person p left join contact c on c.person_id = p.id where p.id = \(viewer)
+                    case when a.child_id is null then (select number from certificate where child_id = \(id)) else a.number end as number,
+                    a.state
+                from person p left join contact c on c.person_id = p.id left join certificate_account a on a.child_id = \(id)
+                where p.id = \(viewer)
                 """
             ) { row in
                 try CertificatePage.Reading(
-                    child: id, name: name.full, accent: record.accent.rawValue, number: row["number"], representative: row.name().full,
+                    child: id, name: name.full, accent: record.accent.rawValue, number: row["number"],
+                    state: row["state", as: String?.self].flatMap(CertificateState.init), representative: row.name().full,
                     email: row["email"], isEmailConfirmed: row["email_confirmed"], consent: consent?.state,
                     consents: answers ? Routes.address("/identity/children/{child}/consents", id) : "/identity/profile/consents",
                     particulars: particulars)

@@ -7,14 +7,12 @@ import Postgres
 ///
 /// Whoever asks proves with the present password that the cabinet is his; all his other sessions end.
 struct PrintCertificate: Sendable {
-    let childID: UUID
     let guardianID: UUID
     let sessionID: UUID
     let password: String
     let now: Date
 
     struct Printed: Sendable {
-        let number: String
         let login: String
         /// Shown this once.
         let password: String
@@ -33,22 +31,7 @@ struct PrintCertificate: Sendable {
             try Audit.note(.passwordChanged, by: guardianID, about: guardianID, at: now, in: transaction)
             try EndSessions.of([guardianID], because: "password", keeping: sessionID, now: now, in: transaction, outbox)
             let login = try transaction.first("select name from login where person_id = \(guardianID)", as: String.self)
-            return Printed(number: try number(in: transaction), login: login ?? "", password: new)
-        }
-    }
-
-    /// The certificate's number: the child's for good.
-    private func number(in transaction: borrowing Transaction) throws -> String {
-        var generator = SystemRandomNumberGenerator()
-        while true {
-            try transaction.execute(
-                """
-                insert into certificate (child_id, number, issued_at)
-                values (\(childID), \(AccountNumber.random(using: &generator).text), \(now)) on conflict do nothing
-                """)
-            if let number = try transaction.first("select number from certificate where child_id = \(childID)", as: String.self) {
-                return number
-            }
+            return Printed(login: login ?? "", password: new)
         }
     }
 }

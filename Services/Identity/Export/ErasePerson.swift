@@ -21,6 +21,7 @@ struct ErasePerson: Sendable {
         try EndSessions.of([personID], because: "erased", now: now, in: transaction, outbox)
         // While it is still known whose affair it was.
         try Audit.note(.erased, by: nil, about: personID, at: now, in: transaction)
+        try ParticularsFacts.forget(personID, in: transaction, outbox)
         for record in PersonalRecord.all where record.end == .deleted {
             let condition = record.about.map { "t.\($0) = p.id" }.joined(separator: " or ")
             try transaction.execute(

@@ -198,6 +198,15 @@ struct PersonalRecord: Sendable {
             table: "certificate", about: ["child_id"], title: "Certificate",
             columns: [.init("t.number", "Certificate number"), .init("t.issued_at", "Made")], end: .deleted),
         PersonalRecord(
+            table: "certificate_account", about: ["child_id"], title: "Register of certificates",
+            columns: [
+                .init("t.number", "Certificate number"), .init("t.state = 'active'", "Activated"), .init("t.last_day", "Valid until"),
+                .init("t.requested_number", "Number in the family's request"), .init("t.declined_reason", "Reason"),
+            ], end: .deleted),
+        PersonalRecord(
+            table: "certificate_decision", about: ["child_id"], title: "Last decision about the certificate",
+            columns: [.init("t.sent_at", "When"), .init("t.number", "Certificate number")], end: .deleted),
+        PersonalRecord(
             table: "terminal", about: [], merely: ["registered_by"], title: "Terminals", columns: [],
             end: .kept("A terminal is the school's.")),
         PersonalRecord(

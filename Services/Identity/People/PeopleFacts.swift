@@ -181,7 +181,9 @@ struct TouchedPeople {
             let facts = try PeopleFacts.rights(.ids(Array(rights)), in: transaction)
             try outbox.publish(facts, in: transaction)
             try Directory.apply(told(facts), in: transaction)
+            try ParticularsFacts.reconcile(guardians: Array(rights), in: transaction, outbox)
         }
+        try LastDays.correct(of: Array(people), in: transaction, outbox)
         if !contacts.isEmpty {
             try outbox.publish(PeopleFacts.contacts(.ids(Array(contacts)), in: transaction), in: transaction)
         }

@@ -103,7 +103,7 @@ struct ProfilePage: Page {
                 child.isLegal && child.topics.contains(.money)
                     ? ProfileSafety.Link(title: visit.tr("PIN of the terminal"), address: Routes.address("/identity/children/{child}/pin", child.id)) : nil,
                 child.topics.contains(.certificate)
-                    ? ProfileSafety.Link(title: visit.tr("Certificate"), address: Routes.address("/identity/children/{child}/certificate", child.id)) : nil,
+                    ? ProfileSafety.Link(title: visit.tr("Certificate"), address: Routes.address("/journal/children/{child}/certificate", child.id)) : nil,
             ].compactMap(\.self)
             return Child(
                 id: child.id, name: child.name.full, given: child.name.given, accent: child.accent,

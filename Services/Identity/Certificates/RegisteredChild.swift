@@ -1,0 +1,64 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// A child as the keeper of his register knows him: who he is, his certificate as Ledger last told it, and the last decision.
+struct RegisteredChild: Sendable {
+    struct Decision: Sendable {
+        /// For so long a decision without an answer counts as under way. After that the keeper may decide anew.
+        static let patience: TimeInterval = 600
+
+        let action: CertificateAction
+        let number: String?
+        let sentAt: Date
+        let isAnswered: Bool
+        let refusal: CertificateRefusal?
+
+        func isUnderWay(at now: Date) -> Bool { !isAnswered && now < sentAt + Self.patience }
+    }
+
+    let id: UUID
+    let name: PersonName
+    let born: Day?
+    let schoolID: UUID
+    let number: String?
+    let state: CertificateState
+    let request: CertificateRequest?
+    let declined: CertificateDecline?
+    /// His stored numbers while they disagree.
+    let claims: [CertificateClaim]
+    let isNumberShared: Bool
+    let decision: Decision?
+
+    var lastDay: Day? { born.map(RegisterCertificate.lastDay) }
+    var isDisputed: Bool { !claims.isEmpty || isNumberShared }
+
+    func isAdult(on day: Day) -> Bool { lastDay.map { $0 < day } ?? false }
+
+    /// What those who are granted his certificate have given as his document, each text once.
+    func documents(in tx: borrowing Transaction) throws -> [String] {
+        try tx.rows(
+            """
+            select distinct t.child_document from particulars t
+            where t.child_id = \(id) and t.child_document is not null and \(ParticularsFacts.isGranted) order by 1
+            """, as: String.self)
+    }
+}
+
+extension RegisteredChild: Record {
+    init(row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], name: row.name(), born: row["birth_on"], schoolID: row["school_id"], number: row["number"],
+            state: row["state", as: String?.self].flatMap(CertificateState.init) ?? .notIssued,
+            request: row["requested_number", as: String?.self].map { try CertificateRequest(number: $0, day: row["requested_on"]) },
+            declined: row["declined_reason", as: String?.self].map { try CertificateDecline(reason: $0, day: row["declined_on"]) },
+            claims: row["claims", as: JSON<[CertificateClaim]>?.self]?.value ?? [],
+            isNumberShared: row["is_number_shared", as: Bool?.self] ?? false,
+            decision: row["action", as: String?.self].flatMap(CertificateAction.init).map { action in
+                try Decision(
+                    action: action, number: row["decided_number"], sentAt: row["sent_at"], isAnswered: row["is_answered"],
+                    refusal: row["refusal", as: String?.self].flatMap(CertificateRefusal.init))
+            })
+    }
+}
