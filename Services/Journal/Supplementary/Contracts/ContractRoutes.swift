@@ -33,7 +33,10 @@ enum ContractRoutes {
         let agreeing = AgreeToSplit(database: database, outbox: outbox)
         book.post("\(contract)/consent", .representChild, about: child, inputs: AgreeToSplit.part) { try await agreeing.agree($0) }
         book.page("\(contract)/rating", .representChild, about: child) { try await RatePage(for: $0, database) }
-        book.post("\(contract)/rating", .representChild, about: child, inputs: RateProgramme.inputs) { try await rating.save($0) }
+        book.form(
+            "\(contract)/rating", .representChild, about: child, inputs: RateProgramme.inputs,
+            again: { try await RatePage(for: $0, database, errors: $1) }
+        ) { try await rating.save($0) }
         let certificate = "/journal/children/{child}/certificate"
         book.page(certificate, .representChild, about: child, inputs: done) { try await ChildCertificatePage(for: $0, database) }
         book.form(

@@ -19,9 +19,10 @@ struct ProgrammeRating: Sendable, Equatable {
         }
     }
 
-    /// How many families must rate a programme before its mean is shown. With fewer, one rating could be inferred.
+    /// How many families must rate a parameter before its mean is shown. With fewer, one rating could be inferred.
     static let fewest = 3
 
+    /// Without the parameters that were left unrated.
     let scores: [Parameter: Int]
 
     static func of(_ contract: UUID, in transaction: borrowing Transaction) throws -> ProgrammeRating? {
@@ -36,37 +37,41 @@ struct ProgrammeRating: Sendable, Equatable {
             """
             insert into programme_rating
                 (contract_id, programme_id, person_id, content, teacher, conditions, results, rated_by, rated_at)
-            values (\(contract.id), \(programme), \(contract.childID), \(scores[.content] ?? 0), \(scores[.teacher] ?? 0),
-                \(scores[.conditions] ?? 0), \(scores[.results] ?? 0), \(guardian), \(now))
+            values (\(contract.id), \(programme), \(contract.childID), \(scores[.content]), \(scores[.teacher]),
+                \(scores[.conditions]), \(scores[.results]), \(guardian), \(now))
             on conflict (contract_id) do update set content = excluded.content, teacher = excluded.teacher,
                 conditions = excluded.conditions, results = excluded.results, rated_by = excluded.rated_by, rated_at = excluded.rated_at
             """)
     }
 
-    /// What other families read of a programme: the mean of what each child's family has said last, and how many did; nil while fewer
-    /// than ``fewest`` have.
+    /// What other families read of a programme: the mean of what each child's family has said last, and how many did. It holds the
+    /// parameters that at least ``fewest`` have rated, and is nil while there is none.
     static func mean(of programme: UUID, in transaction: borrowing Transaction) throws -> (rating: ProgrammeRating, families: Int)? {
         let counted = try transaction.record(
             """
-            select count(*) as families, coalesce(round(avg(content)), 0)::bigint as content,
-                coalesce(round(avg(teacher)), 0)::bigint as teacher, coalesce(round(avg(conditions)), 0)::bigint as conditions,
-                coalesce(round(avg(results)), 0)::bigint as results
+            select count(*) as families,
+                case when count(content) >= \(fewest) then round(avg(content))::bigint end as content,
+                case when count(teacher) >= \(fewest) then round(avg(teacher))::bigint end as teacher,
+                case when count(conditions) >= \(fewest) then round(avg(conditions))::bigint end as conditions,
+                case when count(results) >= \(fewest) then round(avg(results))::bigint end as results
             from (
                 select distinct on (person_id) content, teacher, conditions, results from programme_rating
                 where programme_id = \(programme) order by person_id, rated_at desc
             ) latest
             """
         ) { row in try (rating: ProgrammeRating(row: row), families: row["families", as: Int.self]) }
-        guard let counted, counted.families >= fewest else { return nil }
+        guard let counted, !counted.rating.scores.isEmpty else { return nil }
         return counted
     }
 }
 
 extension ProgrammeRating: Record {
     init(row: DatabaseRow) throws {
-        try self.init(scores: [
-            .content: row["content"], .teacher: row["teacher"], .conditions: row["conditions"], .results: row["results"],
-        ])
+        let scores: [Parameter: Int?] = try [
+            .content: row["content", as: Int?.self], .teacher: row["teacher", as: Int?.self],
+            .conditions: row["conditions", as: Int?.self], .results: row["results", as: Int?.self],
+        ]
+        self.init(scores: scores.compactMapValues(\.self))
     }
 }
 
@@ -79,9 +84,8 @@ struct RatingScore: Encodable, Sendable, Equatable {
     let value: String
 
     static func all(_ scores: [ProgrammeRating.Parameter: Int], _ visit: Visit) -> [RatingScore] {
-        ProgrammeRating.Parameter.allCases.map { parameter in
-            let score = scores[parameter] ?? 0
-            return RatingScore(title: visit.tr(parameter.text), width: "\(score)%", value: "\(score)\u{a0}%")
+        ProgrammeRating.Parameter.allCases.compactMap { parameter in
+            scores[parameter].map { RatingScore(title: visit.tr(parameter.text), width: "\($0)%", value: "\($0)\u{a0}%") }
         }
     }
 }

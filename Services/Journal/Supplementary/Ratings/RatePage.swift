@@ -6,11 +6,16 @@ import Postgres
 import Web
 
 /// «Оценить программу»: four sliders from 0 to 100 % (SE-20, SE-21).
+///
+/// A slider always has a value, so the form holds number fields, which can be empty, and `rating.js` makes sliders of them.
 struct RatePage: Page {
     struct Slider: Encodable, Sendable, Equatable {
         let name: String
         let label: String
+        /// Where the slider stands: in the middle while the parameter is not rated.
         let value: Int
+        /// Empty while it is not rated.
+        let score: String
     }
 
     static let template = "contracts/rating"
@@ -23,10 +28,11 @@ struct RatePage: Page {
     let address: String
     let sliders: [Slider]
     let until: String
+    let wrong: String?
 }
 
 extension RatePage {
-    init(for visit: Visit, _ database: Database) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
         let (record, contract, group, given) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx), let contract = try StudyContract.one(id, of: child, in: tx) else {
@@ -42,8 +48,10 @@ extension RatePage {
         self.contract = Routes.address("/journal/children/{child}/contracts/{contract}", child, id)
         address = Routes.address("/journal/children/{child}/contracts/{contract}/rating", child, id)
         sliders = ProgrammeRating.Parameter.allCases.map {
-            Slider(name: RateProgramme.score($0).name, label: visit.tr($0.text), value: given?.scores[$0] ?? 50)
+            let score = given?.scores[$0]
+            return Slider(name: RateProgramme.score($0).name, label: visit.tr($0.text), value: score ?? 50, score: score?.description ?? "")
         }
+        wrong = errors?[RateProgramme.score(.content)]
         until = visit.format.date(last)
     }
 }

@@ -14,17 +14,18 @@ struct RateProgramme {
     static let inputs = Fields()
     let database: Database
 
-    static func score(_ parameter: ProgrammeRating.Parameter) -> Input<Int> { .whole(parameter.rawValue, in: 0...100) }
+    /// Empty where the family has not rated the parameter.
+    static func score(_ parameter: ProgrammeRating.Parameter) -> Input<Int?> { Input.whole(parameter.rawValue, in: 0...100).optional }
 
     func save(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
         let reader = try await visit.formReader()
         var scores: [ProgrammeRating.Parameter: Int] = [:]
-        for parameter in ProgrammeRating.Parameter.allCases {
-            // A browser sends whole numbers of the slider only.
-            guard let score = reader[Self.score(parameter)] else { throw Problem.badRequest }
-            scores[parameter] = score
-        }
+        var errors = FieldErrors()
+        for parameter in ProgrammeRating.Parameter.allCases { scores[parameter] = reader.read(Self.score(parameter), noting: &errors) }
+        // A browser sends whole numbers within the range only.
+        guard errors.messages.isEmpty else { throw Problem.badRequest }
+        guard !scores.isEmpty else { throw FieldErrors(Self.score(.content), visit.tr("Rate at least one of the four.")) }
         let rating = ProgrammeRating(scores: scores)
         try await database.transaction { tx in
             guard let contract = try StudyContract.one(id, of: child, in: tx) else { throw Problem.notFound }
