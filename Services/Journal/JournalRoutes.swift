@@ -97,6 +97,7 @@ struct JournalRoutes {
         PortfolioRoutes.add(to: &book, database)
         PeopleRoutes.add(to: &book, database)
         ContractRoutes.add(to: &book, database, outbox)
+        CertificateRoutes.add(to: &book, database, outbox)
         QuizRoutes.add(to: &book, database, outbox)
         ProgrammeRoutes.add(to: &book, database, outbox)
         CourseRoutes.add(to: &book, database, outbox)

@@ -24,6 +24,7 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] { [
         DirectoryParts.hearing(queue: "journal.directory", placed: placed), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
+        WhenCertificateChanges.hearing,
     ] }
 
     private static func placed(_ placed: DirectoryParts.Placed, in tx: borrowing Transaction, _ outbox: Outbox) throws {
@@ -54,6 +55,7 @@ import Web
         [
             HourlyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             DiscrepancyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            TypedCertificateRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             StandingRound(database: parts.database, logger: parts.logger),
             PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             CourseRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),

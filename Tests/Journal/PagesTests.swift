@@ -376,7 +376,7 @@ struct School: Sendable {
             Set(JournalService.republications.map(\.name)) == [
                 "journal.group.changed.v1", "journal.class-day.changed.v1", "journal.lesson.recorded.v1", "journal.mark.changed.v1", "journal.attendance.changed.v1",
                 "journal.remark.changed.v1", "journal.comment.changed.v1", "journal.result.changed.v1", "journal.absence-note.changed.v1",
-                "journal.control-work-request.changed.v1", "journal.averages.changed.v1",
+                "journal.control-work-request.changed.v1", "journal.averages.changed.v1", "journal.certificate.typed.v1",
                 "journal.discrepancy.changed.v1", "journal.homework.changed.v1", "journal.course-sign-up.changed.v1",
                 "journal.enrolment.changed.v1", "journal.school-hours.changed.v1", "journal.school-days.changed.v1",
             ])

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Support
 import Testing
@@ -62,6 +63,24 @@ struct Palace: Sendable {
             "child": school.masha.text, "group": group.text, "certificate": "05 1234 5678", "name": "Белова Маша Петровна",
             "born": "2013-10-03",
         ].merging(changes) { $1 }
+    }
+
+    /// Ledger says that a child's certificate is active, as it does after the keeper's check. Masha's, unless another child is named.
+    func activate(_ child: UUID? = nil, number: String = "0512345678", years: [CertificateYear] = [], version: Int64 = 1) async throws {
+        try await hear(
+            CertificateAccountChanged(
+                personID: child ?? school.masha, version: version, registerID: school.school, number: number, state: .active, years: years))
+    }
+
+    func hear(_ account: CertificateAccountChanged) async throws {
+        try await school.database.transaction { try WhenCertificateChanges.remember(Received(account), in: $0) }
+    }
+
+    /// Ledger tells the terms of the school's own register.
+    func setTerms(_ years: [CertificateYearTerms], regulation: String = "", contact: String = "", version: Int64 = 1) async throws {
+        let terms = CertificateTermsChanged(
+            registerID: school.school, version: version, years: years, regulation: regulation, contact: contact)
+        try await school.database.transaction { try WhenCertificateChanges.remember(Received(terms), in: $0) }
     }
 
     /// Noon of a day.

@@ -12,7 +12,7 @@ enum ContractRoutes {
 
     private static func addFamily(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let (applying, refusing) = (ApplyForms(database: database), RefuseContract(database: database, outbox: outbox))
-        let (settling, rating) = (SettleCertificate(database: database), RateProgramme(database: database))
+        let rating = RateProgramme(database: database)
         let child = RouteSubject.child(parameter: "child")
         let apply = "/journal/programmes/{programme}/apply"
         let done = ContractWords.outcome
@@ -37,12 +37,6 @@ enum ContractRoutes {
             "\(contract)/rating", .representChild, about: child, inputs: RateProgramme.inputs,
             again: { try await RatePage(for: $0, database, errors: $1) }
         ) { try await rating.save($0) }
-        let certificate = "/journal/children/{child}/certificate"
-        book.page(certificate, .representChild, about: child, inputs: done) { try await ChildCertificatePage(for: $0, database) }
-        book.form(
-            certificate, .representChild, about: child, inputs: SettleCertificate.inputs,
-            again: { try await ChildCertificatePage(for: $0, database, errors: $1) }
-        ) { try await settling.save($0) }
     }
 
     private static func addOrganisation(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

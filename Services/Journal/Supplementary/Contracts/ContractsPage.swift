@@ -84,7 +84,7 @@ extension ContractsPage {
                 children: children, own: Set(try Directory.children(of: viewer, .representChild, at: visit.now, in: tx).map(\.id)),
                 applications: applications, contracts: contracts,
                 groups: try AppliedGroup.all(applications.map(\.groupID) + contracts.map(\.groupID), in: tx),
-                active: Set(try ChildCertificate.of(ids, in: tx).keys))
+                active: try CertificateCopy.active(among: ids, on: visit.today, in: tx))
         }
         let names = Dictionary(
             read.children.map { ($0.id, Tag.child($0.name?.given ?? $0.pupilCode, $0.accent)) }, uniquingKeysWith: { $1 })

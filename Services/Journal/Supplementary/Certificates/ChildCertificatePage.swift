@@ -16,6 +16,9 @@ struct ChildCertificatePage: Page {
         let isChosen: Bool
     }
 
+    enum Outcome: String, CaseIterable { case requested, active, protected }
+
+    static let outcome = Input.choice("done", of: Outcome.allCases)
     static let template = "contracts/certificate"
     let title: String
     let section = "contracts"
@@ -36,10 +39,10 @@ extension ChildCertificatePage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (record, known, born, siblings) = try await database.read { tx in
+        let (record, known, copy, siblings) = try await database.read { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             return (
-                record, try ChildCertificate.of([child], in: tx)[child], try NavigatorChild.born(child, in: tx),
+                record, try CertificateProtection.of(child, in: tx), try CertificateCopy.of(child, in: tx),
                 try Directory.children(of: visit.viewer, .representChild, at: visit.now, in: tx)
             )
         }
@@ -49,10 +52,10 @@ extension ChildCertificatePage {
         self.siblings = ChildSwitch.row(siblings, current: child, visit) { Routes.address("/journal/children/{child}/certificate", $0) }
         done = ContractWords.done(visit)
         address = Routes.address("/journal/children/{child}/certificate", child)
-        isActive = known != nil
+        isActive = copy.isActive(on: visit.today)
         fields = GivenChild.fields(
-            .init(certificate: known?.number, fullName: known?.fullName ?? record.name?.full, born: known?.born ?? born), form)
-        let inputs = SettleCertificate.inputs
+            .init(certificate: copy.number, fullName: known?.fullName ?? record.name?.full, born: known?.born), form)
+        let inputs = SettleCertificate.protection
         let chosen = form.text(inputs.presence, known?.presence)
         choices = PresenceCheck.allCases.map { check in
             let (title, sentence) = Self.words(check)

@@ -1,0 +1,59 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// How an application on an organisation's initiative is confirmed (SE-11).
+enum PresenceCheck: String, Sendable, CaseIterable {
+    /// The family alone applies.
+    case forbidden
+    /// The organisation knows the number and the name, and the family has applied there before.
+    case name
+    /// A parent who is there says a word.
+    case codeWord
+
+    /// What holds until a family chooses (BY-20).
+    static let safeDefault = PresenceCheck.forbidden
+}
+
+/// What a family has chosen about enrolments on an organisation's initiative. It needs no certificate.
+struct CertificateProtection: Sendable, Equatable {
+    let presence: PresenceCheck
+    let codeWordHash: String?
+    /// As it stands on the certificate, where the family has typed it.
+    var fullName: String?
+    /// Known wherever enrolment is not forbidden: an organisation's application needs it.
+    var born: Day?
+
+    /// Nil until the family has chosen.
+    static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> CertificateProtection? {
+        try transaction.record("select presence, code_word_hash, full_name, born_on from child_certificate where person_id = \(child)") {
+            row in
+            try CertificateProtection(
+                presence: PresenceCheck(rawValue: row["presence"]) ?? .safeDefault, codeWordHash: row["code_word_hash"],
+                fullName: row["full_name"], born: row["born_on"])
+        }
+    }
+
+    /// The child's birthday, wherever the family has typed it: here, for the navigator, or in an application.
+    static func birthday(of child: UUID, in transaction: borrowing Transaction) throws -> Day? {
+        let known = try transaction.record(
+            """
+            select coalesce(
+                (select born_on from child_certificate where person_id = \(child)),
+                (select born_on from navigator_child where child_id = \(child)),
+                (select born_on from study_application where person_id = \(child) order by filed_at desc limit 1)) as born_on
+            """
+        ) { try $0["born_on", as: Day?.self] }
+        return known ?? nil
+    }
+
+    func save(_ child: UUID, by guardian: UUID, at now: Date, in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            """
+            insert into child_certificate (person_id, full_name, born_on, presence, code_word_hash, set_by, set_at)
+            values (\(child), \(fullName), \(born), \(presence.rawValue), \(codeWordHash), \(guardian), \(now))
+            on conflict (person_id) do update set full_name = excluded.full_name, born_on = excluded.born_on, presence = excluded.presence,
+                code_word_hash = excluded.code_word_hash, set_by = excluded.set_by, set_at = excluded.set_at
+            """)
+    }
+}

@@ -1,0 +1,32 @@
+import Directory
+import Messaging
+import Postgres
+import Web
+
+/// The family's one page of a certificate, and its forms. Whoever has the topic reads it; a legal representative decides.
+enum CertificateRoutes {
+    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+        let settling = SettleCertificate(database: database, outbox: outbox)
+        let child = RouteSubject.child(parameter: "child")
+        let page = "/journal/children/{child}/certificate"
+        let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await ChildCertificatePage(for: visit, database, errors: errors)
+        }
+        book.get("/journal/certificate", .seeContracts, about: .oneself, inputs: OwnChild.query) {
+            try await OwnChild.answer($0, .seeContracts, database) { child, _ in
+                Routes.address("/journal/children/{child}/certificate", child)
+            }
+        }
+        book.page(page, .seeContracts, about: child, inputs: ChildCertificatePage.outcome) {
+            try await ChildCertificatePage(for: $0, database)
+        }
+        book.form(page, .representChild, about: child, inputs: SettleCertificate.both, again: again) {
+            try await settling.requestAndProtect($0)
+        }
+        book.form("\(page)/request", .representChild, about: child, inputs: SettleCertificate.number, again: again) {
+            try await settling.request($0)
+        }
+        book.form("\(page)/protection", .representChild, about: child, inputs: SettleCertificate.protection, again: again) {
+            try await settling.protect($0)
+        }
+    }
+}

@@ -1,0 +1,46 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// A certificate as an organisation meets it: with the name and the protection that the family has given.
+struct ChildCertificate: Sendable, Equatable {
+    let childID: UUID
+    let number: String
+    let fullName: String
+    let born: Day
+    let presence: PresenceCheck
+    let codeWordHash: String?
+
+    /// Those that have a number and a protection, by child. Whether one is active is `CertificateCopy`'s to say.
+    static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: ChildCertificate] {
+        var found: [UUID: ChildCertificate] = [:]
+        for (child, copy) in try CertificateCopy.of(children, in: transaction) {
+            guard let number = copy.number, let protection = try CertificateProtection.of(child, in: transaction),
+                let name = protection.fullName, let born = protection.born
+            else { continue }
+            found[child] = ChildCertificate(
+                childID: child, number: number, fullName: name, born: born, presence: protection.presence,
+                codeWordHash: protection.codeWordHash)
+        }
+        return found
+    }
+
+    /// The certificate with this number and name. Case, extra spaces and the dots of «ё» make no difference.
+    ///
+    /// One whose family has chosen no protection is not found, for enrolment is forbidden by default.
+    static func named(_ name: String, number: String, in transaction: borrowing Transaction) throws -> ChildCertificate? {
+        let holders = try CertificateCopy.numbered(number, in: transaction).keys
+        for child in try Directory.children(Array(holders), in: transaction) {
+            let protection = try CertificateProtection.of(child.id, in: transaction)
+            let names = [protection?.fullName, child.name?.full].compactMap(\.self)
+            guard let protection, let born = protection.born, let known = names.first(where: { $0.foldedLine == name.foldedLine }) else {
+                continue
+            }
+            return ChildCertificate(
+                childID: child.id, number: number, fullName: known, born: born, presence: protection.presence,
+                codeWordHash: protection.codeWordHash)
+        }
+        return nil
+    }
+}

@@ -1,0 +1,97 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// A parent asks the keeper to activate a child's certificate (CE-3), and chooses its protection (SE-11).
+struct SettleCertificate {
+    struct Protection: Inputs {
+        let presence = Input.choice("presence", of: PresenceCheck.allCases).explained(.tr("Choose one of the three."))
+        /// Empty keeps the present one.
+        let word = Input.line("word", .tr("Code word"), maximumLength: CodeWord.length.upperBound)
+            .checked(SettleCertificate.wordLength) { word, _ in CodeWord.length.contains(word.count) }
+            .explained(SettleCertificate.wordLength).or("")
+        /// Asked for only where Journal does not know it.
+        let born = GivenChild.inputs.born.optional
+    }
+
+    /// The form that does both at once, as programs send it.
+    struct Both: Inputs {
+        let child = GivenChild.inputs
+        let presence = SettleCertificate.protection.presence
+        let word = SettleCertificate.protection.word
+    }
+
+    static let number = GivenChild.inputs.certificate
+    static let protection = Protection()
+    static let both = Both()
+    private static let wordLength = Phrase.tr("From %@ to %@ characters.", CodeWord.length.lowerBound, CodeWord.length.upperBound)
+
+    let database: Database
+    let outbox: Outbox
+
+    func request(_ visit: Visit) async throws -> Answer {
+        let child = try visit.uuid("child")
+        let number = try await visit.formReader().read(Self.number)
+        let waits = try await database.transaction { try request(number, for: child, visit, in: $0) }
+        return Self.page(child, waits ? .requested : .active)
+    }
+
+    func protect(_ visit: Visit) async throws -> Answer {
+        let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
+        let (known, birthday) = try await database.read { tx in
+            (try CertificateProtection.of(child, in: tx), try CertificateProtection.birthday(of: child, in: tx))
+        }
+        var errors = FieldErrors()
+        let choice = Self.choice(reader, known, noting: &errors)
+        let born = reader.read(Self.protection.born, noting: &errors) ?? birthday
+        if born == nil, let choice, choice.presence != .forbidden, errors[Self.protection.born] == nil {
+            errors[Self.protection.born] = visit.tr("The day on which the child was born.")
+        }
+        guard errors.messages.isEmpty, let choice else { throw errors }
+        let chosen = try await Self.protection(choice, known, fullName: known?.fullName, born: born)
+        try await database.transaction { try chosen.save(child, by: visit.viewer.personID, at: visit.now, in: $0) }
+        return Self.page(child, .protected)
+    }
+
+    func requestAndProtect(_ visit: Visit) async throws -> Answer {
+        let (child, reader) = (try visit.uuid("child"), try await visit.formReader())
+        let known = try await database.read { try CertificateProtection.of(child, in: $0) }
+        var errors = FieldErrors()
+        let choice = Self.choice(reader, known, noting: &errors)
+        let given = try GivenChild(reader, besides: errors)
+        guard let choice else { throw Problem.badRequest }
+        let chosen = try await Self.protection(choice, known, fullName: given.fullName, born: given.born)
+        let waits = try await database.transaction { tx in
+            try chosen.save(child, by: visit.viewer.personID, at: visit.now, in: tx)
+            return try request(given.certificate, for: child, visit, in: tx)
+        }
+        return Self.page(child, waits ? .requested : .protected)
+    }
+
+    private func request(_ number: String, for child: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> Bool {
+        try TypedCertificates.request(number, for: child, on: visit.today, at: visit.now, in: transaction, outbox: outbox)
+    }
+
+    private typealias Choice = (presence: PresenceCheck, word: String)
+
+    private static func choice(_ reader: FormReader, _ known: CertificateProtection?, noting errors: inout FieldErrors) -> Choice? {
+        let (presence, word) = (reader.read(protection.presence, noting: &errors), reader.read(protection.word, noting: &errors))
+        if word == "", presence == .codeWord, known?.codeWordHash == nil { errors[protection.word] = wordLength.text(for: reader.visit) }
+        guard let presence, let word else { return nil }
+        return (presence, word)
+    }
+
+    private static func protection(
+        _ choice: Choice, _ known: CertificateProtection?, fullName: String?, born: Day?
+    ) async throws -> CertificateProtection {
+        let hash = try await choice.word.isEmpty ? known?.codeWordHash : CodeWord.hash(choice.word)
+        return CertificateProtection(presence: choice.presence, codeWordHash: hash, fullName: fullName, born: born)
+    }
+
+    private static func page(_ child: UUID, _ done: ChildCertificatePage.Outcome) -> Answer {
+        .seeOther(Routes.address("/journal/children/{child}/certificate", child, query: ["done": done.rawValue]))
+    }
+}
