@@ -48,6 +48,7 @@ struct LedgerRoutes {
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)
         addCards(to: &book)
+        addFunding(to: &book)
         addDeskDays(to: &book)
         addReceipts(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)

@@ -9,6 +9,10 @@ enum WhatIsKept {
 
     private static let ofAccount: @Sendable (UUID) -> SQL = { "t.account_id = any(array(select id from account where person_id = \($0)))" }
 
+    private static let ofContract: @Sendable (UUID) -> SQL = {
+        "t.contract_id = any(array(select contract_id from funding where person_id = \($0)))"
+    }
+
     /// Charges have no index by person, which every sale would pay for: each kind is found by its account. One that was asked for
     /// before the account was opened has none.
     private static let charged: @Sendable (UUID) -> SQL = { child in
@@ -32,6 +36,9 @@ enum WhatIsKept {
         KeptTable("subsidy", about: [], where: { "t.meals_id in (select id from account where person_id = \($0))" }, .kept(books)),
         // Its details are those of a parent's account at a bank, and no part of the child's file.
         KeptTable("cash_out", about: [], hides: ["details"], where: ofAccount, .kept("An order to pay stays by law as it was given.")),
+        KeptTable("funding", about: ["person_id"], .kept(books)),
+        KeptTable("funding_month", about: [], where: ofContract, .kept(books)),
+        KeptTable("funding_movement", about: [], where: ofContract, .kept(books)),
         KeptTable("card_payment", about: ["person_id"], hides: ["pay_at", "receipt"], .kept(books)),
         KeptTable("certificate", about: ["person_id"], .kept(books)),
         KeptTable("chosen_programme", about: ["person_id"], .kept(books)),

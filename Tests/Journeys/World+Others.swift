@@ -24,7 +24,7 @@ extension World {
         return list
     }
 
-    /// A charge of the child's with its refund, a cash-out, a subsidy, a paid service and a card payment, as Ledger's routes name them.
+    /// A charge of the child's with its refund, a cash-out, a subsidy, a paid service, a card payment and a contract, as routes name them.
     enum OfLedger {
         static func settle(_ world: World, in database: Database) async throws -> StrangerTests.Things {
             let (refund, request, subsidy) = (UUID.v7(), UUID.v7(), UUID.v7())
@@ -32,6 +32,11 @@ extension World {
             let now = Date()
             let today = SchoolZone.moscow.day(of: now)
             let outbox = Outbox(service: "ledger")
+            let organisation = UUID.v7()
+            let contract = FundingRequested(
+                contractID: .v7(), version: 1, personID: world.child, organisationID: organisation, programme: "Шахматы", direction: "sport",
+                wholePrice: Money(kopecks: 10_000), hours: 1, groupFrom: today, groupUntil: today, from: today, until: today,
+                confirmedOn: today, agreedParentsPart: .zero, chargedFrom: today)
             let charge = Charge(
                 chargeID: .v7(), saleID: .v7(), attempt: 1, personID: world.child, amount: Money(kopecks: 4_500), kind: .personal, what: "Обед",
                 soldAt: now)
@@ -53,6 +58,7 @@ extension World {
                 try AskCashOut(id: request, child: world.child, amount: Money(kopecks: 1_000), way: .cashDesk, details: "", by: world.mother)
                     .run(in: tx, outbox, at: now)
                 try grant.run(in: tx, at: now)
+                try WhenFundingIsAsked(request: contract, version: 1).react(in: tx, outbox, at: now)
                 try OfferService(
                     id: service, school: world.school, provider: "Школа", title: "Кружок", about: "",
                     terms: .init(rhythm: .visit, from: today - 30, until: nil), price: Money(kopecks: 10_000), places: nil,
@@ -71,7 +77,7 @@ extension World {
             return { _ in
                 [
                     "charge": charge.chargeID, "refund": refund, "request": request, "subsidy": subsidy, "service": service,
-                    "subscription": subscription, "payment": payment, "list": list, "receipt": receipt,
+                    "subscription": subscription, "payment": payment, "list": list, "receipt": receipt, "organisation": organisation,
                 ]
             }
         }

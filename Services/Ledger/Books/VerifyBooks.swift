@@ -22,7 +22,9 @@ struct VerifyBooks {
         return nil
     }
 
-    static let claims: [Claim] = [
+    static let claims = claimsOfAccounts + claimsOfCertificates
+
+    private static let claimsOfAccounts: [Claim] = [
         Claim(
             text: "the legs of every movement sum to zero",
             firstBreach: """
@@ -205,13 +207,15 @@ struct VerifyBooks {
                 order by c.id limit 1
                 """),
         Claim(
-            text: "a refund has its confirmed request, a payout its paid one, and no other has moved money",
+            text: "a refund has its confirmed request or its contract, a payout its paid one, and no other has moved money",
             firstBreach: """
                 select format('%s %s', asked.kind, asked.id)
                 from (
                     select 'refund' as kind, id, amount, state = 'confirmed' as moved from refund_request
                     union all
                     select 'payout', id, amount, state = 'paid' from cash_out
+                    union all
+                    select 'refund', id, amount, true from funding_refund
                 ) asked
                 full join transfer t on t.id = asked.id and t.kind = asked.kind
                 where (asked.id is not null or t.kind in ('refund', 'payout'))

@@ -6,7 +6,8 @@ import Postgres
 
 /// Takes what is owed for a period from the child's own money, or notes that it is not there (AC-10, AC-11).
 ///
-/// A subsidy pays for meals only, and the daily limit is for what a child buys himself (AC-07): neither counts here.
+/// A subsidy pays for meals only, and the daily limit is for what a child buys himself (AC-07): neither counts here. A month of a
+/// contract never lapses: the organisation has taught, so it is owed until it is paid, at whatever school the child is by then (CE-9).
 struct ChargeDue {
     let due: UUID
     /// The teacher or guardian; nil for the schedule.
@@ -34,29 +35,34 @@ struct ChargeDue {
             let owed = try transaction.record(
                 """
                 select d.state, d.amount, d.what, d.first_on, d.last_on, d.attempts, s.id as service_id, s.provider_id, s.school_id,
-                    s.rhythm
-                from service_due d join paid_service s on s.id = d.service_id where d.id = \(due)
+                    s.rhythm, s.contract_id is not null as is_of_contract, p.name as provider
+                from service_due d join paid_service s on s.id = d.service_id join provider p on p.account_id = s.provider_id
+                where d.id = \(due)
                 """, as: OwedPeriod.self),
             let account = try transaction.account(of: child, at: now)
         else { return .lapsed }
         guard owed.state == ServiceDue.State.due.rawValue else { return owed.state == ServiceDue.State.paid.rawValue ? .paid : .lapsed }
-        guard account.isOpen, account.schoolID == owed.schoolID, account.today <= owed.lastDay else {
+        guard owed.isOfContract || account.isOpen && account.schoolID == owed.schoolID && account.today <= owed.lastDay else {
             try transaction.execute("update service_due set state = 'lapsed', ended_at = \(now) where id = \(due)")
             return .lapsed
         }
         let (amount, what) = (owed.amount, owed.what)
         let attempt = owed.attempts + 1
         let charge = UUID.derived(from: due, "attempt.\(attempt)")
-        let isEnough = amount <= account.available
+        let isEnough = account.isOpen && amount <= account.available
+        let reason: DeclineReason = account.isOpen ? .notEnoughMoney : .accountClosed
         if !isEnough, owed.attempts > 0, !notesRefusal { return .noMoney(account.available) }
+        // The settlement of the school that has the account must show where its money went.
+        let payee =
+            account.schoolID == owed.schoolID ? owed.providerID : try transaction.openProvider(owed.provider, of: account.schoolID, at: now)
         // What is posted moves the account to its balance, and the money to who provides the service (`post_charge.sql`).
         try transaction.execute(
             """
             insert into charge (id, sale_id, attempt, person_id, account_id, payee_id, amount, purchase, what, by_id, sold_at, decided_at,
                 business_on, state, reason, available, position, balance)
-            select \(charge), \(due), \(attempt), \(child), m.id, \(isEnough ? owed.providerID : nil), \(amount), 'service', \(what), \(by), \(now),
+            select \(charge), \(due), \(attempt), \(child), m.id, \(isEnough ? payee : nil), \(amount), 'service', \(what), \(by), \(now),
                 \(now), \(account.today), \(isEnough ? "posted" : "declined"),
-                \(isEnough ? String?.none : DeclineReason.notEnoughMoney.rawValue), \(isEnough ? Money?.none : account.available),
+                \(isEnough ? String?.none : reason.rawValue), \(isEnough ? Money?.none : account.available),
                 case when \(isEnough) then m.position + 1 end, m.balance - case when \(isEnough) then \(amount) else 0 end
             from meals_account m where m.id = \(accountID)
             """)
@@ -65,9 +71,8 @@ struct ChargeDue {
             try outbox.publish(
                 ServiceDeclined(
                     chargeID: charge, dueID: due, serviceID: owed.serviceID, personID: child, amount: amount, what: what,
-                    reason: .notEnoughMoney,
-                    available: account.available, triedUntil: owed.rhythm == ServiceRhythm.visit.rawValue ? nil : owed.lastDay, by: by,
-                    at: now,
+                    reason: reason, available: account.available,
+                    triedUntil: owed.isOfContract || owed.rhythm == ServiceRhythm.visit.rawValue ? nil : owed.lastDay, by: by, at: now,
                     account: account.state),
                 in: transaction)
             return .noMoney(account.available)
@@ -124,6 +129,8 @@ private struct OwedPeriod: Record {
     let providerID: UUID
     let schoolID: UUID
     let rhythm: String
+    let isOfContract: Bool
+    let provider: String
 
     init(row: DatabaseRow) throws {
         state = try row["state"]
@@ -136,5 +143,7 @@ private struct OwedPeriod: Record {
         providerID = try row["provider_id"]
         schoolID = try row["school_id"]
         rhythm = try row["rhythm"]
+        isOfContract = try row["is_of_contract"]
+        provider = try row["provider"]
     }
 }

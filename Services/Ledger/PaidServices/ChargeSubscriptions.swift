@@ -61,7 +61,7 @@ extension Transaction {
                 """
                 select d.id from service_due d join paid_service s on s.id = d.service_id
                 join school_books b on b.school_id = s.school_id
-                where d.state = 'due' and d.last_on < (\(now) at time zone b.time_zone)::date
+                where d.state = 'due' and s.contract_id is null and d.last_on < (\(now) at time zone b.time_zone)::date
                     and (\(last)::uuid is null or d.id > \(last)) order by d.id limit 200
                 """
             case .end:

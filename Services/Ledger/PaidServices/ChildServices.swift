@@ -8,7 +8,7 @@ import Web
 /// Everything about a child's paid services that a page of his needs.
 struct ServicesReading: Sendable {
     let account: Account
-    /// All of his school, and what he had elsewhere.
+    /// All of his school, what he had elsewhere, and the parents' parts of his contracts.
     let services: [PaidService]
     let subscriptions: [Subscription]
     let dues: [ServiceDue]
@@ -57,8 +57,10 @@ extension Transaction {
         }
         return accounts.map { account in
             let (all, own) = (services[account.today] ?? [], subscriptions.filter { $0.accountID == account.id })
-            let ofSchool = all.filter { $0.schoolID == account.schoolID }
-            let elsewhere = all.filter { service in service.schoolID != account.schoolID && own.contains { $0.serviceID == service.id } }
+            let ofSchool = all.filter { $0.schoolID == account.schoolID && !$0.isOfContract }
+            let elsewhere = all.filter { service in
+                (service.schoolID != account.schoolID || service.isOfContract) && own.contains { $0.serviceID == service.id }
+            }
             let pupil = pupils.first { $0.id == account.personID }
             let offered = ofSchool.filter { $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID) }
             return ServicesReading(
@@ -90,6 +92,10 @@ struct ServiceShown: Encodable, Sendable, Equatable {
 
 extension ServiceShown {
     init(_ service: PaidService, _ reading: ServicesReading, for visit: Visit) {
+        guard !service.isOfContract else {
+            self.init(ofContract: service, reading, for: visit)
+            return
+        }
         let today = reading.account.today
         let subscription = reading.subscription(to: service.id)
         let alive = subscription.flatMap { $0.isAlive(on: today) ? $0 : nil }
@@ -171,7 +177,8 @@ extension ChildServices {
     init(_ reading: ServicesReading, for visit: Visit) {
         let account = reading.account
         let alive = Set(reading.subscriptions.filter { $0.isAlive(on: account.today) }.map(\.serviceID))
-        let subscribed = reading.services.filter { alive.contains($0.id) }
+        let unpaid = Set(reading.dues.filter { $0.state == .due }.map(\.serviceID))
+        let subscribed = reading.services.filter { alive.contains($0.id) || $0.isOfContract && unpaid.contains($0.id) }
         let offers = reading.services.filter { !alive.contains($0.id) && reading.isOpen($0) }
         let claim = visit.viewer.children.first { $0.id == account.personID }
         self.init(

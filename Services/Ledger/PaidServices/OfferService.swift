@@ -154,16 +154,16 @@ extension Transaction {
     }
 
     /// The account of whoever provides services to a school; opened when it is needed.
-    fileprivate func openProvider(_ name: String, of school: UUID, at now: Date) throws -> UUID {
+    func openProvider(_ name: String, of school: UUID, at now: Date) throws -> UUID {
         if let (known) = try first(
             "select account_id from provider where school_id = \(school) and lower(name) = lower(\(name))", as: UUID.self)
         {
             return known
         }
         let id = UUID.derived(from: school, "ledger.provider.\(name.lowercased())")
-        try execute("insert into account (id, kind, school_id, opened_at) values (\(id), 'provider', \(school), \(now))")
+        try execute("insert into account (id, kind, school_id, opened_at) values (\(id), 'provider', \(school), \(now)) on conflict do nothing")
         try execute("insert into organisation_balance (account_id) values (\(id)) on conflict do nothing")
-        try execute("insert into provider (account_id, school_id, name) values (\(id), \(school), \(name))")
+        try execute("insert into provider (account_id, school_id, name) values (\(id), \(school), \(name)) on conflict do nothing")
         return id
     }
 }

@@ -20,6 +20,8 @@ struct PaidService: Equatable {
     let prices: [Price]
     /// How many are subscribed today.
     let subscribers: Int
+    /// It is the parents' part of one child's contract (``ParentsPart``). Its prices are the sums of its months.
+    var isOfContract = false
 
     struct Price: Equatable {
         let from: Day
@@ -50,10 +52,12 @@ struct PaidService: Equatable {
     func words(_ period: ServicePeriod) -> String {
         switch rhythm {
         case .once: title
-        case .month: "\(title), \(Words.months[period.first.month - 1]) \(period.first.year)"
+        case .month: Self.words(title, inMonthOf: period.first)
         case .visit: "\(title), \(period.first.day)\u{a0}\(Words.ofMonths[period.first.month - 1])"
         }
     }
+
+    static func words(_ title: String, inMonthOf day: Day) -> String { "\(title), \(Words.months[day.month - 1]) \(day.year)" }
 
     private enum Words {
         static let months = [
@@ -74,7 +78,7 @@ extension PaidService: Record {
                 rhythm: ServiceRhythm(rawValue: row["rhythm"]) ?? .once, from: row["offered_from"], until: row["offered_until"]),
             places: row["places"], audience: ServiceAudience(grades: row["grades"], classes: row["classes"]), isClosed: row["is_closed"],
             prices: zip(row["price_days", as: [Day].self], row["prices", as: [Money].self]).map { PaidService.Price(from: $0, price: $1) },
-            subscribers: row["subscribers"])
+            subscribers: row["subscribers"], isOfContract: row["is_of_contract"])
     }
 }
 
@@ -144,7 +148,7 @@ extension ServiceDue: Record {
     }
 }
 
-/// Which services to read.
+/// Which services to read. Only `family` finds those of contracts.
 enum ServiceKey {
     case schools([UUID])
     case one(UUID)
@@ -159,6 +163,7 @@ enum SubscriptionKey {
     case one(UUID)
     /// Those of a service in a class or of some children.
     case children([UUID], of: UUID)
+    /// For republishing; without those of contracts, of which `FundingChanged` tells.
     case page(after: UUID?, limit: Int)
 }
 
@@ -170,6 +175,8 @@ enum DueKey {
     case visits(of: UUID, on: Day)
     /// Those of a service for which the money is missing.
     case unpaid(UUID)
+    /// Those of one child's service.
+    case service(UUID, of: UUID)
 }
 
 extension Transaction {
@@ -179,23 +186,25 @@ extension Transaction {
     func paidServices(_ key: ServiceKey, on day: Day) throws -> [PaidService] {
         let condition: SQL =
             switch key {
-            case .schools(let schools): "s.school_id = any(\(schools))"
-            case .one(let id): "s.id = \(id)"
-            case .family(let schools, let others): "s.school_id = any(\(schools)) or s.id = any(\(others))"
+            case .schools(let schools): "s.school_id = any(\(schools)) and s.contract_id is null"
+            case .one(let id): "s.id = \(id) and s.contract_id is null"
+            case .family(let schools, let others): "s.school_id = any(\(schools)) and s.contract_id is null or s.id = any(\(others))"
             }
         return try records(
             """
             select s.id, s.school_id, s.provider_id, p.name as provider, s.title, s.about, s.rhythm, s.offered_from, s.offered_until,
                 s.places, s.grades, s.classes, s.closed_at is not null as is_closed, coalesce(w.days, '{}') as price_days,
-                coalesce(w.prices, '{}') as prices,
+                coalesce(w.prices, '{}') as prices, s.contract_id is not null as is_of_contract,
                 (select count(*) from subscription b where b.service_id = s.id and (b.ends_on is null or b.ends_on >= \(day))) as subscribers
             from paid_service s
             join provider p on p.account_id = s.provider_id
             left join lateral (
                 select array_agg(l.starts_on order by l.starts_on) as days, array_agg(l.price order by l.starts_on) as prices
                 from (
-                    select distinct on (starts_on) starts_on, price from service_price
-                    where service_id = s.id order by starts_on, number desc
+                    (select distinct on (starts_on) starts_on, price from service_price
+                    where service_id = s.id order by starts_on, number desc)
+                    union all
+                    select first_on, parents * delivered / 100 from funding_month where contract_id = s.contract_id and delivered > 0
                 ) l
             ) w on true
             where \(condition)
@@ -213,7 +222,11 @@ extension Transaction {
             case .one(let id): "b.id = \(id)"
             case .children(let children, let service):
                 "b.service_id = \(service) and m.person_id = any(\(children)) order by b.ends_on is not null, b.subscribed_at desc, b.id"
-            case .page(let after, _): "\(after)::uuid is null or b.id > \(after) order by b.id"
+            case .page(let after, _):
+                """
+                (\(after)::uuid is null or b.id > \(after))
+                    and (select s.contract_id is null from paid_service s where s.id = b.service_id) order by b.id
+                """
             }
         let most = if case .page(_, let limit) = key { limit } else { 5_000 }
         return try records(
@@ -239,6 +252,7 @@ extension Transaction {
                 """
             case .visits(let service, let day): "d.service_id = \(service) and d.first_on = \(day)"
             case .unpaid(let id): "d.service_id = \(id) and d.state = 'due'"
+            case .service(let id, let account): "d.account_id = \(account) and d.service_id = \(id)"
             }
         let most = if case .accounts(let ids) = key { ids.count * Self.mostDues } else { Self.mostDues }
         return try records(

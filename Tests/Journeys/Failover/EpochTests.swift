@@ -44,6 +44,7 @@ import Testing
     private static let adjustments: [String: (from: String, to: String)] = [
         "canteen.consents identity.consent.changed.v1": (ConsentKind.personalData.rawValue, ConsentKind.health.rawValue),
         "journal.passages access.passage.changed.v1": (PassageChanged.example.day.iso, SchoolZone.moscow.day(of: Date()).iso),
+        "ledger.funding journal.funding.requested.v1": ("\"ended\":false", "\"ended\":true"),
         "notifier.feed canteen.menu.published.v1": (MenuPublished.example.day.iso, SchoolZone.moscow.day(of: Date()).iso),
         "notifier.feed identity.transfer.changed.v1": (TransferChanged.example.toClassID.text, ClassChanged.example.classID.text),
     ]

@@ -1,0 +1,57 @@
+import Directory
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import Service
+
+/// Pays each month of a contract when its first day has come by the clock of the register (CE-9), also months that were missed.
+///
+/// Copies may look at once and be killed anywhere: each contract is a transaction of its own under the contract's lock.
+struct PayContracts: RepeatedWork {
+    static let name = "contracts of certificates"
+    let database: Database
+    let outbox: Outbox
+    let logger: Logger
+    var pause = Duration.seconds(300)
+
+    func round() async throws -> Int { try await Self.bringUpToDate(database, outbox, at: Date()) }
+
+    /// A contract that fails holds up no other; the first error is thrown at the end.
+    ///
+    /// - Returns: for how many contracts something was due.
+    static func bringUpToDate(_ database: Database, _ outbox: Outbox, at now: Date) async throws -> Int {
+        var (count, failure) = (0, (any Error)?.none)
+        for contract in try await database.read({ try due(in: $0, at: now) }) {
+            try Task.checkCancellation()
+            do {
+                let wasDue = try await database.transaction { try pay(contract, in: $0, outbox, at: now) }
+                if wasDue { count += 1 }
+            } catch {
+                // Without a database every further one would wait for it in vain.
+                _ = try await database.rows("select true", as: Bool.self)
+                failure = failure ?? error
+            }
+        }
+        if let failure { throw failure }
+        return count
+    }
+
+    private static func due(in transaction: borrowing Transaction, at now: Date) throws -> [UUID] {
+        // No zone is more than a day ahead of Moscow.
+        try transaction.rows(
+            "select contract_id, register_id, next_on from funding where next_on <= \(SchoolZone.moscow.day(of: now) + 1) order by next_on",
+            as: UUID.self, UUID.self, Day.self
+        ).filter { _, register, day in day <= (try Directory.zone(of: register, in: transaction).day(of: now)) }.map(\.0)
+    }
+
+    private static func pay(_ contract: UUID, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Bool {
+        try Funding.lock(contract, in: transaction)
+        guard let funding = try Funding.of(contract, in: transaction), let register = funding.registerID, let day = funding.nextOn,
+            day <= (try Directory.zone(of: register, in: transaction).day(of: now))
+        else { return false }
+        try SettleFunding(contract: contract).run(in: transaction, outbox, at: now)
+        return true
+    }
+}

@@ -1,0 +1,185 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What a register has reserved and paid in a year, against its cap, by month and by organisation (CE-13). It names no child.
+struct CertificateMoneyPage: Page {
+    /// A month or an organisation.
+    struct Row: Encodable, Sendable, Equatable {
+        let title: String
+        let path: String
+        let reserved: Money
+        let reservedText: String
+        let paid: Money
+        let paidText: String
+        /// Of both together, in percent of the largest row.
+        let bar: Int
+    }
+
+    struct Cap: Encodable, Sendable, Equatable {
+        let amount: Money
+        let amountText: String
+        /// What is neither reserved nor paid.
+        let free: Money
+        let freeText: String
+        let freeTitle: String
+        /// What is reserved or paid, in percent of the cap.
+        let used: Int
+        let usedText: String
+    }
+
+    static let template = "funding/totals"
+    let title: String
+    let section = "certificate-money"
+    let register: String
+    /// Where the reader has several.
+    let registers: LinkRow?
+    /// Who keeps the certificates of a school that is no register, or why nothing can be reserved.
+    let notice: String?
+    let year: Int
+    let years: Pager
+    let cap: Cap?
+    let reserved: Money
+    let reservedText: String
+    let paid: Money
+    let paidText: String
+    let months: [Row]
+    let organisationsTitle: String
+    /// To the organisations of the whole year, when those of one month are shown.
+    let wholeYearPath: String?
+    let organisations: [Row]
+    let pages: Pager?
+    /// To what the school is paid as an organisation, where it is one.
+    let ownRegisterPath: String?
+}
+
+extension CertificateMoneyPage {
+    private struct Reading: Sendable {
+        let school: SchoolRecord
+        let registers: [SchoolRecord]
+        let today: Day
+        let year: Int
+        let month: Month?
+        let terms: CertificateTerms
+        let months: [(month: Day, reserved: Money, paid: Money)]
+        let organisations: [(id: UUID, reserved: Money, paid: Money)]
+        let names: [UUID: String]
+        let isPaidItself: Bool
+
+        init(_ visit: Visit, in transaction: borrowing Transaction) throws {
+            guard let school = try Directory.school(visit.uuid("school"), in: transaction) else { throw Problem.notFound }
+            self.school = school
+            registers = try Directory.schools(of: visit.viewer, .seeCertificateMoney, in: transaction)
+            today = school.zone.day(of: visit.now)
+            month = visit.query(FundingReports.month)
+            year = month?.year ?? visit.query(FundingReports.year) ?? today.year
+            terms = try CertificateTerms.read(school.id, year, in: transaction)
+            guard let first = Day(year: year, month: 1, day: 1), let last = Day(year: year, month: 12, day: 1) else {
+                throw Problem.notFound
+            }
+            months = try Self.sums(by: "month", of: school.id, first...last, as: Day.self, in: transaction)
+            organisations = try Self.sums(
+                by: "organisation_id", of: school.id, (month?.first ?? first)...(month?.first ?? last), as: UUID.self, in: transaction)
+            names = try FundingReports.names(of: organisations.map(\.id) + [school.registerID], in: transaction)
+            isPaidItself =
+                try Directory.places(of: visit.viewer, .seeOwnCertificateRegister, in: transaction).contains { $0.schoolID == school.id }
+                && transaction.first("select true from funding_month where organisation_id = \(school.id) limit 1", as: Bool.self) != nil
+        }
+
+        private static func sums<Key: Column>(
+            by column: String, of register: UUID, _ months: ClosedRange<Day>, as key: Key.Type, in transaction: borrowing Transaction
+        ) throws -> [(Key, Money, Money)] {
+            try transaction.rows(
+                """
+                select \(unescaped: column), sum(reserved)::bigint, sum(paid)::bigint from funding_month
+                where register_id = \(register) and month between \(months.lowerBound) and \(months.upperBound)
+                    and (reserved > 0 or is_paid and certificate > 0)
+                group by 1 order by 1
+                """, as: key, Money.self, Money.self)
+        }
+    }
+
+    init(for visit: Visit, _ database: Database) async throws {
+        let read = try await database.read { try Reading(visit, in: $0) }
+        let (school, shown, chosen) = (read.school.id, read.year, read.month)
+        func address(year: Int? = nil, month: Month? = nil, page: Int? = nil, fragment: String? = nil) -> String {
+            Routes.address(
+                "/ledger/schools/{school}/certificate-money", school, query: ["year": year, "month": month?.iso, "page": page],
+                fragment: fragment)
+        }
+        title = visit.tr("Payments by certificates")
+        register = read.school.name
+        let links = read.registers.map {
+            LinkRow.Link($0.name, Routes.address("/ledger/schools/{school}/certificate-money", $0.id), isCurrent: $0.id == school)
+        }
+        registers = links.count > 1 ? LinkRow(visit.tr("Payer"), links) : nil
+        notice = Self.notice(read, visit)
+        year = shown
+        years = Pager(
+            visit.tr("Financial year"), "\(shown)", before: shown > 2000 ? address(year: shown - 1) : nil, visit.tr("Earlier"),
+            after: shown <= read.today.year ? address(year: shown + 1) : nil, visit.tr("Later"))
+        (reserved, paid) = (read.months.map(\.reserved).total, read.months.map(\.paid).total)
+        (reservedText, paidText) = (visit.money(reserved), visit.money(paid))
+        cap = read.terms.cap.map { Cap($0, used: read.terms.used, hasLapsed: shown < read.today.year, visit) }
+        months = Self.rows(
+            read.months.map { month, reserved, paid in
+                (visit.monthTitle(Month(of: month)), address(month: Month(of: month), fragment: "organisations"), reserved, paid)
+            }, visit)
+        organisationsTitle = chosen.map { visit.tr("By organisation: %@", visit.monthName($0)) } ?? visit.tr("By organisation")
+        wholeYearPath = chosen.map { _ in address(year: shown, fragment: "organisations") }
+        // The last month that has a register, unless one is chosen.
+        let month = chosen ?? read.months.last { $0.month <= read.today }.map { Month(of: $0.month) }
+        let all = read.organisations.map { id, reserved, paid in
+            let path = Routes.address(
+                "/ledger/schools/{school}/certificate-registers/{organisation}", school, id, query: ["month": month?.iso])
+            return (read.names[id] ?? id.text, path, reserved, paid)
+        }
+        (organisations, pages) = FundingReports.paged(Self.rows(all.sorted { ($0.0, $0.1) < ($1.0, $1.1) }, visit), for: visit) {
+            address(year: shown, month: chosen, page: $0, fragment: "organisations")
+        }
+        ownRegisterPath = read.isPaidItself ? Routes.address("/ledger/schools/{school}/certificate-register", school) : nil
+    }
+
+    private static func notice(_ read: Reading, _ visit: Visit) -> String? {
+        if let municipality = read.school.municipalityID {
+            return visit.tr(
+                "The certificates of this school's pupils are paid by «%@». Here is only what the school itself reserved before.",
+                read.names[municipality] ?? "")
+        }
+        return read.terms.isNotedAsReached ? visit.tr("The money of this year is noted as given out: new contracts are refused.") : nil
+    }
+
+    private static func rows(_ sums: [(title: String, path: String, reserved: Money, paid: Money)], _ visit: Visit) -> [Row] {
+        let largest = sums.map { $0.reserved + $0.paid }.max() ?? .zero
+        return sums.map {
+            Row(
+                title: $0.title, path: $0.path, reserved: $0.reserved, reservedText: visit.plain($0.reserved), paid: $0.paid,
+                paidText: visit.plain($0.paid), bar: percent($0.reserved + $0.paid, of: largest))
+        }
+    }
+
+    fileprivate static func percent(_ part: Money, of whole: Money) -> Int {
+        Int(ContractPrice.share(of: Money(kopecks: 100), Int(part.kopecks), outOf: Int(whole.kopecks)).kopecks)
+    }
+
+    /// Leads from the menu to the reader's first register; its page offers the others.
+    static func lead(_ visit: Visit, _ database: Database) async throws -> Answer {
+        let schools = try await database.read { try Directory.schools(of: visit.viewer, .seeCertificateMoney, in: $0) }
+        guard let first = schools.first(where: \.isMunicipality) ?? schools.first(where: { $0.registerID == $0.id }) ?? schools.first
+        else { throw Problem.notFound }
+        return .seeOther(Routes.address("/ledger/schools/{school}/certificate-money", first.id))
+    }
+}
+
+extension CertificateMoneyPage.Cap {
+    fileprivate init(_ cap: Money, used: Money, hasLapsed: Bool, _ visit: Visit) {
+        let (free, percent) = (max(cap - used, .zero), used >= cap ? 100 : CertificateMoneyPage.percent(used, of: cap))
+        self.init(
+            amount: cap, amountText: visit.money(cap), free: free, freeText: visit.money(free),
+            freeTitle: hasLapsed ? visit.tr("Not spent, and not carried over") : visit.tr("Free under the cap"), used: percent,
+            usedText: visit.tr("%@ of the cap is reserved or paid.", "\(percent)\u{a0}%"))
+    }
+}

@@ -1,0 +1,31 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the reports on certificate money have in common.
+enum FundingReports {
+    static let year = Input.whole("year", in: 2000...2100)
+    static let month = Input.line("month", maximumLength: 7).converted(.tr("Choose one."), read: { Month($0) }, written: { $0.iso })
+    static let page = Input.whole("page", in: 1...100_000)
+
+    static let rowsOfPage = 50
+
+    /// The rows of the page that is asked for, or of the last one; with the way to its neighbours where there are any.
+    static func paged<Row>(_ rows: [Row], for visit: Visit, address: (Int) -> String) -> (rows: [Row], pager: Pager?) {
+        let count = max((rows.count + rowsOfPage - 1) / rowsOfPage, 1)
+        let number = min(visit.query(page) ?? 1, count)
+        let pager = Pager(
+            visit.tr("Pages"), visit.tr("Page %@ of %@", number, count), before: number > 1 ? address(number - 1) : nil,
+            visit.tr("Previous page"), after: number < count ? address(number + 1) : nil, visit.tr("Next page"))
+        return (Array(rows.dropFirst((number - 1) * rowsOfPage).prefix(rowsOfPage)), count > 1 ? pager : nil)
+    }
+
+    /// What organisations and registers are called, also those that have closed.
+    static func names(of ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID: String] {
+        var names = Dictionary(try Directory.schools(ids, in: transaction).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
+        for closed in ids where names[closed] == nil { names[closed] = try Directory.school(closed, in: transaction)?.name }
+        return names
+    }
+}

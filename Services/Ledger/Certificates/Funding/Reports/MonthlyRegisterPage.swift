@@ -1,0 +1,166 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Spreadsheet
+import Web
+
+/// An organisation's register of one month (CE-11). A payer reads the lines that it paid, and the organisation all of its own.
+struct MonthlyRegisterPage: Page {
+    struct Line: Encodable, Sendable, Equatable {
+        let contract: UUID
+        let programme: String
+        let from: Day
+        let fromText: String
+        let certificate: String
+        /// Where the register has more than one.
+        let payer: String?
+        /// In percent.
+        let delivered: Int
+        let sum: Money
+        let sumText: String
+        let advance: Money
+        let advanceText: String
+        let due: Money
+        let dueText: String
+    }
+
+    /// What one payer owes for the whole month, over all pages.
+    struct Total: Encodable, Sendable, Equatable {
+        let payer: String
+        let contracts: Int
+        let sum: Money
+        let sumText: String
+        let advance: Money
+        let advanceText: String
+        let due: Money
+        let dueText: String
+    }
+
+    static let template = "funding/register"
+    let title: String
+    let section: String
+    let organisation: String
+    let month: String
+    let monthTitle: String
+    let months: Pager
+    let advanceDay: Day
+    let advanceDayText: String
+    let paymentDay: Day
+    let paymentDayText: String
+    let totals: [Total]
+    let lines: [Line]
+    let pages: Pager?
+    let sheetPath: String
+    /// To the payer's totals; nil for the organisation.
+    let backPath: String?
+}
+
+extension MonthlyRegisterPage {
+    /// Who reads: the route's `school` is the payer, or the organisation itself.
+    enum Reader: Sendable {
+        case payer, organisation
+    }
+
+    private struct Reading: Sendable {
+        let school: UUID
+        let organisation: UUID
+        let month: Month
+        let thisMonth: Month
+        let lines: [MonthlyRegister.Line]
+        let names: [UUID: String]
+
+        var payers: [(name: String, lines: [MonthlyRegister.Line])] {
+            Dictionary(grouping: lines, by: \.registerID).map { (names[$0.key] ?? "", $0.value) }.sorted { $0.0 < $1.0 }
+        }
+
+        init(_ reader: Reader, _ visit: Visit, in transaction: borrowing Transaction) throws {
+            school = try visit.uuid("school")
+            organisation = reader == .payer ? try visit.uuid("organisation") : school
+            if reader == .payer {
+                let paid = try transaction.first(
+                    "select true from funding_month where organisation_id = \(organisation) and register_id = \(school) limit 1",
+                    as: Bool.self)
+                guard paid != nil else { throw Problem.notFound }
+            }
+            thisMonth = Month(of: try Directory.zone(of: school, in: transaction).day(of: visit.now))
+            month = visit.query(FundingReports.month) ?? thisMonth
+            lines = try MonthlyRegister(of: organisation, paidBy: reader == .payer ? school : nil, month: month, in: transaction).lines
+            names = try FundingReports.names(of: [organisation] + Set(lines.map(\.registerID)), in: transaction)
+        }
+    }
+
+    init(_ reader: Reader, for visit: Visit, _ database: Database) async throws {
+        let read = try await database.read { try Reading(reader, visit, in: $0) }
+        let (school, shown, payers) = (read.school, read.month, read.payers)
+        func address(_ month: Month, page: Int? = nil) -> String {
+            let query: KeyValuePairs<String, (any AddressValue)?> = ["month": month.iso, "page": page]
+            return reader == .payer
+                ? Routes.address("/ledger/schools/{school}/certificate-registers/{organisation}", school, read.organisation, query: query)
+                : Routes.address("/ledger/schools/{school}/certificate-register", school, query: query)
+        }
+        let page = FundingReports.paged(read.lines, for: visit) { address(shown, page: $0) }
+        title = visit.tr("Register of contracts")
+        section = reader == .payer ? "certificate-money" : "applications"
+        organisation = read.names[read.organisation] ?? ""
+        (month, monthTitle) = (shown.iso, visit.monthName(shown))
+        months = Pager(
+            visit.tr("Month"), visit.monthTitle(shown), before: address(shown.previous), visit.tr("Earlier"),
+            after: shown < read.thisMonth ? address(shown.next) : nil, visit.tr("Later"))
+        (advanceDay, paymentDay) = (MonthlyRegister.advanceDay(of: shown), MonthlyRegister.paymentDay(of: shown))
+        (advanceDayText, paymentDayText) = (visit.date(advanceDay), visit.date(paymentDay))
+        totals = payers.map { name, lines in
+            let (sum, advance) = (lines.map(\.sum).total, lines.map(\.advance).total)
+            return Total(
+                payer: name, contracts: lines.count, sum: sum, sumText: visit.money(sum), advance: advance,
+                advanceText: visit.money(advance), due: sum - advance, dueText: visit.money(sum - advance))
+        }
+        lines = page.rows.map { line in
+            Line(
+                contract: line.contractID, programme: line.programme, from: line.from, fromText: visit.date(line.from),
+                certificate: line.certificate, payer: payers.count > 1 ? read.names[line.registerID] : nil, delivered: line.delivered,
+                sum: line.sum, sumText: visit.plain(line.sum), advance: line.advance, advanceText: visit.plain(line.advance),
+                due: line.due, dueText: visit.plain(line.due))
+        }
+        pages = page.pager
+        sheetPath =
+            reader == .payer
+            ? Routes.address(
+                "/ledger/schools/{school}/certificate-registers/{organisation}/register.xlsx", school, read.organisation,
+                query: ["month": shown.iso])
+            : Routes.address("/ledger/schools/{school}/certificate-register.xlsx", school, query: ["month": shown.iso])
+        backPath =
+            reader == .payer ? Routes.address("/ledger/schools/{school}/certificate-money", school, query: ["month": shown.iso]) : nil
+    }
+
+    /// All its lines as a file for an office program.
+    static func sheet(_ reader: Reader, for visit: Visit, _ database: Database) async throws -> Answer {
+        let read = try await database.read { try Reading(reader, visit, in: $0) }
+        let title = visit.tr("Register of contracts")
+        let rows = read.lines.map { line -> [Spreadsheet.Cell] in
+            [
+                .text(read.names[line.registerID] ?? ""), .text(line.contractID.text), .day(line.from), .text(line.programme),
+                .text(line.certificate), .number(line.delivered), .money(line.sum), .money(line.advance), .money(line.due),
+            ]
+        }
+        let table = Spreadsheet(
+            name: title, heading: "\(title) \(read.month.iso). \(read.names[read.organisation] ?? "")",
+            facts: [
+                (visit.tr("The advance is requested from"), .day(MonthlyRegister.advanceDay(of: read.month))),
+                (visit.tr("The rest is paid by"), .day(MonthlyRegister.paymentDay(of: read.month))),
+                (visit.tr("Sum, ₽"), .money(read.lines.map(\.sum).total)),
+                (visit.tr("Advance, ₽"), .money(read.lines.map(\.advance).total)),
+                (visit.tr("Left to pay, ₽"), .money(read.lines.map(\.due).total)),
+            ],
+            columns: [
+                .init(visit.tr("Payer"), width: 30), .init(visit.tr("Contract"), width: 38),
+                .init(visit.tr("First day of study"), width: 13),
+                .init(visit.tr("Programme"), width: 34), .init(visit.tr("Certificate no."), width: 14),
+                .init(visit.tr("Share delivered, per cent"), width: 12), .init(visit.tr("Sum, ₽"), width: 13),
+                .init(visit.tr("Advance, ₽"), width: 13), .init(visit.tr("Left to pay, ₽"), width: 13),
+            ], rows: rows)
+        return .bytes(try table.xlsx(), type: Spreadsheet.type)
+            .with(.contentDisposition, "attachment; filename=\"certificate-register-\(read.month.iso).xlsx\"")
+    }
+}

@@ -1,0 +1,32 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+extension ServiceShown {
+    /// The parents' part of a contract among a child's services.
+    init(ofContract service: PaidService, _ reading: ServicesReading, for visit: Visit) {
+        let today = reading.account.today
+        let owed = reading.dues.filter { $0.serviceID == service.id && $0.state == .due }.map(\.amount).total
+        let coming = service.prices.first { $0.from > today && $0.price > .zero }
+        let price = service.price(on: today) ?? .zero
+        let isRunning = reading.subscription(to: service.id)?.isAlive(on: today) ?? false
+        let state =
+            if owed > .zero {
+                visit.tr("not paid: %@, there is not enough money", visit.money(owed))
+            } else if isRunning {
+                visit.tr("the parents' part of a contract")
+            } else {
+                visit.tr("the contract has ended")
+            }
+        let next =
+            owed > .zero
+            ? visit.tr("It is owed by the contract, and is charged as soon as the money is there.")
+            : coming.map { visit.tr("%@ is charged on %@", visit.money($0.price), visit.date($0.from)) }
+        self.init(
+            id: service.id, title: service.title, about: nil, provider: service.provider, rhythm: service.rhythm.rawValue, price: price,
+            priceText: visit.words(price, service.rhythm), term: visit.term(service.terms, today: today), places: nil, state: state,
+            next: next, isWaiting: owed > .zero,
+            path: Routes.address("/ledger/children/{child}/services/{service}", reading.account.personID, service.id))
+    }
+}
