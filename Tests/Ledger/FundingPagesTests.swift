@@ -1,0 +1,130 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+/// The reports on certificate money and the parents' part, over the real routes. It is 20 November 2026.
+@Suite("Pages of certificate money", .database(LedgerService.migrations)) struct FundingPagesTests {
+    private static func whole(_ path: String, by reader: Browser) async throws -> String {
+        let seen = try await reader.get(path)
+        #expect(seen.status == .ok, "\(path)")
+        #expect(!seen.body.contains("[[") && !seen.body.contains("{{") && !seen.body.contains(" style="))
+        return seen.body
+    }
+
+    private static func staff(_ role: Role, at place: UUID, _ cabinet: Cabinet) async throws -> Browser {
+        let rights = RightsChanged(
+            personID: .v7(), version: 1, roles: [RoleHeld(schoolID: place, role: role, classID: nil)], children: [], ended: false)
+        try await cabinet.school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+        return try await cabinet.reader(rights.personID)
+    }
+
+    @Test("CE-11, CE-13, D-05: a payer reads its totals and the lines that it paid, an organisation its own lines of all payers")
+    func reports() async throws {
+        let (town, other) = (TownOfTests(), TownOfTests())
+        try await Cabinet.story(SchoolOfTests()) { cabinet in
+            try await town.open()
+            try await other.open()
+            try await town.cap(1_000_000, in: 2026)
+            let contracts = [
+                (town, town.robots, "Роботы <b>"), (town, town.dance, "Вальс"), (other, town.robots, "Дроны"),
+                (other, other.dance, "Танго"),
+            ]
+            for (payer, organisation, programme) in contracts {
+                let contract = ContractOfTests(
+                    child: try await payer.child(), organisation: organisation, programme: programme, agreed: 149_304)
+                try await payer.hear(contract, on: "2026-09-01")
+            }
+            try await town.round(on: "2026-11-20")
+            let (body, director) = (
+                try await Self.staff(.authorisedBody, at: town.municipality, cabinet),
+                try await Self.staff(.director, at: town.robots, cabinet)
+            )
+            let (ofTown, ofRobots) = ("/ledger/schools/\(town.municipality.text)", "/ledger/schools/\(town.robots.text)")
+            #expect(try await body.get("/ledger/certificate-money").location == "\(ofTown)/certificate-money")
+            let totals = try await Self.whole("\(ofTown)/certificate-money", by: body)
+            #expect(totals.contains("Дом техники") && totals.contains("Студия танца") && totals.contains("66\u{a0}%"))
+            let sums = try await body.get("\(ofTown)/certificate-money", accept: "application/json").body
+            for sum in ["\"paid\":499090", "\"reserved\":167576", "\"free\":333334"] { #expect(sums.contains(sum), "\(sum)") }
+            #expect(try await Self.whole("\(ofTown)/certificate-money?year=2025", by: body).contains("ничего не зарезервировано"))
+            #expect(try await Self.whole("\(ofTown)/certificate-money?month=2026-10&page=9", by: body).contains("По организациям: октябрь"))
+
+            let register = "\(ofTown)/certificate-registers/\(town.robots.text)"
+            let paid = try await Self.whole("\(register)?month=2026-10", by: body)
+            #expect(paid.contains("Роботы &lt;b&gt;") && !paid.contains("Дроны") && !paid.contains("Вальс"))
+            for words in ["837,88", "670,30", "167,58", "2\u{a0}октября", "10\u{a0}ноября"] { #expect(paid.contains(words), "\(words)") }
+            let own = try await Self.whole("\(ofRobots)/certificate-register", by: director)
+            #expect(own.contains("Роботы") && own.contains("Дроны") && !own.contains("Вальс") && !own.contains("Танго"))
+            #expect(
+                try await Self.whole("\(ofRobots)/certificate-register?month=2199-12", by: director).contains("нет оплаченных договоров"))
+            #expect(try await body.get("\(register)/register.xlsx").body.hasPrefix("PK"))
+            #expect(try await director.get("\(ofRobots)/certificate-register.xlsx?month=2026-10").body.hasPrefix("PK"))
+
+            let closed = [
+                (body, "\(ofTown)/certificate-registers/\(other.dance.text)"), (body, "\(ofRobots)/certificate-register"),
+                (body, "/ledger/schools/\(other.municipality.text)/certificate-money"), (director, register),
+                (director, "/ledger/schools/\(town.dance.text)/certificate-register.xlsx"),
+            ]
+            for (reader, path) in closed { #expect(try await reader.get(path).status == .notFound, "\(path)") }
+        }
+    }
+
+    @Test("CE-6, ID-35: the parents' part stands among one child's services and in his statement, and in no catalogue")
+    func parentsPart() async throws {
+        let (town, school) = (TownOfTests(), SchoolOfTests())
+        try await Cabinet.story(school) { cabinet in
+            try await town.open()
+            let joined = SchoolChanged(
+                schoolID: school.school, version: 1, name: "Школа № 8", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                municipalityID: town.municipality)
+            let activation = RegisterCertificate(
+                commandID: .v7(), personID: school.masha, registerID: town.municipality, action: .activate, by: .v7())
+            try await school.database.transaction { tx in
+                try Directory.apply([Told(joined)], in: tx)
+                try WhenKeeperDecides(command: activation, now: town.noon("2026-08-01")).react(in: tx, town.outbox)
+            }
+            try await town.topUp(school.masha, 80_000, at: town.noon("2026-08-01"))
+            let contract = ContractOfTests(child: school.masha, organisation: town.robots, agreed: 149_304)
+            try await town.hear(contract, on: "2026-09-01")
+            try await town.round(on: "2026-11-01")
+            let (mother, service) = (try await cabinet.mother(), ParentsPart.serviceID(of: contract.id).text)
+            let (ofMasha, ofEgor) = ("/ledger/children/\(school.masha.text)", "/ledger/children/\(school.egor.text)")
+            let services = try await Self.whole("/ledger/services", by: mother)
+            #expect(services.components(separatedBy: "Робототехника").count == 2 && services.contains("не оплачено 375,29"))
+            let page = try await Self.whole("\(ofMasha)/services/\(service)", by: mother)
+            #expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("/subscription"))
+            #expect(try await mother.get("\(ofEgor)/services/\(service)").status == .notFound)
+            #expect(try await mother.post("\(ofEgor)/services/\(service)/subscription", ["id": UUID.v7().text]).status == .notFound)
+            let accountant = try await cabinet.accountant()
+            #expect(try await !Self.whole("/ledger/catalogue", by: accountant).contains(service))
+            #expect(try await accountant.get("/ledger/schools/\(school.school.text)/services/\(service)").status == .notFound)
+            #expect(
+                try await Self.whole("/ledger/schools/\(school.school.text)/certificate-money", by: accountant).contains("«Город Энск»"))
+
+            let half = UndeliveredShare(month: TownOfTests.day("2026-10-01"), percent: 50)
+            try await town.hear(contract.changed { $0.undelivered = [half] }, on: "2026-11-10")
+            let statement = try await Self.whole("\(ofMasha)/statement", by: mother)
+            #expect(statement.contains("Робототехника, октябрь 2026") && statement.contains("+187,65") && !statement.contains("837,88"))
+        }
+    }
+}
+
+@Suite("Days of a monthly register") struct RegisterDaysTests {
+    @Test(
+        "CE-11: the advance is requested from the second working day, the rest is paid by the 10th of the next month",
+        arguments: [
+            ("2026-10", "2026-10-02", "2026-11-10"), ("2026-11", "2026-11-03", "2026-12-10"), ("2026-12", "2026-12-02", "2027-01-10"),
+            ("2027-01", "2027-01-12", "2027-02-10"), ("2027-05", "2027-05-05", "2027-06-10"), ("2025-11", "2025-11-05", "2025-12-10"),
+        ])
+    func days(_ iso: String, _ advance: String, _ payment: String) throws {
+        let month = try #require(Month(iso))
+        #expect([MonthlyRegister.advanceDay(of: month).iso, MonthlyRegister.paymentDay(of: month).iso] == [advance, payment])
+    }
+}
