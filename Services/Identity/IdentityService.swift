@@ -57,6 +57,7 @@ import Web
         SecondStepRoutes(cabinet: cabinet).add(to: &book)
         SecondFactorRoutes(cabinet: cabinet).add(to: &book)
         StaffRoutes(cabinet: cabinet).add(to: &book)
+        MunicipalStaffRoutes(cabinet: cabinet).add(to: &book)
         GuessRoutes(cabinet: cabinet).add(to: &book)
         AuditRoutes(cabinet: cabinet).add(to: &book)
         ConsentRoutes(cabinet: cabinet).add(to: &book)
@@ -95,5 +96,6 @@ import Web
     static let commands: [any AsyncParsableCommand.Type] = [
         FoundSchoolCommand.self, ImportRosterCommand.self, InviteCommand.self, SetPasswordCommand.self,
         ImportSnilsCommand.self, ResealSecretsCommand.self, WaitingTransfersCommand.self,
+        FoundMunicipalityCommand.self, PlaceSchoolCommand.self,
     ]
 }

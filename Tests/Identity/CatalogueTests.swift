@@ -118,7 +118,7 @@ import Web
             (.secretary, "/identity/people", "/identity/people"), (.curator, "/identity/people", "/identity/people"),
             (.tutor, "/canteen/class-meals", "/identity/profile"), (.cashier, "/canteen/till", "/identity/profile"),
             (.kitchen, "/canteen/kitchen", "/identity/profile"), (.gateGuard, "/access/inside", "/identity/profile"),
-            (.accountant, "/ledger/desk", "/identity/profile"), (.operatorOfSystem, "/access/devices", "/identity/staff"),
+            (.accountant, "/ledger/desk", "/ledger/certificate-money"), (.operatorOfSystem, "/access/devices", "/identity/staff"),
         ])
     func firstPages(_ role: Role, _ address: String, _ without: String) {
         func person(_ children: [SignedInPerson.Child] = []) -> SignedInPerson {

@@ -78,7 +78,7 @@ struct PublishConsentText: Sendable {
             insert into consent_text (id, purpose, school_id, version, title, body, published_at, published_by)
             values (\(UUID.v7(at: now)), \(purpose.rawValue), \(school), \(version), \(title.trimmed), \(text.trimmed), \(now), \(by))
             """)
-        let schools = try school.map { [$0] } ?? transaction.rows("select id from school where not ended", as: UUID.self)
+        let schools = try school.map { [$0] } ?? transaction.rows("select id from school where not ended and not is_municipality", as: UUID.self)
         for school in schools {
             try Audit.note(
                 .consentTextPublished, by: by, school: school, detail: ["purpose": purpose.text, "version": "\(version)"], at: now,

@@ -45,7 +45,7 @@ struct InviteCommand: AsyncParsableCommand {
         let issued = try await withParts(of: IdentityService.self, options) { parts in
             let circle = try await parts.database.read { transaction -> IssueInvitations.Circle in
                 let schools = try transaction.rows(
-                    "select id, code from school where not ended order by code", as: UUID.self, String.self)
+                    "select id, code from school where not ended and (not is_municipality or code = \(code)) order by code", as: UUID.self, String.self)
                 guard let school = code == nil && schools.count == 1 ? schools[0] : schools.first(where: { $0.1 == code })
                 else { throw ValidationError("Schools here: \(schools.map(\.1).joined(separator: ", ")). Give --school.") }
                 if staff { return .staff(school: school.0) }

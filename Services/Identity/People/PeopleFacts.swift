@@ -27,13 +27,14 @@ enum PeopleFacts {
         let (ids, isPage, after, limit) = which.bindings
         return try transaction.records(
             """
-            select id, version, name, time_zone, modules, contacts, ended from school
+            select id, version, name, time_zone, modules, contacts, is_municipality, municipality_id, ended from school
             where (\(isPage) and id > \(after)) or id = any(\(ids)) order by id limit \(limit)
             """
         ) { row in
             try SchoolChanged(
                 schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
-                modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value, ended: row["ended"])
+                modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
+                isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], ended: row["ended"])
         }
     }
 

@@ -19,7 +19,8 @@ struct RenamePerson: Sendable {
     }
 }
 
-/// A guardian writes his own full name; a pupil's is the school's (ID-22), and so is that of staff.
+/// A guardian writes his own full name; a pupil's is the school's (ID-22), and so is that of its staff. A municipality has no
+/// curator, so its people write their own.
 struct ChangeOwnName: Sendable {
     let personID: UUID
     let surname: String
@@ -29,7 +30,9 @@ struct ChangeOwnName: Sendable {
     /// - Throws: ``ProfileRefused`` by field.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let kind = try transaction.first("select kind from person where id = \(personID)", as: String.self)
-        guard kind == "guardian" else { throw ProfileRefused(fields: ["surname": "Your name is kept by the school."]) }
+        guard try kind == "guardian" || MunicipalStaff.worksNowhereElse(personID, in: transaction) else {
+            throw ProfileRefused(fields: ["surname": "Your name is kept by the school."])
+        }
         var wrong: [String: FieldMessage] = [:]
         if surname.trimmed.isEmpty { wrong["surname"] = "Your surname is missing." }
         if givenName.trimmed.isEmpty { wrong["given"] = "Your name is missing." }

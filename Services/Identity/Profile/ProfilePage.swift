@@ -44,6 +44,8 @@ struct ProfilePage: Page {
     let addressState: String?
     let addressWaits: Bool
     let contactPassword: FilledField
+    /// False for whoever only works at a municipality.
+    let hasMessages: Bool
     /// What stands under one's messages (ID-23).
     let signature: FilledField
     /// Where a guardian chooses when his children's marks come by letter (NT-01, NT-03).
@@ -76,7 +78,8 @@ struct ProfilePage: Page {
         self.safety = safety
         self.done = done
         isGuardian = profile.kind == .guardian
-        editsName = isGuardian
+        hasMessages = visit.menuSections.contains("messages")
+        editsName = isGuardian || !visit.schools.isEmpty && visit.schools.allSatisfy(\.isMunicipality)
         fullName = profile.name.full
         birthDate = profile.birthDate.map { visit.format.date($0, thisYear: 0) }
         let places = [profile.className?.description, profile.schoolName].compactMap(\.self)

@@ -228,8 +228,13 @@ struct ImportSchools: Sendable {
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
         var touched = TouchedPeople()
+        let municipalities = try transaction.rows("select code from school where is_municipality", as: String.self)
         for line in roster.schools {
             let school = line.content
+            guard !municipalities.contains(school.code) else {
+                step.report.badLines.append(line.refused("«%@» is the code of a municipality", school.code))
+                continue
+            }
             let says = "\(school.name)|\(school.zone.identifier)|\(school.modules.joined(separator: ";"))|"
                 + (school.allowsPasswordSigns.map { "\($0)" } ?? "") + (school.needsSecondFactor.map { "|\($0)" } ?? "")
             let proposed = UUID.v7()
@@ -313,7 +318,7 @@ enum RosterKnown {
 
     static func schools(in transaction: borrowing Transaction) throws -> [String: UUID] {
         Dictionary(
-            try transaction.rows("select code, id from school where not ended", as: String.self, UUID.self),
+            try transaction.rows("select code, id from school where not ended and not is_municipality", as: String.self, UUID.self),
             uniquingKeysWith: { first, _ in first })
     }
 

@@ -179,6 +179,11 @@ struct SignedInPerson: Sendable, Equatable {
     let roles: [Role]
     /// Topics that nobody has opened to this guardian, about any child.
     let closed: Set<Topic>
+    /// Those of his roles that he holds where certificates are kept: at a municipality, or at a school that lies in none.
+    var rolesAtRegisters: [Role] = []
+    /// Those that he holds at an organisation. It is known by having no classes, although it is past its founding: it has named its
+    /// modules, or was put into a municipality.
+    var rolesAtOrganisations: [Role] = []
 
     static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> SignedInPerson? {
         let children = try transaction.records(
@@ -203,8 +208,12 @@ struct SignedInPerson: Sendable, Equatable {
             let isTwice = children.count { $0.name.given == name.given } > 1
             return Child(id: id, name: isTwice ? "\(name.given) \(name.surname.prefix(1))." : name.given, accent: accent)
         }
-        let roles = try transaction.rows(
-            "select distinct role from role_held where person_id = \(id) and not ended order by role", as: String.self)
+        let held: [(role: String, isAtRegister: Bool, isAtOrganisation: Bool)] = try transaction.rows(
+            """
+            select r.role, bool_or(s.municipality_id is null),
+                bool_or((s.modules <> '{}' or s.municipality_id is not null) and not exists (select from class c where c.school_id = s.id))
+            from role_held r join school s on s.id = r.school_id where r.person_id = \(id) and not r.ended group by r.role order by r.role
+            """, as: String.self, Bool.self, Bool.self)
         return try transaction.record(
             """
             select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru') as language, p.kind = 'pupil' as is_pupil
@@ -213,8 +222,10 @@ struct SignedInPerson: Sendable, Equatable {
         ) { row in
             try SignedInPerson(
                 id: id, name: row.name(), rightsNumber: row["rights_number"], language: row["language"], isPupil: row["is_pupil"],
-                children: named, roles: roles.compactMap(Role.init(rawValue:)),
-                closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open))
+                children: named, roles: held.compactMap { Role(rawValue: $0.role) },
+                closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open),
+                rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
+                rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) })
         }
     }
 }

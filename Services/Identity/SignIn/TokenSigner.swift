@@ -18,7 +18,7 @@ actor TokenSigner {
         try await sign(SessionToken(
             person: person.id, session: session, rights: person.rightsNumber, name: person.name.full,
             kids: person.children.map { SessionToken.Kid(id: $0.id, name: $0.name, accent: $0.accent.rawValue) },
-            language: person.language, isPupil: person.isPupil, sections: StaffSections.of(person.roles), closed: person.closed, now: now),
+            language: person.language, isPupil: person.isPupil, sections: StaffSections.of(person), closed: person.closed, now: now),
             now: now)
     }
 
@@ -55,14 +55,29 @@ enum StaffSections {
         // Everybody of a school borrows there.
         ("my-books", .searchLibrary),
         ("visitors", .announceVisitors), ("roll-call", .callRoll), ("early-leave", .seeEarlyLeave), ("fire", .switchFireMode),
+        ("municipal-staff", .keepMunicipalStaff),
     ]
+    private static let ofRegisters: [(section: String, permission: Permission)] = [
+        ("certificate-desk", .keepCertificates), ("certificate-money", .seeCertificateMoney), ("certificate-terms", .setCertificateTerms),
+    ]
+    private static let ofOrganisations: [(section: String, permission: Permission)] = [("applications", .manageGroups)]
 
-    static func of(_ roles: [Role]) -> [String] {
-        all.filter { entry in roles.contains { entry.permission.roles[$0] != nil } }.map(\.section)
+    /// What these roles open wherever they are held.
+    static func of(_ roles: [Role]) -> [String] { opened(all, by: roles) }
+
+    static func of(_ person: SignedInPerson) -> [String] {
+        let kept = opened(ofRegisters, by: person.rolesAtRegisters)
+        // Where a municipality keeps the certificates, this page still leads an accountant to what they owe his organisation.
+        let owed = kept.isEmpty && person.roles.contains(.accountant) ? ["certificate-money"] : []
+        return of(person.roles) + kept + owed + opened(ofOrganisations, by: person.rolesAtOrganisations)
+    }
+
+    private static func opened(_ entries: [(section: String, permission: Permission)], by roles: [Role]) -> [String] {
+        entries.filter { entry in roles.contains { entry.permission.roles[$0] != nil } }.map(\.section)
     }
 
     /// Where somebody begins: at the family's home, or at his own work.
     static func start(of person: SignedInPerson, at schools: [SchoolRecord]) -> String {
-        person.isPupil || !person.children.isEmpty ? "/" : FirstPage.ofStaff(of(person.roles), at: schools)
+        person.isPupil || !person.children.isEmpty ? "/" : FirstPage.ofStaff(of(person), at: schools)
     }
 }

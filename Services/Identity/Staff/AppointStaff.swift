@@ -23,6 +23,7 @@ struct GiveRole: Sendable {
         let kind = try transaction.first("select kind from person where id = \(personID) and not ended for update", as: String.self)
         guard let kind else { throw AppointmentRefused.nobody }
         guard kind != "pupil" else { throw AppointmentRefused.pupil }
+        guard try !wouldCrossUnregistered(in: transaction) else { throw AppointmentRefused.notRegistered }
         let classID = try schoolClass(in: transaction)
         if role == .classTeacher, classID == nil { throw AppointmentRefused.needsClass }
         let text = String(subject.trimmed.prefix(80))
@@ -41,6 +42,18 @@ struct GiveRole: Sendable {
         if !text.isEmpty { detail["subject"] = text }
         try Audit.note(.roleGiven, by: by, about: personID, school: school, detail: detail, at: now, in: transaction)
         try Appointment.publish(personID, to: outbox, in: transaction)
+    }
+
+    /// Whoever invites somebody can register in his place. So until he has registered, nobody belongs to a municipality and to
+    /// anything else: a school would come by the municipality's money, or a municipality by the school's marks.
+    private func wouldCrossUnregistered(in transaction: borrowing Transaction) throws -> Bool {
+        let others = try SchoolsOf.person(personID, in: transaction).filter { $0 != school }
+        guard !others.isEmpty else { return false }
+        return try transaction.first(
+            """
+            select exists (select from school where id = any(\(others + [school])) and is_municipality)
+                and not exists (select from login where person_id = \(personID))
+            """, as: Bool.self) ?? false
     }
 
     private func schoolClass(in transaction: borrowing Transaction) throws -> UUID? {

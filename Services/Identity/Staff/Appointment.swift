@@ -3,6 +3,7 @@ import Events
 /// Who may give or take which role at one school: nobody above himself, nobody to himself.
 ///
 /// The operator runs the system, the director the school, the curator the accounts; each may give what stands at his height or below.
+/// The roles of a municipality are given by its authorised body alone, which gives no other.
 struct Appointment: Sendable {
     /// The roles that whoever appoints holds at this school.
     let own: Set<Role>
@@ -20,14 +21,15 @@ struct Appointment: Sendable {
 
     /// - Returns: why not; nil when he may.
     func refusal(of role: Role) -> AppointmentRefused? {
-        let height = own.filter(Role.administering.contains).map(Self.height).max()
+        let givers = Role.ofMunicipalities.contains(role) ? [.authorisedBody] : Role.administering
+        let height = own.filter(givers.contains).map(Self.height).max()
         guard let height else { return .notYours }
         if isOneself { return .oneself }
         return Self.height(of: role) <= height ? nil : .above
     }
 
     /// The roles he may give, in the order in which they are shown.
-    var roles: [Role] { Role.ofSchools.filter { refusal(of: $0) == nil } }
+    var roles: [Role] { Role.allCases.filter { refusal(of: $0) == nil } }
 }
 
 extension Role {
@@ -48,12 +50,14 @@ enum AppointmentRefused: Error, Equatable, Sendable, CaseIterable {
     case pupil
     case nobody
     case lastOne
+    /// He would work both at a municipality and elsewhere before he has a login.
+    case notRegistered
 
     /// Beside which field it is said.
     var field: String {
         switch self {
         case .needsClass, .noSuchClass: "class"
-        case .pupil, .nobody, .oneself: "number"
+        case .pupil, .nobody, .oneself, .notRegistered: "number"
         case .notYours, .above, .lastOne: "role"
         }
     }
@@ -69,6 +73,7 @@ enum AppointmentRefused: Error, Equatable, Sendable, CaseIterable {
         case .pupil: "A pupil holds no role of the staff."
         case .nobody: "Nobody has this number."
         case .lastOne: "This is the last who administers the school: give the role to another first."
+        case .notRegistered: "This person was entered elsewhere and has not registered yet. Give the role after that."
         }
     }
 }

@@ -4,9 +4,10 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Founds a school with its first person, who enters everybody else in the browser.
+/// Founds a school or a municipality with its first person, who enters everybody else in the browser.
 ///
-/// He is curator, who keeps people and lists, and operator, who may name a director: nobody else is there yet who could.
+/// At a school he is curator, who keeps people and lists, and operator, who may name a director: nobody else is there yet who could.
+/// At a municipality he has both of its roles.
 struct FoundSchool: Sendable {
     static let roles: [Role] = [.curator, .operatorOfSystem]
 
@@ -16,22 +17,29 @@ struct FoundSchool: Sendable {
     let curator: PersonName
     let gender: Gender
     let now: Date
+    var isMunicipality = false
+
+    /// The code is a municipality's where a school is founded, or the other way round.
+    struct CodeTaken: Error {}
 
     /// Repeatable: a school that is there stays as it is, and so does its curator.
     ///
     /// - Returns: the school, and who looks after it.
+    /// - Throws: ``CodeTaken``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> (school: UUID, curator: UUID) {
         let proposed = UUID.v7(at: now)
         let isNew =
             try transaction.execute(
                 """
-                insert into school (id, code, name, time_zone, password_signs) values (\(proposed), \(code), \(name), \(zone.identifier), true)
+                insert into school (id, code, name, time_zone, password_signs, is_municipality)
+                values (\(proposed), \(code), \(name), \(zone.identifier), true, \(isMunicipality))
                 on conflict (code) do nothing
                 """) == 1
-        guard let school = try transaction.first("select id from school where code = \(code)", as: UUID.self) else {
-            return (proposed, proposed)
-        }
+        let found = try transaction.first(
+            "select id from school where code = \(code) and is_municipality = \(isMunicipality)", as: UUID.self)
+        guard let school = found else { throw CodeTaken() }
         if isNew { try TouchedPeople(schools: [school]).publish(to: outbox, in: transaction) }
+        if !isNew, isMunicipality { try RetellMunicipality(id: school).run(in: transaction, outbox) }
         if let known = try Namesake.find(curator, kind: "staff", at: school, in: transaction).first(where: { !$0.hasLeft }) {
             return (school, known.id)
         }
@@ -41,7 +49,7 @@ struct FoundSchool: Sendable {
             kind: "staff", entries: [.init(number: number, name: curator, gender: gender, fingerprint: person.fingerprint + "|")]
         ).run(in: transaction)
         guard let id = written.ids[number] else { return (school, proposed) }
-        for role in Self.roles {
+        for role in isMunicipality ? Role.ofMunicipalities : Self.roles {
             try transaction.execute(
                 """
                 insert into role_held (id, person_id, school_id, role, source)

@@ -25,32 +25,51 @@ struct FoundSchoolCommand: AsyncParsableCommand {
     @Option(help: "f or m, where the name does not say it.") var gender: String?
 
     func run() async throws {
-        guard let person = PersonName(written: curator) else {
-            throw ValidationError("--curator is surname, name and patronymic, not «\(curator)».")
+        try await FoundSchool(typedCode: code, name: name, zone: zone, person: (option: "--curator", name: curator), gender: gender)
+            .runAndInvite(options)
+    }
+}
+
+extension FoundSchool {
+    /// From the options of a command.
+    ///
+    /// - Throws: `ValidationError`.
+    init(typedCode code: String, name: String, zone: String, person: (option: String, name: String), gender: String?) throws {
+        guard let first = PersonName(written: person.name) else {
+            throw ValidationError("\(person.option) is surname, name and patronymic, not «\(person.name)».")
         }
         guard let zone = SchoolZone(zone) else { throw ValidationError("«\(zone)» is no time zone.") }
         let told: Gender? =
             switch gender {
             case "f": .female
             case "m": .male
-            default: Gender(of: person)
+            default: Gender(of: first)
             }
         guard let told else { throw ValidationError("Say --gender f or m: the name does not tell.") }
-        let school = name.trimmingCharacters(in: .whitespaces)
-        guard !school.isEmpty, !code.isEmpty else { throw ValidationError("A school has a name and a code.") }
-        let found = FoundSchool(code: code, name: school, zone: zone, curator: person, gender: told, now: Date())
+        let name = name.trimmingCharacters(in: .whitespaces)
+        guard !name.isEmpty, !code.isEmpty else { throw ValidationError("Neither --name nor --code may be empty.") }
+        self.init(code: code, name: name, zone: zone, curator: first, gender: told, now: Date())
+    }
+
+    /// Founds it, and prints how its first person comes in.
+    func runAndInvite(_ options: ServiceOptions) async throws {
         try await withParts(of: IdentityService.self, options) { parts in
             let outbox = parts.outbox
-            let (schoolID, id) = try await parts.database.transaction { try found.run(in: $0, outbox) }
-            var invitations = IssueInvitations(circle: .staff(school: schoolID), issuedBy: nil, now: Date())
+            let founded: (school: UUID, curator: UUID)
+            do {
+                founded = try await parts.database.transaction { try run(in: $0, outbox) }
+            } catch is CodeTaken {
+                throw ValidationError("«\(code)» is the code of a \(isMunicipality ? "school" : "municipality"): give another --code.")
+            }
+            var invitations = IssueInvitations(circle: .staff(school: founded.school), issuedBy: nil, now: Date())
             invitations.kinds = [.staff]
-            invitations.only = [id]
-            print("\(found.name) (\(found.code))")
+            invitations.only = [founded.curator]
+            print("\(name) (\(code))")
             guard let issued = try await invitations.run(parts.database, HashingBench()).first else {
-                print("\(found.curator.full) has registered: " + parts.publicAddress + "/identity/sign-in")
+                print("\(curator.full) has registered: " + parts.publicAddress + "/identity/sign-in")
                 return
             }
-            print("\(found.curator.full) comes in by the code \(issued.code.text):")
+            print("\(curator.full) comes in by the code \(issued.code.text):")
             print(parts.publicAddress + Routes.address("/identity/registration", query: ["code": issued.code.text]))
         }
     }

@@ -121,7 +121,7 @@ extension FormReader {
 
 extension Input<String> {
     /// The answer to the question about people of the same name, as ``Namesake/Answer`` reads it.
-    fileprivate static var namesake: Input { line("namesake", maximumLength: 36).or("") }
+    static var namesake: Input { line("namesake", maximumLength: 36).or("") }
 }
 
 extension Input<Day> {

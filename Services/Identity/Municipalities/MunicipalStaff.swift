@@ -1,0 +1,70 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// Who works at a municipality.
+struct MunicipalStaff: Sendable {
+    struct Member: Sendable {
+        let staff: StaffMember
+        /// By which the operator's commands name him.
+        let number: String?
+        /// The end of the invitation that he has not used yet.
+        let invitedUntil: Date?
+    }
+
+    let id: UUID
+    let name: String
+    let members: [Member]
+
+    /// Nil for a school.
+    static func name(of id: UUID, in transaction: borrowing Transaction) throws -> String? {
+        try transaction.first("select name from school where id = \(id) and is_municipality and not ended", as: String.self)
+    }
+
+    static func read(_ id: UUID, now: Date, in transaction: borrowing Transaction) throws -> MunicipalStaff? {
+        guard let name = try name(of: id, in: transaction) else { return nil }
+        let staff = try StaffMember.of(id, in: transaction)
+        let numbers = try transaction.rows(
+            "select id, roster_number from person where id = any(\(staff.map(\.id)))", as: UUID.self, String?.self)
+        let invited = try StaffInvitee.read(id, now: now, in: transaction)
+        let members = staff.map { one in
+            Member(staff: one, number: numbers.first { $0.0 == one.id }?.1, invitedUntil: invited.first { $0.id == one.id }?.expiresAt)
+        }
+        return MunicipalStaff(id: id, name: name, members: members)
+    }
+
+    /// Whether somebody works at a municipality, and has nothing to do with any school.
+    static func worksNowhereElse(_ personID: UUID, in transaction: borrowing Transaction) throws -> Bool {
+        let places = try SchoolsOf.person(personID, in: transaction)
+        let isSo = try transaction.first(
+            "select coalesce(bool_and(is_municipality), false) from school where id = any(\(places))", as: Bool.self)
+        return isSo ?? false
+    }
+}
+
+/// Takes a role at a municipality away. With the last one its holder is dismissed, and his invitation is void.
+struct TakeMunicipalRole: Sendable {
+    let municipality: UUID
+    let roleID: UUID
+    let by: UUID
+    let now: Date
+
+    /// - Throws: ``AppointmentRefused``.
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+        // One at a time: two who dismiss each other at once would leave nobody who appoints.
+        try transaction.execute("select from school where id = \(municipality) for no key update")
+        let isHere = try transaction.first(
+            "select exists (select from role_held where id = \(roleID) and school_id = \(municipality))", as: Bool.self)
+        guard isHere == true else { throw AppointmentRefused.nobody }
+        let personID = try TakeRole(roleID: roleID, by: by, now: now).run(in: transaction, outbox)
+        let unused = try transaction.rows(
+            """
+            select id from invitation
+            where person_id = \(personID) and school_id = \(municipality) and used_at is null and revoked_at is null
+              and not exists (select from role_held where person_id = \(personID) and school_id = \(municipality) and not ended)
+            """, as: UUID.self)
+        for id in unused { try RevokeInvitation(id: id, by: by, now: now).run(in: transaction) }
+    }
+}

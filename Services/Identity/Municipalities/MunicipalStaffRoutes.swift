@@ -1,0 +1,137 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// The form of a new member of a municipality's staff.
+struct MunicipalStaffInputs: Inputs {
+    let person = PersonInputs()
+    let roles = Input<Role>.choice("role", of: Role.ofMunicipalities).many
+        .checked(.tr("Choose the role.")) { roles, _ in !roles.isEmpty }
+    let namesake = Input.namesake
+}
+
+/// The authorised body enters, invites, appoints and dismisses the people of its municipality (CE-1).
+///
+/// It finds nobody by number or name beyond its own staff: the people of schools are none of its business.
+struct MunicipalStaffRoutes: Sendable {
+    private static let role = Input<Role>.choice("role", of: Role.ofMunicipalities)
+
+    let cabinet: Cabinet
+
+    func add(to book: inout RouteBook) {
+        let place = RouteSubject.school(parameter: "municipality")
+        book.page("/identity/municipal-staff", .keepMunicipalStaff, about: .anySchool) { try await staff($0) }
+        book.page("/identity/municipalities/{municipality}/staff/new", .keepMunicipalStaff, about: place) { try await entry($0) }
+        book.form(
+            "/identity/municipalities/{municipality}/staff/new", .keepMunicipalStaff, about: place, inputs: MunicipalStaffInputs(),
+            again: { try await entry($0, errors: $1) }
+        ) { try await enter($0) }
+        book.post("/identity/municipalities/{municipality}/staff/{person}/invitation", .keepMunicipalStaff, about: place) {
+            try await invite($0)
+        }
+        book.post("/identity/municipalities/{municipality}/staff/{person}/roles", .keepMunicipalStaff, about: place, inputs: Self.role) {
+            try await give($0)
+        }
+        book.post("/identity/municipalities/{municipality}/roles/{role}/end", .keepMunicipalStaff, about: place) { try await take($0) }
+    }
+
+    private func staff(_ visit: Visit) async throws -> MunicipalStaffPage {
+        let (viewer, now) = (visit.viewer.personID, visit.now)
+        let all = try await cabinet.database.read { transaction in
+            var all: [MunicipalStaff] = []
+            for id in try SchoolsOf.keeper(viewer, [.authorisedBody], in: transaction) {
+                if let staff = try MunicipalStaff.read(id, now: now, in: transaction) { all.append(staff) }
+            }
+            return all
+        }
+        return MunicipalStaffPage(visit, all)
+    }
+
+    private func entry(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> MunicipalEntryPage {
+        let id = try visit.uuid("municipality")
+        let form = try await FormRenderer.trimming(for: visit, errors: errors)
+        let typed = form.name(askedAbout: MunicipalStaffInputs().namesake)
+        let (name, namesakes) = try await cabinet.database.read { transaction in
+            (
+                try MunicipalStaff.name(of: id, in: transaction),
+                try typed.map { try Namesake.find($0, kind: "staff", at: id, in: transaction) } ?? []
+            )
+        }
+        guard let name else { throw Problem.notFound }
+        return MunicipalEntryPage(visit, municipality: (id, name), form: form, namesakes: namesakes)
+    }
+
+    private func enter(_ visit: Visit) async throws -> Answer {
+        let (reader, inputs) = (try await visit.formReader(), MunicipalStaffInputs())
+        var errors = FieldErrors()
+        let name = inputs.person.name(in: reader, noting: &errors)
+        let gender = inputs.person.gender(of: name, in: reader, noting: &errors)
+        let (roles, namesake) = try reader.read(inputs.roles, inputs.namesake, besides: errors)
+        guard let name, let gender else { throw Problem.badRequest }
+        let command = EnterStaff(
+            schoolID: try visit.uuid("municipality"), name: name, gender: gender, contact: RosterContact(phone: nil, email: nil),
+            number: nil, posts: roles.map { .init(role: $0) }, namesake: Namesake.Answer(namesake), by: visit.viewer.personID,
+            now: visit.now)
+        let outbox = cabinet.outbox
+        do {
+            _ = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
+        } catch EntryRefused.namesakes, EntryRefused.notOfThisSchool {
+            throw FieldErrors([inputs.namesake.name: visit.tr("Somebody of this name works or has worked here. Is it the same person?")])
+        } catch let refused as AppointmentRefused {
+            throw FieldErrors([inputs.roles.name: visit.tr(refused.text)])
+        }
+        return .seeOther("/identity/municipal-staff")
+    }
+
+    /// The person of the address, if he works at its municipality.
+    private func member(_ visit: Visit) async throws -> (municipality: UUID, person: UUID) {
+        let (id, person) = (try visit.uuid("municipality"), try visit.uuid("person"))
+        let places = try await cabinet.database.read { try SchoolsOf.keeper(person, Role.ofMunicipalities, in: $0) }
+        guard places.contains(id) else { throw Problem.notFound }
+        return (id, person)
+    }
+
+    /// Shows the sheet: the only time its code is seen.
+    private func invite(_ visit: Visit) async throws -> Answer {
+        let (id, person) = try await member(visit)
+        let command = IssueInvitations(
+            circle: .staff(school: id), kinds: [.staff], only: [person], issuedBy: visit.viewer.personID, now: visit.now)
+        let issued = try await command.run(cabinet.database, cabinet.bench)
+        // He has registered meanwhile.
+        guard !issued.isEmpty else { return .seeOther("/identity/municipal-staff") }
+        return .page(try InvitationSheetsPage(visit, heading: visit.tr("Staff"), issued, publicAddress: cabinet.publicAddress))
+            .with(.cacheControl, "no-store")
+    }
+
+    private func give(_ visit: Visit) async throws -> Answer {
+        let (id, person) = try await member(visit)
+        guard let role = try await visit.formReader()[Self.role] else { throw Problem.badRequest }
+        let command = GiveRole(
+            personID: person, school: id, role: role, className: "", subject: "", by: visit.viewer.personID, now: visit.now)
+        let outbox = cabinet.outbox
+        do {
+            try await cabinet.database.transaction { try command.run(in: $0, outbox) }
+        } catch let refused as AppointmentRefused {
+            throw Problem(.forbidden, "This role is not yours to give", detail: visit.tr(refused.text))
+        }
+        return .seeOther("/identity/municipal-staff")
+    }
+
+    private func take(_ visit: Visit) async throws -> Answer {
+        let command = TakeMunicipalRole(
+            municipality: try visit.uuid("municipality"), roleID: try visit.uuid("role"), by: visit.viewer.personID, now: visit.now)
+        let outbox = cabinet.outbox
+        do {
+            try await cabinet.database.transaction { try command.run(in: $0, outbox) }
+        } catch AppointmentRefused.nobody {
+            throw Problem.notFound
+        } catch let refused as AppointmentRefused {
+            throw Problem(.forbidden, "This role is not yours to take away", detail: visit.tr(refused.text))
+        }
+        return .seeOther("/identity/municipal-staff")
+    }
+}

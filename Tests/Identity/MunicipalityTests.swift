@@ -1,0 +1,177 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Support
+import Testing
+
+@testable import Identity
+
+@Suite("A municipality above the school", .database(School.migrations)) struct MunicipalityTests {
+    let school = School(database: TestDatabase.current.database)
+
+    @discardableResult
+    private func found(_ code: String = "river", asSchool: Bool = false) async throws -> (id: UUID, head: UUID) {
+        let found = FoundSchool(
+            code: code, name: "Речной район", zone: .moscow, curator: PersonName(surname: "Громова", given: "Нина"), gender: .female,
+            now: Date(), isMunicipality: !asSchool)
+        let outbox = school.outbox
+        let (id, head) = try await school.database.transaction { try found.run(in: $0, outbox) }
+        return (id, head)
+    }
+
+    private func place(_ codes: [String], in municipality: String?) async throws {
+        let (command, outbox) = (PlaceSchools(schools: codes, municipality: municipality, now: Date()), school.outbox)
+        try await school.database.transaction { try command.run(in: $0, outbox) }
+    }
+
+    private func value<T: Sendable>(_ read: @escaping @Sendable (borrowing Transaction) throws -> T?) async throws -> T {
+        try #require(try await school.database.read(read))
+    }
+
+    private func number(of person: UUID) async throws -> String {
+        try await value { try $0.first("select roster_number from person where id = \(person)", as: String.self) }
+    }
+
+    @Test("CE-1: the operator puts a school in and takes it out; lists and commands of schools do not see the municipality")
+    func placing() async throws {
+        try await school.open()
+        let (town, head) = try await found()
+        func registers() async throws -> [UUID] { try await school.database.read { try Directory.schools(in: $0).map(\.registerID) } }
+        let alone = try await registers()
+        await #expect(throws: PlaceSchools.Refused.noSchool("river")) { try await place(["demo", "river"], in: "river") }
+        await #expect(throws: PlaceSchools.Refused.noMunicipality("demo")) { try await place(["demo"], in: "demo") }
+        await #expect(throws: FoundSchool.CodeTaken.self) { try await found("demo") }
+        await #expect(throws: FoundSchool.CodeTaken.self) { try await found("river", asSchool: true) }
+        try await school.forget()
+        for _ in 0..<2 { try await place(["demo"], in: "river") }
+        #expect(try await registers() == [town])
+        #expect(try await school.said(SchoolChanged.name) == 1)
+        #expect(
+            try await school.database.read { try PlaceSchoolCommand.places(of: [], in: $0) } == [
+                "Школа «Набережная» (demo): Речной район (river)"
+            ])
+
+        let report = try await school.open([
+            ("school.csv", "school,name,time_zone,modules\nriver,Школа,Europe/Moscow,canteen\ndemo,Гимназия,Europe/Moscow,canteen\n"),
+            ("classes.csv", "school,class\nriver,1А\n,2А\n"),
+        ])
+        #expect(report.badLines.count == 2 && report.classes.added == 1, "a line without a school is still the only school's")
+        #expect(try await registers() == [town])
+        #expect(try await school.database.read { try SchoolCurator.theOnlyOne(in: $0)?.surname } == "Савина")
+
+        try await school.forget()
+        #expect(try await found() == (town, head))
+        #expect(try await [school.said(SchoolChanged.name), school.said(RightsChanged.name)] == [2, 1], "repeated, it says all again")
+        try await place(["demo"], in: nil)
+        #expect(try await registers() == alone)
+    }
+
+    @Test("CE-1: the authorised body enters, invites, appoints and dismisses; the keeper registers and begins at his desk")
+    func staff() async throws {
+        try await school.story { browser, story in
+            let (town, head) = try await found()
+            try await school.give(try await number(of: head), login: "gromova")
+            _ = try await story.signIn(browser, "gromova")
+            let base = "/identity/municipalities/\(town.text)"
+            #expect(try await browser.get("/identity/municipal-staff").body.contains("\(base)/staff/new"))
+            let form = ["surname": "Кедрова Юлия Олеговна", "role": "registerKeeper"]
+            let wrong = try await browser.post("\(base)/staff/new", ["surname": "Кедрова Юлия Олеговна", "role": "director"])
+            #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"role-wrong\""))
+            #expect(try await browser.post("\(base)/staff/new", form).status == .seeOther)
+            #expect(try await browser.post("\(base)/staff/new", form).body.contains("работает или работал"))
+            let keeper = try await value { try $0.first("select id from person where surname = 'Кедрова'", as: UUID.self) }
+
+            let sheet = try await browser.post("\(base)/staff/\(keeper.text)/invitation")
+            let code = try #require(sheet.body.firstMatch(of: /class="sheet-number">([^<]+)</)).1
+            #expect(try await browser.get("/identity/municipal-staff").body.contains("приглашение действует до"))
+            _ = try await school.register(school.registration(code: String(code), login: "kedrova", at: Date()))
+            let desk = Browser(await browser.sameClient)
+            #expect(try await story.signIn(desk, "kedrova").location?.hasSuffix("/identity/certificates") == true)
+            let profile = try await desk.get("/identity/profile").body
+            #expect(profile.contains("/ledger/certificate-money") && profile.contains("action=\"/identity/profile/name\""))
+            for absent in ["/notifier/messages", "/notifier/subscription", "/identity/municipal-staff", "/journal/"] {
+                #expect(!profile.contains(absent), "\(absent)")
+            }
+            #expect(try await desk.post("/identity/profile/name", ["surname": "Кедрова", "given": "Юлиана"]).status == .seeOther)
+            #expect(try await desk.post("\(base)/staff/\(keeper.text)/roles", ["role": "authorisedBody"]).status == .notFound)
+
+            #expect(try await browser.post("\(base)/staff/\(keeper.text)/roles", ["role": "curator"]).status == .badRequest)
+            #expect(try await browser.post("\(base)/staff/\(keeper.text)/roles", ["role": "authorisedBody"]).status == .seeOther)
+            let curator = try await school.id("S1")
+            for act in ["roles", "invitation"] {
+                #expect(try await browser.post("\(base)/staff/\(curator.text)/\(act)", ["role": "registerKeeper"]).status == .notFound)
+            }
+            let held = try await school.database.rows("select id, person_id from role_held order by id", as: UUID.self, UUID.self)
+            for (role, person) in held {
+                let expected: HTTPResponse.Status = person == keeper ? .seeOther : person == head ? .forbidden : .notFound
+                #expect(try await browser.post("\(base)/roles/\(role.text)/end").status == expected)
+            }
+            #expect(try await school.rights(try await number(of: keeper))?.roles == [])
+            #expect(try await !browser.get("/identity/municipal-staff").body.contains("Кедрова"))
+        }
+    }
+
+    @Test("CE-1: a school gives no role of a municipality, and cannot invite its people in their place; a dismissal ends the invitation")
+    func sides() async throws {
+        try await school.story { browser, story in
+            let (town, head) = try await found()
+            try await school.give("S4", login: "tsarev")
+            _ = try await story.signIn(browser, "tsarev")
+            let own = try await value { try $0.first("select id from school where code = 'demo'", as: UUID.self) }
+            func appoint(_ number: String, _ role: Role, at place: UUID) async throws -> HTTPResponse.Status {
+                try await browser.post("/identity/schools/\(place.text)/appointment", ["number": number, "role": role.rawValue]).status
+            }
+            for role in Role.ofMunicipalities {
+                #expect(try await [appoint("S3", role, at: own), appoint("S3", role, at: town)] == [.unprocessableContent, .notFound])
+            }
+            let official = try await number(of: head)
+            #expect(try await appoint(official, .librarian, at: own) == .unprocessableContent)
+            try await school.give(official, login: "gromova")
+            #expect(try await appoint(official, .librarian, at: own) == .seeOther)
+            #expect(Appointment(own: [.authorisedBody], isOneself: false).roles == Role.ofMunicipalities)
+            #expect(Appointment(own: [.registerKeeper], isOneself: false).roles == [])
+
+            _ = try await story.signIn(browser, "gromova")
+            let base = "/identity/municipalities/\(town.text)"
+            _ = try await browser.post("\(base)/staff/new", ["surname": "Кедрова Юлия Олеговна", "role": "registerKeeper"])
+            let (role, keeper) = try await value {
+                try $0.first(
+                    "select id, person_id from role_held where school_id = \(town) and person_id <> \(head)", as: UUID.self, UUID.self)
+            }
+            _ = try await browser.post("\(base)/staff/\(keeper.text)/invitation")
+            _ = try await browser.post("\(base)/roles/\(role.text)/end")
+            #expect(try await school.database.rows("select revoked_at is not null from invitation", as: Bool.self) == [true])
+        }
+    }
+
+    @Test("Certificates are in the menu where they are kept; an organiser begins at his applications, a new school at its people")
+    func sections() async throws {
+        let more = [
+            ("school.csv", "school,name,time_zone,modules\npalace,Дворец,Europe/Moscow,management\n"),
+            (
+                "staff.csv",
+                "school,staff_number,surname,given_name,gender,role\npalace,D1,Маякова,Вера,f,curator\ndemo,S5,Юдина,Яна,f,socialPedagogue\n"
+            ),
+        ]
+        try await school.open()
+        try await school.open(more)
+        let (head, founder) = (try await found().head, try await found("new", asSchool: true).head)
+        func seen(_ id: UUID) async throws -> (certificates: [String], start: String) {
+            let person = try await value { try SignedInPerson.read(id, in: $0) }
+            return (StaffSections.of(person).filter { $0.hasPrefix("certificate") }, StaffSections.start(of: person, at: []))
+        }
+        let all = ["certificate-desk", "certificate-money", "certificate-terms"]
+        #expect(try await seen(school.id("D1")) == ([], "/journal/applications"))
+        #expect(try await seen(school.id("S1")) == ([], "/identity/people"))
+        #expect(try await seen(founder) == ([], "/identity/people"))
+        #expect(try await seen(school.id("S5")) == (all, "/ledger/subsidies"))
+        #expect(try await seen(head) == (all, "/identity/certificates"))
+        try await school.database.execute("update role_held set ended = true where role = 'registerKeeper'")
+        #expect(try await seen(head) == (["certificate-money", "certificate-terms"], "/ledger/certificate-money"))
+        try await place(["demo"], in: "river")
+        #expect(try await seen(school.id("S5")) == ([], "/ledger/subsidies"))
+    }
+}
