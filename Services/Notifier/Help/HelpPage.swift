@@ -43,6 +43,9 @@ struct HelpPage: Page {
         let gate: Bool
         let desk: Bool
         let invitations: Bool
+        let messages: Bool
+        let certificateDesk: Bool
+        let municipalStaff: Bool
 
         init(for visit: Visit) {
             let menu = visit.menuSections
@@ -62,6 +65,9 @@ struct HelpPage: Page {
             gate = menu.contains("gate")
             desk = menu.contains("desk")
             invitations = menu.contains("invitations")
+            messages = menu.contains("messages")
+            certificateDesk = menu.contains("certificate-desk")
+            municipalStaff = menu.contains("municipal-staff")
         }
     }
 

@@ -39,7 +39,7 @@ struct AddressBook: Sendable {
         let present = children.filter { !$0.hasLeft }
         let further = try Self.furtherGroups(of: present, at: now, in: tx)
         for child in present { add(familyOf: child, further[child.id] ?? [], isPupil: writer.isPupil) }
-        let roles = try Directory.roles(of: writer.personID, in: tx)
+        let roles = try Self.roles(of: writer, in: tx)
         schools = Set(present.map(\.schoolID) + roles.map(\.schoolID))
         let wide = roles.filter { $0.classID == nil && Self.ofEverybody.contains($0.role) }
         let classes = try Directory.classes(ofSchools: Set(wide.map(\.schoolID)).sorted(), in: tx)
@@ -64,7 +64,12 @@ struct AddressBook: Sendable {
 
     /// Whether somebody's address book is empty, without reading it: he works and learns nowhere, and has no child at a school.
     static func isEmpty(of writer: Viewer, at now: Date, in tx: borrowing Transaction) throws -> Bool {
-        try children(of: writer, at: now, in: tx).allSatisfy(\.hasLeft) && Directory.roles(of: writer.personID, in: tx).isEmpty
+        try children(of: writer, at: now, in: tx).allSatisfy(\.hasLeft) && roles(of: writer, in: tx).isEmpty
+    }
+
+    /// Messages are a school's: a role at a municipality reaches nobody.
+    private static func roles(of writer: Viewer, in tx: borrowing Transaction) throws -> [RoleHeld] {
+        try Directory.roles(of: writer.personID, in: tx).filter { !Role.ofMunicipalities.contains($0.role) }
     }
 
     /// Through whom he belongs to a school; for a pupil, himself.
