@@ -45,7 +45,7 @@ import Web
     typealias Things = @Sendable (_ path: String) -> [String: UUID]
 
     /// What everybody may read who is signed in.
-    private static let ofEverybody: Set = [
+    static let ofEverybody: Set = [
         "/identity/consent-texts/{text}", "/identity/profile/consents/{text}",
         "/notifier/news/{news}", "/notifier/events/{event}", "/notifier/events/{event}/calendar.ics",
     ]
@@ -131,6 +131,11 @@ import Web
                 }
             }
             try await knockAsFamily(client, book, world, things)
+            try await world.joinMunicipality(in: database, isIdentity: S.name == IdentityService.name)
+            let joined = try await state(of: database)
+            try await knockAsMunicipality(client, book, world, things)
+            #expect(try await state(of: database) == joined, "a municipality's knock at a school changes nothing that is kept")
+            try await knockAtMunicipality(client, book, world, things)
         }
     }
 
@@ -174,7 +179,7 @@ import Web
     }
 
     /// About the asker himself, or about the schools of his role.
-    private func isOwn(_ about: RouteSubject) -> Bool {
+    func isOwn(_ about: RouteSubject) -> Bool {
         switch about {
         case .oneself, .anySchool: true
         default: false
@@ -209,7 +214,7 @@ import Web
         }
     }
 
-    private func path(_ path: String, _ about: RouteSubject, _ world: World, _ things: Things, isReal: Bool) -> String? {
+    func path(_ path: String, _ about: RouteSubject, _ world: World, _ things: Things, isReal: Bool) -> String? {
         var known = things(path)
         switch about {
         case .child(let name): known[name] = world.child
@@ -225,12 +230,12 @@ import Web
         }
     }
 
-    private struct Seen: Equatable {
+    struct Seen: Equatable {
         let status: HTTPResponse.Status
         let body: String
     }
 
-    private func knock(_ client: TestClient, _ method: HTTPRequest.Method, _ path: String, _ token: String?) async throws -> Seen {
+    func knock(_ client: TestClient, _ method: HTTPRequest.Method, _ path: String, _ token: String?) async throws -> Seen {
         var headers: HTTPFields = [.accept: "text/html", .contentType: "application/x-www-form-urlencoded", .origin: "https://localhost"]
         if let token { headers[.cookie] = "\(SessionToken.cookie)=\(token)" }
         let response = try await client.execute(

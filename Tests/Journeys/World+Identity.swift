@@ -30,6 +30,7 @@ extension World {
                     "merging": this.merging, "transfer": this.transfer, "terminal": this.terminal, "role": this.role,
                     "session": this.session, "text": this.text, "upload": this.upload, "adult": this.world.mother,
                     "parent": this.world.mother, "child": this.world.child, "member": this.world.school, "list": this.list,
+                    "municipality": this.world.municipality,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }
@@ -111,6 +112,7 @@ extension World {
                 insert into role_held (id, person_id, school_id, role, class_id)
                 values (\(UUID.v7()), \(world.otherClassTeacher), \(world.school), 'classTeacher', \(world.otherClass))
                 """)
+            try world.foundMunicipalities(in: tx)
             for (role, id) in world.farStaff {
                 try person(id, "staff")
                 try tx.execute(

@@ -8,7 +8,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Two schools, three classes, three families and everybody who works there: enough for every kind of stranger.
+/// Two municipalities, two schools, three classes, three families and everybody who works there: enough for every kind of stranger.
 struct World: Sendable {
     let school = UUID.v7()
     let otherSchool = UUID.v7()
@@ -37,7 +37,14 @@ struct World: Sendable {
     let uncle = UUID.v7()
     /// Let in to everything of the child, and no more.
     let neighbour = UUID.v7()
-    let farStaff: [Role: UUID] = Dictionary(uniqueKeysWithValues: Role.allCases.map { ($0, UUID.v7()) })
+    let farStaff: [Role: UUID] = Dictionary(uniqueKeysWithValues: Role.ofSchools.map { ($0, UUID.v7()) })
+    /// No school lies in either until a test puts it there by `joinMunicipality`.
+    let municipality = UUID.v7()
+    let otherMunicipality = UUID.v7()
+    let authorisedBody = UUID.v7()
+    let registerKeeper = UUID.v7()
+    /// Has both roles at the other municipality.
+    let farOfficial = UUID.v7()
     let keyID = UUID.v7()
     let key = ES256PrivateKey()
 
@@ -69,6 +76,7 @@ struct World: Sendable {
             Stranger(name: "a teacher of everybody but the child", person: colleague, isColleague: true),
             Stranger(name: "a second adult whose term is over", person: uncle, kids: [child]),
             Stranger(name: "an adult whose access was taken away", person: neighbour, kids: [child]),
+            Stranger(name: "an official of another municipality", person: farOfficial),
         ] + farStaff.sorted { $0.key.rawValue < $1.key.rawValue }.map { Stranger(name: "\($0.key.rawValue) of another school", person: $0.value) }
     }
 
@@ -157,6 +165,7 @@ struct World: Sendable {
                         RightsChanged(
                             personID: world.colleague, version: 1, roles: [RoleHeld(schoolID: world.school, role: .subjectTeacher)], children: []))
                 ], in: tx)
+            try world.settleMunicipalities(in: tx)
             try Directory.apply(world.groups.map { Told($0) }, in: tx)
             try Directory.apply(
                 world.farStaff.map { role, person in

@@ -54,6 +54,7 @@ struct EdgeSchool: Sendable {
             "mother": SessionToken(
                 person: world.mother, session: .v7(), rights: 1, name: "Анна", kids: [.init(id: world.child, name: "Маша", accent: "sea")],
                 now: later),
+            "official": SessionToken(person: world.authorisedBody, session: .v7(), rights: 1, name: "Нина", now: later),
             "pupil": SessionToken(person: world.child, session: .v7(), rights: 0, name: "Маша", isPupil: true, now: later),
         ]
         let kiosk = try await keys.sign(KioskToken(pupil: world.child, session: .v7(), code: "I00000000", now: later), kid: key)
@@ -79,7 +80,8 @@ struct EdgeSchool: Sendable {
             if name == "group", !route.contains("programme") { return .init(.path, name, world.ownClass.text) }
             return .init(.path, name, known[name]?.text ?? "1")
         }
-        let readers = route.contains("/tills/self/") ? ["till"] : ["mother", "staff", "pupil"]
+        let readers =
+            route.contains("/tills/self/") ? ["till"] : route.contains("/municipal") ? ["official"] : ["mother", "staff", "pupil"]
         return readers.map { EdgeRequest(method: method, route: route, reader: $0, values: values) }
     }
 

@@ -1,0 +1,77 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Support
+import Testing
+
+@testable import Directory
+
+@Suite("Municipalities", .database(Migrations.messaging, DirectoryParts.migrations)) struct MunicipalityTests {
+    let database = TestDatabase.current.database
+
+    @Test("CE-1: the roles of a municipality open its certificates and its staff, and nothing of any school, class, group or child")
+    func reach() {
+        let own: Set<Permission> = [.keepCertificates, .setCertificateTerms, .seeCertificateMoney, .keepMunicipalStaff]
+        for seed in 0..<5 as Range<UInt64> {
+            var dice = SeededGenerator(seed: seed)
+            var world = World(&dice)
+            let (official, municipality) = (dice.uuid(), dice.uuid())
+            let roles = Role.ofMunicipalities.map { RoleHeld(schoolID: municipality, role: $0) }
+            world.rights[official] = Entitlement.Rights(version: 1, roles: roles, children: [])
+            let viewer = world.viewer(official, number: 1, isPupil: false)
+            let entitlement = Entitlement(viewer: viewer, rights: world.rights[official], on: World.today)
+            for permission in Permission.all {
+                let allowed = Set(world.subjects.filter { world.decide(viewer, permission, about: $0) == .allowed })
+                let expected: Set<Subject> = own.contains(permission) ? [.oneself, .anySchool] : permission.everyone ? [.oneself] : []
+                #expect(allowed == expected, "\(permission.name)")
+                let atHome = entitlement.decide(
+                    permission, about: .school(municipality), place: .init(schoolID: municipality, classID: nil))
+                #expect((atHome == .allowed) == own.contains(permission), "\(permission.name)")
+            }
+        }
+    }
+
+    @Test("an earlier version reads rights with every role, and this one passes over the roles of a later one") func versions() throws {
+        struct Earlier: Decodable {
+            struct Held: Decodable { let role: String }
+            let roles: [Held]
+        }
+        let place = UUID.v7()
+        let all = RightsChanged(personID: .v7(), version: 1, roles: Role.allCases.map { RoleHeld(schoolID: place, role: $0) }, children: [])
+        let written = try EventCoding.encoder.encode(all)
+        let known = try EventCoding.decoder.decode(Earlier.self, from: written).roles.map(\.role)
+        #expect(known.count == 16 && known == Role.ofSchools.map(\.rawValue))
+        #expect(try EventCoding.decoder.decode(RightsChanged.self, from: written).roles.map(\.role) == Role.allCases)
+        let later = String(decoding: written, as: UTF8.self).replacingOccurrences(of: "authorisedBody", with: "mayor")
+        #expect(
+            try EventCoding.decoder.decode(RightsChanged.self, from: Data(later.utf8)).roles.map(\.role) == Role.ofSchools + [
+                .registerKeeper
+            ])
+    }
+
+    @Test("a municipality is in no list of schools, and is the register of a school for as long as that lies in it") func lists()
+        async throws
+    {
+        let (town, school) = (UUID.v7(), UUID.v7())
+        @Sendable func tell(_ id: UUID, _ version: Int64, in place: UUID? = nil) async throws {
+            let event = SchoolChanged(
+                schoolID: id, version: version, name: id == town ? "Район" : "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                isMunicipality: id == town ? true : nil, municipalityID: place)
+            try await database.transaction { try Directory.apply([Told(event)], in: $0) }
+        }
+        try await tell(town, 1)
+        for (version, place, register) in [(Int64(1), nil, school), (3, town, town), (2, nil, town), (4, nil, school)]
+            as [(Int64, UUID?, UUID)]
+        {
+            try await tell(school, version, in: place)
+            let (all, inside) = try await database.read {
+                (try Directory.schools(in: $0), try Directory.schools(ofMunicipality: town, in: $0))
+            }
+            #expect(all.map(\.registerID) == [register] && inside == (register == town ? all : []), "version \(version)")
+        }
+        #expect(try await database.read { try Directory.school(named: "Район", in: $0) } == nil)
+        #expect(try await database.read { try Directory.school(town, in: $0)?.isMunicipality } == true)
+    }
+}

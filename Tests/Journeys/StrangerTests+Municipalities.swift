@@ -1,0 +1,78 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Kernel
+import Postgres
+import Support
+import Testing
+
+@testable import Web
+
+/// CE-1: the same walk once the child's school lies in a municipality.
+extension StrangerTests {
+    /// Its staff find nothing of the school on any route but those of certificates, where they name their own register.
+    func knockAsMunicipality(_ client: TestClient, _ book: RouteBook, _ world: World, _ things: Things) async throws {
+        for (person, held) in world.municipalRoles where held.schoolID == world.municipality {
+            let token = try await world.token(person)
+            for route in book.routes {
+                guard case .permitted(let permission, let about) = route.door, !Self.ofEverybody.contains(route.path) else { continue }
+                let isHis = permission.roles[held.role] != nil
+                let said = "\(held.role.rawValue) at \(route.method) \(route.path)"
+                guard let real = path(route.path, about, world, things, isReal: true),
+                    let imagined = path(route.path, about, world, things, isReal: false)
+                else {
+                    // His own pages; a stream has no end, and a form would change only what is his.
+                    if case .live = route.act { continue }
+                    guard !isHis, route.method == .get || !permission.everyone else { continue }
+                    let address = route.path.replacing(/\{[a-z]*[Dd]ay\}/, with: "2026-11-20").replacing("{number}", with: "1")
+                    let seen = try await knock(client, route.method, address, token)
+                    let isRefused = seen.status == .notFound || route.isStart && seen.status == .seeOther
+                    #expect(permission.everyone ? seen.status.code < 500 : isRefused, "\(said): \(seen.status)")
+                    #expect(!seen.namesChild, "\(said) reads the name")
+                    continue
+                }
+                // A route of certificates may find the register by the child.
+                if isHis, case .resolved = about { continue }
+                let seen = try await knock(client, route.method, real, token)
+                #expect(try await seen == knock(client, route.method, imagined, token), "\(said) is answered otherwise than for nothing")
+                #expect(isOwn(about) || seen.status == .notFound, "\(said): \(seen.status)")
+                #expect(!seen.namesChild, "\(said) reads the name")
+            }
+        }
+    }
+
+    /// At the routes of a register another municipality is a stranger, and so is a school's staff. Nor does the other municipality
+    /// reach the child by naming its own register.
+    func knockAtMunicipality(_ client: TestClient, _ book: RouteBook, _ world: World, _ things: Things) async throws {
+        let knocking = [world.farOfficial] + [Role.socialPedagogue, .accountant, .operatorOfSystem].compactMap { world.farStaff[$0] }
+        for person in knocking {
+            let token = try await world.token(person)
+            for route in book.routes {
+                guard case .permitted(let permission, .school(let parameter)) = route.door,
+                    Role.ofMunicipalities.contains(where: { permission.roles[$0] != nil })
+                else { continue }
+                let said = "\(person == world.farOfficial ? "another municipality" : "a school") at \(route.method) \(route.path)"
+                func knock(at register: UUID) async throws -> Seen {
+                    let pattern = route.path.replacing("{\(parameter)}", with: register.text)
+                    let address = path(pattern, .child(parameter: "child"), world, things, isReal: true)
+                    return try await self.knock(client, route.method, try #require(address), token)
+                }
+                let seen = try await knock(at: world.municipality)
+                #expect(seen.status == .notFound, "\(said): \(seen.status)")
+                #expect(try await seen == knock(at: .v7()), "\(said) is answered otherwise than for nothing")
+                guard person == world.farOfficial else { continue }
+                let own = try await knock(at: world.otherMunicipality)
+                #expect(!own.namesChild && own.status.code < 500, "\(said), by its own register: \(own.status)")
+                if ["{child}", "{person}", "{role}"].contains(where: route.path.contains) {
+                    #expect(own.status == .notFound, "\(said), by its own register: \(own.status)")
+                }
+            }
+        }
+    }
+}
+
+extension StrangerTests.Seen {
+    fileprivate var namesChild: Bool { body.contains("Секретина") || body.contains("Тайнова") }
+}
