@@ -19,6 +19,7 @@ extension LedgerRoutes {
         addCashOuts(to: &book)
         addSubsidies(to: &book)
         addCertificates(to: &book)
+        addRegister(to: &book)
         addServices(to: &book)
         book.page("/ledger/settlement", .topUpAtDesk, about: .anySchool) { try await SettlementPage(for: $0, database) }
         book.get("/ledger/settlement.xlsx", .topUpAtDesk, about: .anySchool) { try await SettlementPage.sheet($0, database) }
@@ -94,6 +95,7 @@ extension LedgerRoutes {
     private func addCertificates(to book: inout RouteBook) {
         let database = database
         let certificates = CertificateForm(database: database, outbox: outbox)
+        let regulationForm = RegulationForm(database: database, outbox: outbox)
         book.page("/ledger/children/{child}/certificate", .seeCertificate, about: .child(parameter: "child")) {
             try await CertificatePage(for: $0, database)
         }
@@ -111,6 +113,6 @@ extension LedgerRoutes {
         book.form(
             regulation, .manageSubsidies, about: school, inputs: RegulationForm.inputs,
             again: { try await RegulationPage(for: $0, database, errors: $1) }
-        ) { try await RegulationForm(database: database).save($0) }
+        ) { try await regulationForm.save($0) }
     }
 }

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Logging
 import Messaging
 import Postgres
 import Service
@@ -14,35 +15,57 @@ import Testing
 @Suite("Nominal of a certificate") struct NominalTests {
     private func day(_ iso: String) -> Day { Day(iso) ?? Day(daysSince1970: 0) }
 
+    private func balance(_ yearly: Int64, chosenOn: Day? = nil, frozen: Int64? = nil, used: Int64 = 0, on day: Day) -> CertificateBalance {
+        let own = CertificateYear(year: 2026, chosenOn: chosenOn, frozen: frozen.map(Money.init(kopecks:)), reserved: Money(kopecks: used))
+        return CertificateBalance(own: own, terms: CertificateYearTerms(year: 2026, nominal: Money(kopecks: yearly)), on: day)
+    }
+
     @Test(
-        "D-06: the share of the months left, this one included, rounded down to kopecks",
+        "D-06, CE-14: the share of the months left, this one included, rounded down to kopecks",
         arguments: [("2026-01-01", 1_200_00), ("2026-01-31", 1_200_00), ("2026-02-01", 1_100_00), ("2026-11-20", 200_00), ("2026-12-31", 100_00)])
     func shrinks(_ iso: String, _ kopecks: Int64) {
-        #expect(Nominal(year: 2026, yearly: Money(kopecks: 1_200_00), chosenOn: nil).shown(on: day(iso)) == Money(kopecks: kopecks))
+        #expect(balance(1_200_00, on: day(iso)).nominal == Money(kopecks: kopecks))
     }
 
     @Test("D-06, SE-03: it never grows, never exceeds the year's, and after a choice it stays", arguments: UInt64(1)...100)
     func neverGrows(_ seed: UInt64) throws {
         var dice = SeededGenerator(seed: seed)
-        let yearly = Money(kopecks: Int64.random(in: 0...5_000_000, using: &dice))
+        let yearly = Int64.random(in: 0...5_000_000, using: &dice)
         let chosen = Bool.random(using: &dice) ? day("2026-01-01") + Int.random(in: 0...364, using: &dice) : nil
-        let nominal = Nominal(year: 2026, yearly: yearly, chosenOn: chosen)
-        var last = yearly
+        var last = Money(kopecks: yearly)
         for number in 0..<365 {
             let today = day("2026-01-01") + number
-            let shown = try #require(nominal.shown(on: today))
+            let shown = try #require(balance(yearly, chosenOn: chosen, on: today).nominal)
             #expect(shown <= last && shown >= .zero)
-            #expect(shown.kopecks * 12 <= yearly.kopecks * 12)
-            if let chosen, today > chosen { #expect(shown == nominal.shown(on: chosen)) }
+            if let chosen, today > chosen { #expect(shown == balance(yearly, chosenOn: chosen, on: chosen).nominal) }
             last = shown
         }
-        #expect(nominal.shown(on: day("2027-01-01")) == nil && nominal.shown(on: day("2025-12-31")) == nil)
-        #expect(nominal.months(from: day("2026-11-20")).map(\.month.iso) == ["2026-11", "2026-12"])
+        #expect(balance(yearly, on: day("2026-11-20")).forecast(from: day("2026-11-20")).map(\.month) == [11, 12])
     }
 
     @Test("D-06: rounding is down: a third of a kopeck is nobody's")
     func rounding() {
-        #expect(Nominal(year: 2026, yearly: Money(kopecks: 100), chosenOn: nil).shown(on: day("2026-12-01")) == Money(kopecks: 8))
+        #expect(balance(100, on: day("2026-12-01")).nominal == Money(kopecks: 8))
+    }
+
+    @Test("CE-12: a coming year is whole, and nothing is left of a past one")
+    func otherYears() {
+        #expect(balance(1_200_00, on: day("2025-12-20")).free == Money(kopecks: 1_200_00))
+        #expect(balance(1_200_00, chosenOn: day("2026-01-10"), on: day("2027-01-01")).free == .zero)
+    }
+
+    @Test("CE-7: a frozen balance does not fall with the nominal, rises with it, and is never below what is reserved")
+    func frozen() {
+        let (chosen, later) = (day("2026-09-01"), day("2026-11-20"))
+        let free = [1_000_000, 300_000, 1_200_000].map { balance($0, chosenOn: chosen, frozen: 333_333, used: 300_000, on: later).free }
+        #expect(free.map(\.kopecks) == [33_333, 33_333, 100_000])
+        let corrected = balance(300_000, chosenOn: chosen, used: 300_000, on: later)
+        #expect(corrected.nominal == Money(kopecks: 300_000) && corrected.free == .zero)
+    }
+
+    @Test("CE-2: a certificate lasts until the day before the child is eighteen")
+    func lastDay() {
+        #expect(["2010-01-01", "2008-02-29"].map { RegisterCertificate.lastDay(born: day($0)).iso } == ["2027-12-31", "2026-02-28"])
     }
 }
 
@@ -56,7 +79,7 @@ import Testing
         let (newYear, end) = (try #require(Day("2027-01-01")), try #require(Day("2027-05-31")))
         func enter(_ child: UUID, _ year: Int) async throws {
             let certificate = EnterCertificate(
-                child: child, school: .v7(), year: year, number: "0512345678", nominal: Money(kopecks: 1_200_000), programmes: 2,
+                child: child, school: .v7(), year: year, number: child.text, nominal: Money(kopecks: 1_200_000), programmes: 2,
                 chosenOn: nil, by: .v7())
             try await database.transaction { [outbox] in try certificate.run(in: $0, outbox, at: Date()) }
         }
@@ -82,10 +105,11 @@ import Testing
         #expect(try await chosen(other) == ["2026-11-20"])
     }
 
-    @Test("BY-20: every change of what a certificate can pay is told in its order, the newest year's of each child")
+    @Test("BY-20: every change of what a certificate can pay is told in its order: this year's, and from New Year the next one's")
     func told() async throws {
-        let (child, place, database, outbox) = (UUID.v7(), UUID.v7(), TestDatabase.current.database, Outbox(service: "ledger"))
-        let now = Date()
+        try await school.open()
+        let (child, place, database, outbox, now) = (school.masha, school.school, school.database, school.outbox, school.now)
+        let round = TellCertificates(database: database, outbox: outbox, logger: Logger(label: "test"))
         func enter(_ year: Int, _ roubles: Int64) async throws {
             let certificate = EnterCertificate(
                 child: child, school: place, year: year, number: "0512345678", nominal: Money(roubles: roubles), programmes: 2,
@@ -101,8 +125,10 @@ import Testing
         try await look()
         let cap = NoteCap(school: place, year: 2026, isReached: true, by: .v7())
         try await database.transaction { try cap.run(in: $0, outbox, at: now) }
+        try await round.tell(at: now)
         try await look()
         try await enter(2027, 9_000)
+        try await round.tell(at: now + 45 * 86_400)
         try await look()
         #expect(states.map(\.nominal) == [12_000, 10_000, 10_000, 9_000].map { Money(roubles: $0) })
         #expect(states.map(\.isUsable) == [true, true, false, true] && states.map(\.year) == [2026, 2026, 2026, 2027])

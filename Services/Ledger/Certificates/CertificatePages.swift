@@ -40,38 +40,62 @@ struct CertificatePage: Page {
     /// Whom to ask (SE-07).
     let contact: [String]
     let hasContact: Bool
+    /// What is neither reserved nor paid, once something is.
+    let freeText: String?
+    /// Why it cannot be used.
+    let standing: String?
+    let wholePath: String?
 }
 
 extension CertificatePage {
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
-        let (account, certificate, isReached, said) = try await database.read { tx -> (Account?, Certificate?, Bool, Regulation) in
-            guard let account = try tx.account(of: child, at: visit.now) else { return (nil, nil, false, Regulation()) }
-            let certificate = try tx.certificates(.child(child)).first { $0.year == account.today.year }
-            let isReached = try !tx.reachedCaps(of: [account.schoolID], year: account.today.year).isEmpty
-            return (account, certificate, isReached, try Regulation.of(account.schoolID, in: tx))
+        let (account, certificate, terms, said, seesMoney) = try await database.read { tx in
+            guard let account = try tx.account(of: child, at: visit.now) else { throw Problem.notFound }
+            let register = try Directory.school(account.schoolID, in: tx)?.registerID ?? account.schoolID
+            let years = try RegisterTerms.years(of: [register], in: tx)[register] ?? []
+            return (
+                account, try CertificateStates.of([child], in: tx).first?.event,
+                CertificateTermsChanged(registerID: register, version: 0, years: years), try Regulation.of(register, in: tx),
+                try visit.may(.seeMoney, child, in: tx)
+            )
         }
-        guard let account else { throw Problem.notFound }
-        let seesMoney = try await database.read { try visit.may(.seeMoney, child, in: $0) }
-        let purse = Purse(account, lunch: nil, for: visit)
-        let isOpen = certificate != nil && !isReached
-        let nominal = isOpen ? certificate?.nominal : nil
-        let shown = nominal?.shown(on: account.today)
-        let months = (nominal?.months(from: account.today) ?? []).map {
-            MonthRow(month: $0.month.iso, title: visit.monthTitle($0.month), amount: $0.shown, amountText: visit.plain($0.shown))
+        let (purse, today) = (Purse(account, lunch: nil, for: visit), account.today)
+        let number = certificate?.number
+        let whole = number == nil ? nil : certificate?.balance(of: today.year, on: today, terms: terms)
+        let isReached = whole?.isCapReached ?? false
+        let balance = isReached ? nil : whole
+        let months = (balance?.forecast(from: today) ?? []).compactMap { number, amount in
+            Day(year: today.year, month: number, day: 1).map { Month(of: $0) }.map {
+                MonthRow(month: $0.iso, title: visit.monthTitle($0), amount: amount, amountText: visit.plain(amount))
+            }
         }
+        // An entry without a number of programmes has 0.
+        let isEntered = certificate?.years.contains { $0.year == today.year && $0.nominal != nil } ?? false
+        let programmes = whole?.programmes ?? (isEntered ? 0 : nil)
         self.init(
             title: visit.tr("Certificate of supplementary education"), purse: seesMoney ? purse : purse.withoutMoney,
-            seesMoney: seesMoney, year: account.today.year,
-            number: certificate?.number, programmes: certificate?.programmes ?? 0,
-            programmesText: certificate.map { visit.trn($0.programmes, "one programme paid by the budget", "%d programmes paid by the budget") },
-            capMessage: certificate != nil && isReached
+            seesMoney: seesMoney, year: today.year, number: number, programmes: programmes ?? 0,
+            programmesText: programmes.map { visit.trn($0, "one programme paid by the budget", "%d programmes paid by the budget") },
+            capMessage: isReached
                 ? visit.tr("The municipality has given out all the money of this year: certificates cannot pay for programmes now.") : nil,
-            shown: shown, shownText: shown.map { visit.money($0) }, yearlyText: nominal.map { visit.money($0.yearly) },
-            chosen: nominal?.chosenOn.map { visit.tr("A programme was chosen on %@: the nominal shrinks no more.", visit.date($0)) },
-            months: nominal?.chosenOn == nil ? months : [], hasMonths: nominal?.chosenOn == nil && !months.isEmpty,
+            shown: balance?.nominal, shownText: balance?.nominal.map { visit.money($0) }, yearlyText: balance?.yearly.map { visit.money($0) },
+            chosen: balance?.chosenOn.map { visit.tr("A programme was chosen on %@: the nominal shrinks no more.", visit.date($0)) },
+            months: months, hasMonths: !months.isEmpty,
             regulation: Regulation.paragraphs(said.excerpt), hasRegulation: !said.excerpt.isEmpty,
-            contact: Regulation.paragraphs(said.contact), hasContact: !said.contact.isEmpty)
+            contact: Regulation.paragraphs(said.contact), hasContact: !said.contact.isEmpty,
+            freeText: balance.flatMap { $0.reserved + $0.paid > .zero ? visit.money($0.free) : nil },
+            standing: certificate.flatMap { Self.standing(of: $0, on: today, visit) }, wholePath: Self.wholePath(of: child, for: visit))
+    }
+
+    /// The family's one page of the certificate, which is Journal's; nil where the reader has none.
+    static func wholePath(of child: UUID, for visit: Visit) -> String? {
+        visit.menuSections.contains("certificate") ? Routes.address("/journal/children/{child}/certificate", child) : nil
+    }
+
+    private static func standing(of certificate: CertificateAccountChanged, on day: Day, _ visit: Visit) -> String? {
+        if certificate.hasExpired(on: day) { return visit.tr("The certificate has ended: the child is eighteen.") }
+        return certificate.state == .issued ? visit.tr("The certificate is not activated yet, so it cannot pay.") : nil
     }
 }
 
@@ -93,6 +117,11 @@ struct CertificatesPage: Page {
         let path: String
         /// Where the Regulation is entered.
         let regulation: String
+        /// Who keeps the certificates of a school that is no register.
+        let keptElsewhere: String?
+        /// Where requests and disagreeing numbers are decided, and how many wait.
+        let requests: String
+        let waiting: Int
     }
 
     static let template = "certificate/list"
@@ -114,17 +143,19 @@ extension CertificatesPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let form = try await visit.form()
         let year = visit.query("year").flatMap { Int(count: $0) } ?? visit.today.year
-        let (schools, certificates, reached) = try await database.read { tx in
+        let (schools, certificates, reached, waiting) = try await database.read { tx in
             let ids = try tx.subsidySchools(of: visit)
+            let schools = try Directory.schools(ids, in: tx).map { ($0, try KeptElsewhere($0, in: tx)) }
             return (
-                try Directory.schools(ids, in: tx), try tx.certificates(.schools(ids, year: year)), try tx.reachedCaps(of: ids, year: year)
+                schools, try tx.certificates(of: ids, year: year), try tx.reachedCaps(of: ids, year: year),
+                try RequestsPage.count(at: ids, in: tx)
             )
         }
         let rows = certificates.map { certificate in
             Row(
                 accountNumber: certificate.accountNumber.spacedNumber, pupilCode: certificate.pupilCode, number: certificate.number,
                 yearlyText: visit.plain(certificate.yearly),
-                shownText: certificate.nominal.shown(on: visit.today).map { visit.plain($0) } ?? "",
+                shownText: certificate.nominal(on: visit.today).map { visit.plain($0) } ?? "",
                 chosen: certificate.chosenOn.map { visit.date($0) })
         }
         self.init(
@@ -138,11 +169,13 @@ extension CertificatesPage {
             programmes: .text(
                 "programmes", visit.tr("Programmes paid by the budget"), value: form["programmes"] ?? "0", wrong: wrong["programmes"]),
             chosenOn: .day("chosen_on", visit.tr("A certified programme was chosen on"), value: form["chosen_on"] ?? "", wrong: wrong["chosen_on"]),
-            caps: schools.map { school in
+            caps: schools.map { school, keeper in
                 Cap(
                     school: school.id, name: school.name, isReached: reached.contains(school.id),
                     path: Routes.address("/ledger/schools/{school}/certificate-cap", school.id),
-                    regulation: Routes.address("/ledger/schools/{school}/certificate-regulation", school.id))
+                    regulation: Routes.address("/ledger/schools/{school}/certificate-regulation", school.id),
+                    keptElsewhere: keeper?.text(for: visit),
+                    requests: Routes.address("/ledger/schools/{school}/certificate-requests", school.id), waiting: waiting[school.id] ?? 0)
             },
             rows: rows, isEmpty: rows.isEmpty)
     }
@@ -158,7 +191,8 @@ struct CertificateForm {
         var wrong = FieldErrors()
         let year = form["year"].flatMap { Int($0.trimmed) }
         if year.map({ !(2000...2100).contains($0) }) ?? true { wrong["year"] = visit.tr("Write a year.") }
-        let number = form["number"]?.trimmed ?? ""
+        let typed = form["number"]?.trimmed ?? ""
+        let number = typed.groupedDigits.flatMap { CertificateNumbers.isWellFormed($0) ? $0 : nil } ?? typed
         if number.isEmpty || number.count > GrantSubsidy.longestText { wrong["number"] = visit.tr("Fill this in.") }
         let nominal = form["nominal"].flatMap { Money($0.trimmed) }
         if nominal.map({ $0 < .zero || $0 > EnterCertificate.most }) ?? true {
@@ -177,12 +211,21 @@ struct CertificateForm {
             return try code.isEmpty ? nil : tx.accounts(.typed(code), at: visit.now).first { schools.contains($0.schoolID) }
         }
         if account == nil { wrong["account"] = visit.tr("No account has this number or code. Check the digits on the contract.") }
+        if let school = account?.schoolID,
+            let keeper = try await database.read({ try KeptElsewhere(Directory.school(school, in: $0), in: $0) })
+        {
+            wrong["account"] = keeper.text(for: visit)
+        }
         try wrong.throwIfAny()
         guard let account, let year, let nominal, let programmes else { return .noContent }
         let enter = EnterCertificate(
             child: account.personID, school: account.schoolID, year: year, number: number, nominal: nominal, programmes: programmes,
             chosenOn: chosenOn, by: visit.viewer.personID)
-        try await database.transaction { [outbox] in try enter.run(in: $0, outbox, at: visit.now) }
+        do {
+            try await database.transaction { [outbox] in try enter.run(in: $0, outbox, at: visit.now) }
+        } catch is EnterCertificate.NumberIsTaken {
+            throw FieldErrors(["number": visit.tr("Another child has the same number.")])
+        }
         return .seeOther(Routes.address("/ledger/certificates", query: ["year": year]))
     }
 
@@ -191,7 +234,10 @@ struct CertificateForm {
         let year = form["year"].flatMap { Int($0) } ?? visit.today.year
         guard (2000...2100).contains(year) else { throw Problem.badRequest }
         let note = NoteCap(school: try visit.uuid("school"), year: year, isReached: form["reached"] == "true", by: visit.viewer.personID)
-        try await database.transaction { [outbox] in try note.run(in: $0, outbox, at: visit.now) }
+        try await database.transaction { [outbox] in
+            try $0.requireRegister(note.school)
+            try note.run(in: $0, outbox, at: visit.now)
+        }
         return .seeOther(Routes.address("/ledger/certificates", query: ["year": year]))
     }
 }

@@ -17,7 +17,11 @@ struct Certificate: Equatable {
     let accountNumber: String
     let pupilCode: String
 
-    var nominal: Nominal { Nominal(year: year, yearly: yearly, chosenOn: chosenOn) }
+    /// What is shown on a day (D-06); nil outside of its year.
+    func nominal(on day: Day) -> Money? {
+        guard day.year == year else { return nil }
+        return CertificateBalance(own: CertificateYear(year: year, nominal: yearly, chosenOn: chosenOn), terms: nil, on: day).nominal
+    }
 }
 
 extension Certificate: Record {
@@ -94,26 +98,16 @@ struct NoteCap {
     }
 }
 
-/// Which certificates to read.
-enum CertificateKey {
-    case child(UUID)
-    case schools([UUID], year: Int)
-}
-
 extension Transaction {
-    /// Certificates, the newest year first.
-    func certificates(_ key: CertificateKey) throws -> [Certificate] {
-        let condition: SQL =
-            switch key {
-            case .child(let child): "c.person_id = \(child)"
-            case .schools(let schools, let year): "c.school_id = any(\(schools)) and c.year = \(year)"
-            }
-        return try records(
+    /// What is entered for a year at some schools, each under the child's one number.
+    func certificates(of schools: [UUID], year: Int) throws -> [Certificate] {
+        try records(
             """
-            select c.person_id, c.year, c.school_id, c.number, c.nominal, c.programmes, c.chosen_on, m.number as account_number,
-                m.pupil_code
+            select c.person_id, c.year, c.school_id, coalesce(a.number, c.number) as number, c.nominal, c.programmes, c.chosen_on,
+                m.number as account_number, m.pupil_code
             from certificate c join meals_account m on m.person_id = c.person_id
-            where \(condition) order by c.year desc, m.number limit 3000
+                left join certificate_account a on a.person_id = c.person_id
+            where c.school_id = any(\(schools)) and c.year = \(year) order by m.number limit 3000
             """, as: Certificate.self)
     }
 

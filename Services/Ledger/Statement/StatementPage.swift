@@ -196,7 +196,8 @@ extension StatementPage {
         if read.mayMove { add(visit.tr("Transfer to another child"), Routes.address("/ledger/children/{child}/transfers", child)) }
         if read.mayTakeOut { add(visit.tr("Take money back"), Routes.address("/ledger/children/{child}/cash-outs", child)) }
         if read.seesCertificate {
-            add(visit.tr("Certificate of supplementary education"), Routes.address("/ledger/children/{child}/certificate", child))
+            let own = Routes.address("/ledger/children/{child}/certificate", child)
+            add(visit.tr("Certificate of supplementary education"), visit.wantsJSON ? own : CertificatePage.wholePath(of: child, for: visit) ?? own)
         }
         return ways
     }

@@ -89,9 +89,11 @@ enum CertificateStates {
     private static func years(of children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [CertificateYear]] {
         var sums = try FundingSums.of(children: children, in: transaction)
         var years: [UUID: [CertificateYear]] = [:]
+        // The form of entry stores 0 programmes where staff gives no number, which is no limit.
         let rows = try transaction.records(
             """
-            select person_id, year, c.nominal, c.programmes, coalesce(c.chosen_on, p.chosen_on) as chosen_on, p.frozen
+            select person_id, year, c.nominal, nullif(c.programmes, 0) as programmes, coalesce(c.chosen_on, p.chosen_on) as chosen_on,
+                p.frozen
             from (select * from certificate where person_id = any(\(children))) c
                 full join (select * from chosen_programme where person_id = any(\(children))) p using (person_id, year)
             """

@@ -52,7 +52,9 @@ struct WhenKeeperDecides {
             return nil
         }
         let lastDay = command.lastDay ?? stored.lastDay
-        if command.action != .settle, lastDay ?? today < today { return .tooOld }
+        // Issuing to a child who has a number only corrects the last day, which may have passed.
+        let begins = command.action == .activate || stored.number == nil
+        if begins, lastDay ?? today < today { return .tooOld }
         if let refusal = try refusalOfNumber(for: stored, in: transaction) { return refusal }
         let number = try command.number ?? numberToKeep(of: stored, in: transaction) ?? CertificateNumbers.make(in: transaction)
         if number != stored.number { try stored.note(number, from: .ledger, at: now, in: transaction) }

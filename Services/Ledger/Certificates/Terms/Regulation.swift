@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// What the municipality's Regulation says about certificates, and whom families ask (SE-06, SE-07): as it was entered for a school.
+/// What the municipality's Regulation says about certificates, and whom families ask (SE-06, SE-07): as it was entered for a register.
 struct Regulation: Sendable, Equatable {
     var excerpt = ""
     var contact = ""

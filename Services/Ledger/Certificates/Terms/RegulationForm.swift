@@ -1,10 +1,11 @@
 import Directory
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 import Web
 
-/// Saves a school's Regulation of certificates.
+/// Saves a register's Regulation of certificates.
 struct RegulationForm {
     struct Fields: Inputs {
         let excerpt = Input.text(
@@ -19,12 +20,22 @@ struct RegulationForm {
 
     static let inputs = Fields()
     let database: Database
+    let outbox: Outbox
 
     func save(_ visit: Visit) async throws -> Answer {
-        let school = try visit.uuid("school")
+        .seeOther(Routes.address("/ledger/schools/{school}/certificate-regulation", try await store(visit), query: ["saved": 1]))
+    }
+
+    /// - Returns: the register.
+    func store(_ visit: Visit) async throws -> UUID {
+        let register = try visit.uuid("school")
         let (excerpt, contact) = try await visit.formReader().read(Self.inputs.excerpt, Self.inputs.contact)
         let regulation = Regulation(excerpt: excerpt, contact: contact)
-        try await database.transaction { try regulation.save(for: school, by: visit.viewer.personID, at: visit.now, in: $0) }
-        return .seeOther(Routes.address("/ledger/schools/{school}/certificate-regulation", school, query: ["saved": 1]))
+        try await database.transaction { [outbox] tx in
+            try tx.requireRegister(register)
+            try regulation.save(for: register, by: visit.viewer.personID, at: visit.now, in: tx)
+            try RegisterTerms.tell(register, changesNominals: false, in: tx, outbox)
+        }
+        return register
     }
 }

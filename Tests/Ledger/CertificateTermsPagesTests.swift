@@ -1,0 +1,102 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+@Suite("Pages of a register of certificates", .database(LedgerService.migrations)) struct CertificateTermsPagesTests {
+    let school = SchoolOfTests()
+
+    @Test("CE-1, SE-02, SE-06: the authorised body sets the terms that families see; a school in its municipality sets none")
+    func terms() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let (school, official) = (cabinet.school, UUID.v7())
+            let register = RegisterOfTests(school: school)
+            let city = register.municipality
+            try await register.place(school.school, inMunicipality: true, version: 1)
+            let rights = RightsChanged(
+                personID: official, version: 1, roles: [RoleHeld(schoolID: city, role: .authorisedBody)], children: [])
+            try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+            let (body, accountant, mother) = try await (cabinet.reader(official), cabinet.accountant(), cabinet.mother())
+            let path = "/ledger/schools/\(city.text)/certificate-terms"
+            #expect(try await body.get("/ledger/certificate-terms").status == .seeOther)
+            let form = ["year": "2026", "nominal": "12 000", "programmes": "2", "cap": "5000000", "rate-arts": "120"]
+            for wrong in [["year": "2025"], ["year": "2028"], ["nominal": "-1"], ["rate-sport": "0"], ["cap": "много"]] {
+                #expect(try await body.post(path, form.merging(wrong) { $1 }).status == .unprocessableContent, "\(wrong)")
+            }
+            #expect(try await body.post(path, form).status == .seeOther)
+            #expect(try await body.post(path, ["year": "2026", "programmes": ""]).status == .seeOther)
+            #expect(try await body.post(path, ["year": "2027", "nominal": "13000"]).status == .seeOther)
+            #expect(
+                try await body.post(path + "/regulation", ["excerpt": "Номинал <не> деньги.", "contact": "Спутник"]).status == .seeOther)
+            let told = try #require(try await register.last(CertificateTermsChanged.self, city))
+            let rates = [CertificateRate(direction: "arts", perHour: .roubles(120))]
+            #expect(
+                told.years == [
+                    CertificateYearTerms(year: 2026, nominal: .roubles(12_000), cap: .roubles(5_000_000), rates: rates),
+                    CertificateYearTerms(year: 2027, nominal: .roubles(13_000)),
+                ])
+            let page = try await body.get(path + "?year=2027")
+            #expect(page.status == .ok && page.body.contains("Условия на 2027 год") && page.body.contains("Художественная"))
+            #expect(!page.body.contains("[[") && page.body.contains("&lt;не&gt;"))
+
+            try await register.decide(.issue, school.masha, "0512345678", register: city)
+            let family = try await mother.get("/ledger/children/\(school.masha.text)/certificate").body
+            for text in ["№ 0512345678", "2000\u{a0}₽", "ещё не активирован", "Спутник"] { #expect(family.contains(text), "\(text)") }
+
+            let own = "/ledger/schools/\(school.school.text)"
+            #expect(try await accountant.post(path, form).status == .notFound)
+            #expect(try await body.post(own + "/certificate-terms", form).status == .notFound)
+            for end in ["terms", "regulation", "cap"] {
+                #expect(try await accountant.post("\(own)/certificate-\(end)", form).status == .conflict)
+            }
+            for address in ["/ledger/certificates"] + ["terms", "regulation", "requests"].map({ "\(own)/certificate-\($0)" }) {
+                #expect(try await accountant.get(address).body.contains("Город Озёрск"), "\(address)")
+            }
+            let entry = ["account": "0270000001", "year": "2026", "number": "0512345678", "nominal": "1"]
+            #expect(try await accountant.post("/ledger/certificates", entry).status == .unprocessableContent)
+        }
+    }
+
+    @Test("CE-3, D-05: a school without a municipality decides requests and disagreements by pupil code")
+    func requests() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school = cabinet.school
+            let register = RegisterOfTests(school: school)
+            try await register.place(school.school, inMunicipality: false, version: 1)
+            try await register.type("0512345678", for: school.masha, lastDay: school.today + 900)
+            try await register.type("0512345678", for: school.egor)
+            try await register.type("0600000001", for: school.timur, wasActivated: true)
+            try await register.print("0700000001", for: school.timur)
+            let (accountant, path) = (try await cabinet.accountant(), "/ledger/schools/\(school.school.text)/certificate-requests")
+            #expect(try await accountant.get("/ledger/certificates").body.contains("Заявки и расхождения в номерах: 3"))
+            let page = try await accountant.get(path).body
+            for text in ["I44F2EUE1", "попросила активировать № 0512345678", "напечатан № 0700000001", (school.today + 900).iso] {
+                #expect(page.contains(text), "\(text)")
+            }
+            #expect(!page.contains("Маша") && !page.contains("[["))
+            #expect(try await !accountant.get(path + "?q=I44F2EUE2").body.contains("I44F2EUE1"))
+            let form = ["account": "I44F2EUE1", "action": "activate", "number": "0512-345-678"]
+            #expect(try await cabinet.reader(cabinet.otherAccountant).post(path, form).status == .notFound)
+            #expect(try await accountant.post(path, form).status == .seeOther)
+            let brother = try await accountant.post(path, form.merging(["account": "I44F2EUE2"]) { $1 })
+            #expect(brother.status == .unprocessableContent && brother.body.contains("Такой же номер есть у другого ребёнка"))
+            #expect(try await accountant.post(path, ["account": "I44F2EUE2", "action": "decline"]).status == .unprocessableContent)
+            #expect(
+                try await accountant.post(path, ["account": "I44F2EUE2", "action": "decline", "reason": "Это номер сестры"]).status
+                    == .seeOther)
+            #expect(
+                try await accountant.post(path, ["account": "I44F2EUE3", "action": "settle", "number": "0700000001"]).status == .seeOther)
+            #expect(try await accountant.get(path).body.contains("Ничего не ждёт решения."))
+            #expect(try await register.told(school.masha)?.state == .active)
+            #expect(try await register.told(school.egor)?.declined?.reason == "Это номер сестры")
+            #expect(try await register.told(school.timur)?.number == "0700000001")
+        }
+    }
+}
