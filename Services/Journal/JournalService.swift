@@ -24,11 +24,12 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] { [
         DirectoryParts.hearing(queue: "journal.directory", placed: placed), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
-        WhenCertificateChanges.hearing,
+        WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing,
     ] }
 
     private static func placed(_ placed: DirectoryParts.Placed, in tx: borrowing Transaction, _ outbox: Outbox) throws {
         try WhenPlacesChange.react(to: placed, in: tx, outbox)
+        try WhenPupilLeaves.react(to: placed.pupils, at: Date(), in: tx, outbox)
         try PublishAverages.recount(placed.pupils, in: tx)
     }
 
@@ -59,6 +60,7 @@ import Web
             StandingRound(database: parts.database, logger: parts.logger),
             PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             CourseRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            ContractRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetLists(parts.database, logger: parts.logger),
         ]
     }

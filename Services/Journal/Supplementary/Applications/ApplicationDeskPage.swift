@@ -9,12 +9,16 @@ import Web
 struct ApplicationDeskPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String
-        /// As the family gave them.
+        /// As the family gave it.
         let name: String
+        /// The child's number; empty while he has none.
         let certificate: String
         let age: String
         let group: String
         let filed: String
+        let deadline: Tag
+        /// The family's data for applications (ID-39).
+        let lines: [DataLine]
         /// Nobody can be enrolled without an activated certificate.
         let inactive: Tag?
         let confirmation: String
@@ -24,14 +28,29 @@ struct ApplicationDeskPage: Page {
         let isOpen: Bool
     }
 
+    /// A confirmed application or a prolongation that waits for Ledger or the parent, or has failed lately.
+    struct Held: Encodable, Sendable, Equatable {
+        let name: String
+        let address: String
+        let group: String
+        let state: Tag
+        let note: String?
+    }
+
     static let template = "contracts/desk"
     let title: String
-    let section = "groups"
+    let section: String
     let name: String
+    /// The reader's organisations, where he has several.
+    let organisations: LinkRow?
     let tabs: LinkRow
     let done: String?
     let rows: [Row]
     let hasRows: Bool
+    let pager: Pager?
+    let held: [Held]
+    /// Where all contracts are, when not all that wait are shown here.
+    let moreHeld: String?
     /// Where a child is enrolled on the organisation's own initiative.
     let address: String
     /// Nil when no group takes anybody.
@@ -41,37 +60,113 @@ struct ApplicationDeskPage: Page {
 }
 
 extension ApplicationDeskPage {
+    static let page = Input.whole("page", in: 1...100_000)
+    /// How many applications a page shows, and how many contracts that wait. Programs get all applications unless they ask for a page.
+    private static let pageSize = 30
+    /// For how many days a contract that got no money stays on the page.
+    private static let remembered = 7
+
+    private struct Reading {
+        let school: SchoolRecord
+        let organisations: [SchoolRecord]
+        /// How many wait on all pages.
+        let count: Int
+        let page: Int
+        let applications: [StudyApplication]
+        let groups: [AppliedGroup]
+        let certificates: [UUID: CertificateCopy]
+        let data: [UUID: SentData]
+        let held: [StudyContract]
+    }
+
+    /// Where the reader decides about applications; first those that have programmes.
+    static func organisations(of visit: Visit, in transaction: borrowing Transaction) throws -> [SchoolRecord] {
+        let schools = try Directory.schools(of: visit.viewer, .manageGroups, in: transaction)
+        guard schools.count > 1 else { return schools }
+        let teaching = try transaction.rows(
+            "select distinct organisation_id from programme where organisation_id = any(\(schools.map(\.id)))", as: UUID.self)
+        return teaching.isEmpty ? schools : schools.filter { teaching.contains($0.id) }
+    }
+
+    private static func read(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> Reading {
+        guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
+        let all = try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx)
+        let asked = visit.query(page)
+        let number = min(asked ?? 1, max(1, (all.count + pageSize - 1) / pageSize))
+        let shown = visit.wantsJSON && asked == nil ? all : Array(all.dropFirst((number - 1) * pageSize).prefix(pageSize))
+        let held = try StudyContract.found(
+            """
+            c.organisation_id = \(school) and c.waits_for is not null
+                and (c.closed_on is null or c.failure is not null and c.closed_on >= \(visit.today - remembered))
+            """, in: tx)
+        return Reading(
+            school: record, organisations: try organisations(of: visit, in: tx), count: all.count, page: number, applications: shown,
+            groups: try AppliedGroup.found("p.organisation_id = \(school)", in: tx),
+            certificates: try CertificateCopy.of(shown.map(\.childID), in: tx), data: try SentData.of(shown, in: tx),
+            held: held.sorted { $0.madeAt > $1.madeAt })
+    }
+
+    private static func pager(_ read: Reading, _ visit: Visit) -> Pager? {
+        guard read.count > read.applications.count else { return nil }
+        let first = (read.page - 1) * pageSize
+        func address(_ page: Int) -> String {
+            Routes.address("/journal/schools/{school}/applications", read.school.id, query: ["page": page])
+        }
+        return Pager(
+            visit.tr("Applications"), visit.tr("%@–%@ of %@", first + 1, first + read.applications.count, read.count),
+            before: read.page > 1 ? address(read.page - 1) : nil, visit.tr("Earlier applications"),
+            after: first + pageSize < read.count ? address(read.page + 1) : nil, visit.tr("Later applications"))
+    }
+
+    private static func held(_ contract: StudyContract, _ group: AppliedGroup, _ visit: Visit) -> Held {
+        let today = group.today(at: visit.now)
+        return Held(
+            name: contract.fullName,
+            address: Routes.address("/journal/schools/{school}/study-contracts/{contract}", contract.organisationID, contract.id),
+            group: "\(group.programme), \(group.title)", state: ContractWords.tag(contract.term.state(on: today), visit),
+            note: ContractWords.forOrganisation(contract, on: today, visit))
+    }
+
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (record, applications, groups, active) = try await database.read { tx in
-            guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
-            let applications = try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx)
-            return (
-                record, applications, try AppliedGroup.found("p.organisation_id = \(school)", in: tx),
-                Set(try ChildCertificate.of(applications.map(\.childID), in: tx).keys)
-            )
-        }
+        let read = try await database.read { try Self.read(school, visit, in: $0) }
+        let groups = read.groups
         title = visit.tr("Applications")
-        name = record.name
+        section = visit.sections.contains("applications") ? "applications" : "groups"
+        name = read.school.name
+        let others = read.organisations.map {
+            LinkRow.Link($0.name, Routes.address("/journal/schools/{school}/applications", $0.id), isCurrent: $0.id == school)
+        }
+        organisations = others.count > 1 ? LinkRow(visit.tr("Organisations"), others) : nil
         tabs = OrganisationTabs.row(school, current: .applications, visit)
         done = ContractWords.done(visit)
         // The form of one application has nothing to do with the others.
         let rejected: UUID? = if visit.path.hasSuffix("/rejection") { try? visit.uuid("application") } else { nil }
         let known = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
-        rows = applications.compactMap { one -> Row? in
+        rows = read.applications.compactMap { one -> Row? in
             guard let group = known[one.groupID] else { return nil }
-            let age = AppliedGroup.age(born: one.born, on: group.firstDay(on: group.today(at: visit.now)))
-            let isWrong = rejected == one.id
+            let (today, certificate, isWrong) = (group.today(at: visit.now), read.certificates[one.childID], rejected == one.id)
+            let (age, deadline) = (AppliedGroup.age(born: one.born, on: group.firstDay(on: today)), one.deadline(group))
+            let lines = read.data[one.id]?.lines(visit) ?? []
+            if !lines.isEmpty { visit.looks(at: one.childID) }
             return Row(
-                id: one.id.text, name: one.fullName, certificate: one.certificate, age: visit.trn(age, "%d year", "%d years"),
+                id: one.id.text, name: one.fullName, certificate: certificate?.number ?? "", age: visit.trn(age, "%d year", "%d years"),
                 group: "\(group.programme), \(group.title)", filed: visit.format.date(group.today(at: one.filedAt)),
-                inactive: active.contains(one.childID) ? nil : .wait(visit.tr("certificate not activated")),
+                deadline: today > deadline
+                    ? .alarm(visit.tr("the answer was due by %@", visit.format.date(deadline)))
+                    : .wait(visit.tr("answer by %@", visit.format.date(deadline))),
+                lines: lines, inactive: certificate?.isActive(on: today) == true ? nil : .wait(visit.tr("certificate not activated")),
                 confirmation: Routes.address("/journal/schools/{school}/applications/{application}/confirmation", school, one.id),
-                rejection: Routes.address("/journal/schools/{school}/applications/{application}/rejection", school, one.id),
+                rejection: Routes.address(
+                    "/journal/schools/{school}/applications/{application}/rejection", school, one.id,
+                    query: ["page": read.page > 1 ? read.page : nil]),
                 reason: form.ifSent(isWrong).field(DecideApplications.reason, label: visit.tr("Why not"), id: "reason-\(one.id.text)"),
                 isOpen: isWrong)
         }
+        pager = Self.pager(read, visit)
+        held = read.held.prefix(Self.pageSize).compactMap { one in known[one.groupID].map { Self.held(one, $0, visit) } }
+        moreHeld = read.held.count > Self.pageSize ? Routes.address("/journal/schools/{school}/study-contracts", school) : nil
         hasRows = !rows.isEmpty
         address = Routes.address("/journal/schools/{school}/applications/enrolment", school)
         let open = groups.filter { $0.isPublished && $0.isOpen && $0.hasTimes && $0.ends >= $0.today(at: visit.now) }
@@ -86,7 +181,7 @@ extension ApplicationDeskPage {
     }
 }
 
-/// From an organisation's applications to its contracts and back.
+/// From an organisation's applications to its contracts and back, and on to its monthly register in Ledger.
 enum OrganisationTabs {
     case applications, contracts
 
@@ -100,6 +195,7 @@ enum OrganisationTabs {
                 .init(
                     visit.tr("Contracts"), Routes.address("/journal/schools/{school}/study-contracts", school),
                     isCurrent: current == .contracts),
+                .init(visit.tr("Monthly register"), Routes.address("/ledger/schools/{school}/certificate-register", school)),
             ])
     }
 }

@@ -22,6 +22,10 @@ struct ApplicationPage: Page {
     let days: String
     let certificate: String
     let filed: String
+    /// The deadline, the parents' part that was agreed to, and the reader's own data that went with it.
+    let lines: [DataLine]
+    /// Where the contract of a confirmed one is read.
+    let contract: String?
     let withdrawal: Confirmation?
     /// Where the certificate is activated, as long as that keeps the organisation from enrolling the child.
     let activation: String?
@@ -32,7 +36,9 @@ extension ApplicationPage {
         let child: ChildRecord
         let application: StudyApplication
         let group: AppliedGroup
-        let isCertificateActive: Bool
+        let certificate: CertificateCopy
+        let data: SentData?
+        let contract: UUID?
         let mayDecide: Bool
     }
 
@@ -44,7 +50,10 @@ extension ApplicationPage {
             else { throw Problem.notFound }
             return Reading(
                 child: record, application: application, group: try AppliedGroup.one(application.groupID, in: tx),
-                isCertificateActive: try !ChildCertificate.of([child], in: tx).isEmpty,
+                certificate: try CertificateCopy.of(child, in: tx),
+                data: try SentData.of(application.filedBy == visit.viewer.personID ? [application] : [], in: tx)[id],
+                contract: try tx.first(
+                    "select id from study_contract where person_id = \(child) and application_id = \(id)", as: UUID.self),
                 mayDecide: try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed)
         }
         let (record, application, group) = (read.child, read.application, read.group)
@@ -59,8 +68,15 @@ extension ApplicationPage {
         programme = group.programme
         self.group = group.title
         days = ContractWords.days(group.starts, group.ends, visit)
-        certificate = "\(application.certificate), \(application.fullName)"
+        certificate = [read.certificate.number, application.fullName].compactMap(\.self).joined(separator: ", ")
         filed = visit.format.date(group.today(at: application.filedAt))
+        let deadline = application.state == .filed ? application.deadline(group) : nil
+        lines =
+            [
+                deadline.map { DataLine(visit.tr("The organisation should answer by"), visit.format.date($0)) },
+                application.agreedPart.map { DataLine(visit.tr("The parents' part that was agreed to"), visit.format.money($0)) },
+            ].compactMap(\.self) + (read.data?.lines(visit) ?? [])
+        contract = read.contract.map { Routes.address("/journal/children/{child}/contracts/{contract}", child, $0) }
         withdrawal =
             isWaiting
             ? Confirmation(
@@ -68,6 +84,7 @@ extension ApplicationPage {
                 sentence: visit.tr("You can apply again as long as the group is open."),
                 action: Routes.address("/journal/children/{child}/applications/{application}/withdrawal", child, id),
                 decision: visit.tr("Withdraw")) : nil
-        activation = isWaiting && !read.isCertificateActive ? Routes.address("/journal/children/{child}/certificate", child) : nil
+        let isActive = read.certificate.isActive(on: group.today(at: visit.now))
+        activation = isWaiting && !isActive ? Routes.address("/journal/children/{child}/certificate", child) : nil
     }
 }

@@ -44,6 +44,8 @@ struct AppliedGroup: Sendable, Equatable {
 
     /// Whether a child's certificate pays for it.
     var isCertified: Bool { payment == Programme.Payment.certificate.rawValue }
+    /// Whether the budget pays for it.
+    var isFree: Bool { payment == Programme.Payment.free.rawValue }
 
     static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [AppliedGroup] {
         var groups = try transaction.records(

@@ -1,6 +1,7 @@
 import Directory
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 import Web
 
@@ -13,13 +14,18 @@ struct ApplyForms {
     }
 
     static let inputs = Fields()
+    /// The parents' part that the page showed for a group. Without it the family has agreed to none, and is asked later.
+    static let agreed = Input.sum("agreed-{row}", in: Money.zero...Money.mostWritten).optional
+    /// Never the child's number: where he has none, it is a request to the keeper of the register (CE-3).
+    static let number = GivenChild.inputs.certificate.optional
     let database: Database
+    let outbox: Outbox
 
     func apply(_ visit: Visit) async throws -> Answer {
         let programme = try visit.uuid("programme")
         let reader = try await visit.formReader()
-        let given = try GivenChild(reader)
-        try await database.transaction { tx in
+        let (typed, name, born) = try reader.read(Self.number, GivenChild.inputs.name, GivenChild.inputs.born)
+        try await database.transaction { [outbox] tx in
             let children = try Directory.children(of: visit.viewer, .representChild, at: visit.now, in: tx)
             let groups = try AppliedGroup.found("p.id = \(programme)", in: tx).filter(\.isPublished)
             guard let child = children.first(where: { $0.id == reader[Self.inputs.child] && !$0.hasLeft }), !groups.isEmpty else {
@@ -29,23 +35,29 @@ struct ApplyForms {
                 throw FieldErrors(Self.inputs.group, visit.tr("Choose a group."))
             }
             let today = group.today(at: visit.now)
-            if let refusal = group.refusal(born: given.born, on: today) { throw Self.errors(refusal, group, visit) }
+            if let refusal = group.refusal(born: born, on: today) { throw Self.errors(refusal, group, visit) }
             let contracts = try StudyContract.found(
-                "c.group_id = \(group.id) and c.person_id = \(child.id) and c.closed_on is null", in: tx)
-            if contracts.contains(where: { $0.term.ends >= group.firstDay(on: today) }) {
+                "c.group_id = \(group.id) and c.person_id = \(child.id) and \(StudyContract.holdsUntil) >= \(group.firstDay(on: today))",
+                in: tx)
+            if !contracts.isEmpty {
                 throw FieldErrors(Self.inputs.group, visit.tr("The child has a contract with this group already."))
             }
             // Sent twice it is one application; so is a second wish while the first one waits.
             let once = reader.form["once"].flatMap { $0.isEmpty ? nil : $0 }
             let id = once.map { UUID.derived(from: child.id, "application \(group.id.text) \($0)") } ?? .v7(at: visit.now)
-            try tx.execute(
+            let number = try CertificateCopy.of(child.id, in: tx).number
+            let agreed = group.isCertified ? reader[Self.agreed.row(group.id.text)] : nil
+            let filed = try tx.execute(
                 """
                 insert into study_application (id, group_id, organisation_id, person_id, certificate, full_name, born_on, by_organisation,
-                    filed_by, filed_at)
-                values (\(id), \(group.id), \(group.organisationID), \(child.id), \(given.certificate),
-                    \(given.fullName), \(given.born), false, \(visit.viewer.personID), \(visit.now))
+                    filed_by, filed_at, agreed_part, shares_data)
+                values (\(id), \(group.id), \(group.organisationID), \(child.id), \(number ?? ""), \(name), \(born), false,
+                    \(visit.viewer.personID), \(visit.now), \(agreed), true)
                 on conflict do nothing
                 """)
+            if filed > 0, number == nil, let typed {
+                _ = try TypedCertificates.request(typed, for: child.id, on: today, at: visit.now, in: tx, outbox: outbox)
+            }
         }
         return .seeOther("/journal/contracts?tab=waiting&done=applied")
     }

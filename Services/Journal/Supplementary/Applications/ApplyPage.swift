@@ -23,7 +23,19 @@ struct ApplyPage: Page {
     /// Where he can learn; nil when no group takes applications.
     let group: Field?
     let hasGroup: Bool
+    /// The number, the name and the day of birth.
     let fields: [Field]
+    /// Those of them that a family fills in: a child's number is not typed once he has one.
+    let asked: [Field]
+    let number: String?
+    /// What each group costs, where a certificate pays.
+    let quotes: [QuoteBlock]
+    /// Says so when the child has all the programmes that the budget pays (SE-02).
+    let limit: String?
+    /// The data for applications that go with it (ID-39).
+    let lines: [DataLine]
+    /// Where they are filled in.
+    let certificateAddress: String
     /// Where the certificate is activated; nil when it is.
     let activation: String?
     let mean: MeanRating?
@@ -35,7 +47,10 @@ extension ApplyPage {
         let taken: [UUID: Int]
         let children: [ChildRecord]
         let child: ChildRecord
-        let certificate: ChildCertificate?
+        let certificate: CertificateProtection?
+        let copy: CertificateCopy
+        let data: SentData?
+        let isAtLimit: Bool
         let born: Day?
         let mean: MeanRating?
     }
@@ -51,9 +66,12 @@ extension ApplyPage {
             guard !groups.isEmpty, let child = children.first(where: { $0.id == asked }) ?? children.first else {
                 throw Problem.notFound
             }
+            let copy = try CertificateCopy.of(child.id, in: tx)
             return Reading(
                 groups: groups, taken: try AppliedGroup.taken(in: groups.map(\.id), on: groups[0].today(at: visit.now), in: tx),
-                children: children, child: child, certificate: try ChildCertificate.of([child.id], in: tx)[child.id],
+                children: children, child: child, certificate: try CertificateProtection.of(child.id, in: tx), copy: copy,
+                data: try SentData.of(guardian: visit.viewer.personID, child: child.id, in: tx),
+                isAtLimit: try Self.isAtLimit(child.id, copy, groups, visit, in: tx),
                 born: try NavigatorChild.born(child.id, in: tx), mean: try MeanRating.of(programme, visit, in: tx))
         }
         let first = read.groups[0]
@@ -83,11 +101,30 @@ extension ApplyPage {
         let hint = visit.tr("Where no place is free, the application waits for one.")
         group = open.isEmpty ? nil : form.field(inputs.group, chosen, among: open.map(choice), hint: hint)
         hasGroup = !open.isEmpty
-        fields = GivenChild.fields(
-            .init(
-                certificate: read.certificate?.number, fullName: read.certificate?.fullName ?? read.child.name?.full,
-                born: read.certificate?.born ?? read.born), form)
-        activation = read.certificate == nil ? Routes.address("/journal/children/{child}/certificate", read.child.id) : nil
+        number = read.copy.number
+        let known: String? = read.copy.number ?? read.copy.requestedNumber
+        fields = [
+            form.field(ApplyForms.number, known, hint: visit.tr("If the child has one. The keeper of the register checks it.")),
+            form.field(GivenChild.inputs.name, read.certificate?.fullName ?? read.child.name?.full),
+            form.field(GivenChild.inputs.born, read.certificate?.born ?? read.born),
+        ]
+        self.asked = number == nil || fields[0].wrong != nil ? fields : Array(fields.dropFirst())
+        quotes = open.compactMap { QuoteBlock($0, read.copy, visit) }
+        limit = read.isAtLimit ? ContractWords.text(.programmes, visit) : nil
+        lines = read.data?.lines(visit) ?? []
+        certificateAddress = Routes.address("/journal/children/{child}/certificate", read.child.id)
+        activation = read.copy.isActive(on: first.today(at: visit.now)) ? nil : certificateAddress
         mean = read.mean
+    }
+
+    /// Whether the child has as many free programmes as the budget pays, even when the last group of this one begins.
+    private static func isAtLimit(
+        _ child: UUID, _ certificate: CertificateCopy, _ groups: [AppliedGroup], _ visit: Visit, in transaction: borrowing Transaction
+    ) throws -> Bool {
+        guard let group = groups.first, group.isFree else { return false }
+        let today = group.today(at: visit.now)
+        let terms = groups.filter(\.isOpen).compactMap { StudyTerm.first(groupStarts: $0.starts, groupEnds: $0.ends, on: today) }
+        guard let term = terms.last, let most = certificate.balance(of: term.starts.year, on: today).programmes else { return false }
+        return try StudyContract.freeProgrammes(of: child, besides: group.programmeID, during: term, in: transaction) >= most
     }
 }

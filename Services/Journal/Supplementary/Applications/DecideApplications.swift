@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -30,27 +31,46 @@ struct DecideApplications {
         .seeOther(Routes.address("/journal/schools/{school}/applications", school, query: ["done": done]))
     }
 
-    /// Confirms an application and enrols the child if a place is free. A repeated request changes nothing.
+    /// Confirms an application if a place is free: enrols the child, or holds the place and asks Ledger. A repeat changes nothing.
     func confirm(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("application"))
         let done = try await database.transaction { [outbox] tx -> String in
             let application = try StudyApplication.locked(id, at: school, in: tx)
-            guard application.state == .filed else { return application.state == .confirmed ? "confirmed" : "decided" }
-            guard try !ChildCertificate.of([application.childID], in: tx).isEmpty else { return "inactive" }
-            let group = try AppliedGroup.one(application.groupID, in: tx)
-            let today = group.today(at: visit.now)
-            guard let term = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: today) else { return "ended" }
-            let enrolment = EnrolChild(
-                contract: .derived(from: id, "contract"), group: group, child: application.childID, certificate: application.certificate,
-                fullName: application.fullName, application: id, term: term, by: visit.viewer.personID)
-            do { try enrolment.run(at: visit.now, in: tx) } catch let refused as EnrolChild.Refused {
-                return refused == .full ? "full" : "learns"
+            guard application.state == .filed else {
+                guard let made = try StudyContract.one(.derived(from: id, "contract"), of: application.childID, in: tx) else {
+                    return application.state == .confirmed ? "confirmed" : "decided"
+                }
+                return made.term.waitsFor == nil ? "confirmed" : made.term.closedAs == nil ? "held" : "decided"
             }
-            try application.decide(.confirmed, by: visit.viewer.personID, at: visit.now, in: tx)
-            try EnrolmentStates.tell(in: tx, outbox: outbox)
-            return "confirmed"
+            let group = try AppliedGroup.one(application.groupID, in: tx)
+            return try Self.conclude(application, group, visit, in: tx, outbox).rawValue
         }
         return Self.desk(school, done)
+    }
+
+    /// Makes the contract of a locked application, and confirms that. Any outcome but `confirmed` and `held` has changed nothing.
+    private static func conclude(
+        _ application: StudyApplication, _ group: AppliedGroup, _ visit: Visit, in tx: borrowing Transaction, _ outbox: Outbox
+    ) throws -> ContractWords.Outcome {
+        let (certificate, today) = (try CertificateCopy.of(application.childID, in: tx), group.today(at: visit.now))
+        guard certificate.isActive(on: today) else { return .inactive }
+        guard let term = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: today) else { return .ended }
+        let enrolment = EnrolChild(
+            contract: .derived(from: application.id, "contract"), group: group, child: application.childID,
+            certificate: certificate.number ?? "", fullName: application.fullName, application: application.id, term: term,
+            by: visit.viewer.personID, agreedPart: application.agreedPart ?? .zero,
+            guardian: application.isByOrganisation ? nil : application.filedBy,
+            programmes: certificate.balance(of: term.starts.year, on: today).programmes)
+        do { try enrolment.run(at: visit.now, in: tx) } catch let refused as EnrolChild.Refused {
+            return switch refused {
+            case .full: .full
+            case .learnsThere: .learns
+            case .programmes: .programmes
+            }
+        }
+        try application.decide(.confirmed, by: visit.viewer.personID, at: visit.now, in: tx)
+        try EnrolmentStates.tell(in: tx, outbox: outbox)
+        return group.isCertified ? .held : .confirmed
     }
 
     func reject(_ visit: Visit) async throws -> Answer {
@@ -92,7 +112,6 @@ struct DecideApplications {
             if let refusal = group.refusal(born: certificate.born, on: today) {
                 throw FieldErrors(inputs.group, ApplyForms.errors(refusal, group, visit).messages.values.joined(separator: " "))
             }
-            guard let term = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: today) else { return "ended" }
             // A wish of the family that waits already is what is confirmed here.
             let waiting = try StudyApplication.found(
                 "group_id = \(group.id) and person_id = \(certificate.childID) and state = 'filed'", locked: true, in: tx
@@ -103,29 +122,15 @@ struct DecideApplications {
                     """
                     insert into study_application (id, group_id, organisation_id, person_id, certificate, full_name, born_on,
                         by_organisation, filed_by, filed_at)
-                    values (\(id), \(group.id), \(school), \(certificate.childID), \(certificate.number), \(certificate.fullName),
+                    values (\(id), \(group.id), \(school), \(certificate.childID), \(number), \(certificate.fullName),
                         \(certificate.born), true, \(visit.viewer.personID), \(visit.now))
                     """)
             }
-            let enrolment = EnrolChild(
-                contract: .derived(from: id, "contract"), group: group, child: certificate.childID, certificate: certificate.number,
-                fullName: certificate.fullName, application: id, term: term, by: visit.viewer.personID)
-            do { try enrolment.run(at: visit.now, in: tx) } catch let refused as EnrolChild.Refused {
-                // Nothing of it stays, the application neither.
-                throw FieldErrors(
-                    inputs.group,
-                    refused == .full
-                        ? visit.tr("There is no free place in this group.") : visit.tr("The child has a contract with this group already.")
-                )
-            }
-            try tx.execute(
-                """
-                update study_application set state = 'confirmed', decided_by = \(visit.viewer.personID), decided_at = \(visit.now)
-                where id = \(id)
-                """)
+            let outcome = try Self.conclude(try StudyApplication.locked(id, at: school, in: tx), group, visit, in: tx, outbox)
+            // Nothing of it stays, the application neither.
+            guard outcome == .confirmed || outcome == .held else { throw FieldErrors(inputs.group, ContractWords.text(outcome, visit)) }
             try PresenceTries.forgive(number, by: school, in: tx)
-            try EnrolmentStates.tell(in: tx, outbox: outbox)
-            return "confirmed"
+            return outcome.rawValue
         }
         return Self.desk(school, done)
     }

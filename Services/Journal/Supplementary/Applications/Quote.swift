@@ -23,6 +23,13 @@ struct Quote: Sendable, Equatable {
     /// Nil where the certificate cannot pay.
     var split: ContractPrice? { if case .split(let split) = outlook { split } else { nil } }
 
+    /// By a child's certificate as it stands on a day.
+    init(_ group: AppliedGroup, term: StudyTerm, _ certificate: CertificateCopy?, on today: Day) {
+        let year = term.starts.year
+        self.init(
+            group, term: term, balance: certificate?.balance(of: year, on: today), rate: certificate?.rate(of: group.direction, in: year))
+    }
+
     /// - Parameters:
     ///   - balance: of the year in which the contract begins.
     ///   - rate: that year's, for the programme's direction.

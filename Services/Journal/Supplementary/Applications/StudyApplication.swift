@@ -14,13 +14,16 @@ struct StudyApplication: Sendable, Equatable {
 
     /// The maximum length of the reason for a refusal.
     static let maximumReasonLength = 300
+    /// After the day of filing; the last of them counts. Nothing happens by itself when they are over.
+    static let daysToAnswer = 5
 
     let id: UUID
     let groupID: UUID
     let organisationID: UUID
     let childID: UUID
-    /// As the family gave them.
+    /// The child's number when it was filed; empty where he had none. Pages show his present one.
     let certificate: String
+    /// As the family gave them.
     let fullName: String
     let born: Day
     let state: State
@@ -29,6 +32,14 @@ struct StudyApplication: Sendable, Equatable {
     let decidedAt: Date?
     /// Why the organisation has refused.
     let reason: String?
+    let filedBy: UUID
+    /// The parents' part that the family saw when it applied; nil where it saw none.
+    let agreedPart: Money?
+    /// Whether the organisation reads the data for applications of the guardian who filed it (ID-39).
+    let sharesData: Bool
+
+    /// The last day on which the organisation answers in time.
+    func deadline(_ group: AppliedGroup) -> Day { group.today(at: filedAt) + Self.daysToAnswer }
 
     /// - Parameter lock: whether others have to wait until the transaction is over.
     static func found(
@@ -38,7 +49,7 @@ struct StudyApplication: Sendable, Equatable {
         return try transaction.records(
             """
             select id, group_id, organisation_id, person_id, certificate, full_name, born_on, state, by_organisation, filed_at, decided_at,
-                reason
+                reason, filed_by, agreed_part, shares_data
             from study_application where \(condition) order by filed_at, id \(locking)
             """, as: StudyApplication.self)
     }
@@ -68,6 +79,7 @@ extension StudyApplication: Record {
             id: row["id"], groupID: row["group_id"], organisationID: row["organisation_id"], childID: row["person_id"],
             certificate: row["certificate"], fullName: row["full_name"], born: row["born_on"],
             state: State(rawValue: row["state"]) ?? .withdrawn, isByOrganisation: row["by_organisation"], filedAt: row["filed_at"],
-            decidedAt: row["decided_at"], reason: row["reason"])
+            decidedAt: row["decided_at"], reason: row["reason"], filedBy: row["filed_by"], agreedPart: row["agreed_part"],
+            sharesData: row["shares_data"])
     }
 }

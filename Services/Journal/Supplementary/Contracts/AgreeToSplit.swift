@@ -25,7 +25,7 @@ struct AgreeToSplit {
                 let isRepeat = contract.term.closedAs == nil && contract.term.waitsFor != .parent && contract.funding?.agreedPart == part
                 return isRepeat ? "agreed" : "changed"
             }
-            try FundingRequests.tell([id], at: visit.now, in: tx, outbox: outbox)
+            try FundingRequests.tell([id], in: tx, outbox: outbox)
             return "agreed"
         }
         return .seeOther(Routes.address("/journal/children/{child}/contracts/{contract}", child, id, query: ["done": done]))

@@ -10,11 +10,15 @@ struct ContractBookPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: String
         let name: String
+        /// Where its money is read.
+        let address: String
         let certificate: String
         let days: String
         let state: Tag
         /// Why it ended, where somebody has said so.
         let reason: String?
+        /// That reason, with until when it waits or goes on, or why it failed.
+        let note: String?
         let mayProlong: Bool
         /// Where it is ended; nil when there is nothing left to end.
         let ending: String?
@@ -50,6 +54,10 @@ extension ContractBookPage {
         let prolonged = Input.whole("prolonged", in: 0...1_000_000)
         /// For how many there was no place.
         let full = Input.whole("full", in: 0...1_000_000)
+        /// How many wait for Ledger.
+        let held = Input.whole("held", in: 0...1_000_000)
+        /// How many children have all the programmes that the budget pays.
+        let over = Input.whole("over", in: 0...1_000_000)
     }
 
     static let query = Query()
@@ -60,12 +68,16 @@ extension ContractBookPage {
         let school = try visit.uuid("school")
         let form = try await FormRenderer(for: visit, errors: errors)
         let oldest = visit.today - Self.remembered
-        let (record, contracts, groups, taken) = try await database.read { tx in
+        let (record, contracts, groups, taken, certificates) = try await database.read { tx in
             guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
             let contracts = try StudyContract.found(
-                "c.organisation_id = \(school) and c.ends_on >= \(oldest) and (c.closed_on is null or c.closed_on >= \(oldest))", in: tx)
+                "c.organisation_id = \(school) and c.ends_on >= \(oldest) and coalesce(c.last_on, c.closed_on, c.ends_on) >= \(oldest)",
+                in: tx)
             let ids = Array(Set(contracts.map(\.groupID)))
-            return (record, contracts, try AppliedGroup.all(ids, in: tx), try AppliedGroup.taken(in: ids, on: visit.today, in: tx))
+            return (
+                record, contracts, try AppliedGroup.all(ids, in: tx), try AppliedGroup.taken(in: ids, on: visit.today, in: tx),
+                try CertificateCopy.of(contracts.map(\.childID), in: tx)
+            )
         }
         title = visit.tr("Contracts")
         name = record.name
@@ -79,13 +91,17 @@ extension ContractBookPage {
             if mayProlong { prolongable += 1 }
             let isWrong = wrongOne == contract.id
             return Row(
-                id: contract.id.text, name: contract.fullName, certificate: contract.certificate,
+                id: contract.id.text, name: contract.fullName,
+                address: Routes.address("/journal/schools/{school}/study-contracts/{contract}", school, contract.id),
+                certificate: certificates[contract.childID]?.number ?? contract.certificate,
                 days: ContractWords.days(term.starts, term.ends, visit), state: ContractWords.tag(term.state(on: today), visit),
-                reason: contract.reason, mayProlong: mayProlong,
+                reason: contract.reason, note: ContractWords.forOrganisation(contract, on: today, visit), mayProlong: mayProlong,
                 ending: term.end(on: today) == nil
                     ? nil : Routes.address("/journal/schools/{school}/study-contracts/{contract}/end", school, contract.id),
                 why: form.ifSent(isWrong).field(
-                    DecideApplications.reason, label: visit.tr("Why it ends"), id: "reason-\(contract.id.text)"),
+                    DecideApplications.reason, label: visit.tr("Why it ends"),
+                    hint: contract.lastDay(ifEndedOn: today).map { visit.tr("The last day of study is %@.", visit.format.date($0)) },
+                    id: "reason-\(contract.id.text)"),
                 isOpen: isWrong)
         }
         let byGroup = Dictionary(grouping: contracts, by: \.groupID)
@@ -108,7 +124,12 @@ extension ContractBookPage {
         let said = visit.trn(
             count, "%d contract is prolonged. The family can refuse for seven days.",
             "%d contracts are prolonged. Families can refuse for seven days.")
-        guard let full = visit.query(query.full), full > 0 else { return said }
-        return said + " " + visit.trn(full, "For %d there was no place.", "For %d there was no place.")
+        let (full, held, over) = (visit.query(query.full) ?? 0, visit.query(query.held) ?? 0, visit.query(query.over) ?? 0)
+        return [
+            said, held > 0 ? visit.tr("Where a certificate pays, those days begin when its money is reserved.") : nil,
+            full > 0 ? visit.trn(full, "For %d there was no place.", "For %d there was no place.") : nil,
+            over > 0
+                ? visit.tr("Not prolonged, because the certificate allows no more programmes at the budget's expense: %@.", over) : nil,
+        ].compactMap(\.self).joined(separator: " ")
     }
 }

@@ -52,6 +52,9 @@ enum ContractFailure: String, Sendable, CaseIterable {
     /// The pupil has left his school, and with it all his groups.
     case pupilLeft
 
+    /// Whether Ledger has refused.
+    var isLedgers: Bool { self != .unanswered && self != .pupilLeft }
+
     init(_ refusal: FundingRefusal?) {
         switch refusal {
         case .notActive: self = .notActive

@@ -11,14 +11,14 @@ enum ContractRoutes {
     }
 
     private static func addFamily(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let (applying, refusing) = (ApplyForms(database: database), RefuseContract(database: database, outbox: outbox))
+        let (applying, refusing) = (ApplyForms(database: database, outbox: outbox), RefuseContract(database: database, outbox: outbox))
         let rating = RateProgramme(database: database)
         let child = RouteSubject.child(parameter: "child")
         let apply = "/journal/programmes/{programme}/apply"
         let done = ContractWords.outcome
         book.page(apply, .representChild, about: .oneself, inputs: ApplyForms.inputs) { try await ApplyPage(for: $0, database) }
         book.form(
-            apply, .representChild, about: .oneself, inputs: ApplyForms.inputs.and(GivenChild.inputs),
+            apply, .representChild, about: .oneself, inputs: ApplyForms.inputs.and(GivenChild.inputs).and(ApplyForms.agreed),
             again: { try await ApplyPage(for: $0, database, errors: $1) }
         ) { try await applying.apply($0) }
         book.page("/journal/contracts", .seeContracts, about: .oneself, inputs: ContractsPage.tab.and(done)) {
@@ -46,7 +46,12 @@ enum ContractRoutes {
         let school = RouteSubject.school(parameter: "school")
         let applications = "/journal/schools/{school}/applications"
         let desk = { @Sendable (visit: Visit, errors: FieldErrors) in try await ApplicationDeskPage(for: visit, database, errors: errors) }
-        book.page(applications, .manageGroups, about: school, inputs: ContractWords.outcome) {
+        book.get("/journal/applications", .manageGroups, about: .anySchool) { visit in
+            let own = try await database.read { try ApplicationDeskPage.organisations(of: visit, in: $0) }
+            guard let first = own.first else { throw Problem.notFound }
+            return .seeOther(Routes.address("/journal/schools/{school}/applications", first.id))
+        }
+        book.page(applications, .manageGroups, about: school, inputs: ContractWords.outcome.and(ApplicationDeskPage.page)) {
             try await ApplicationDeskPage(for: $0, database)
         }
         book.post("\(applications)/{application}/confirmation", .manageGroups, about: school) { try await deciding.confirm($0) }
@@ -65,5 +70,13 @@ enum ContractRoutes {
             "\(contracts)/{contract}/end", .manageGroups, about: school, inputs: DecideApplications.reason,
             again: { try await ContractBookPage(for: $0, database, errors: $1) }
         ) { try await keeping.end($0) }
+        book.page("\(contracts)/{contract}", .manageGroups, about: school, inputs: ContractWords.outcome) {
+            try await OwnContractPage(for: $0, database)
+        }
+        let recording = RecordUndelivered(database: database, outbox: outbox)
+        book.form(
+            "\(contracts)/{contract}/undelivered", .manageGroups, about: school, inputs: RecordUndelivered.inputs,
+            again: { try await OwnContractPage(for: $0, database, errors: $1) }
+        ) { try await recording.record($0) }
     }
 }

@@ -29,6 +29,19 @@ enum ContractWords {
         }
     }
 
+    /// What an organisation reads beside a contract's state: until when it waits or goes on, or why it ended.
+    static func forOrganisation(_ contract: StudyContract, on today: Day, _ visit: Visit) -> String? {
+        let term = contract.term
+        if let failure = contract.failure ?? (term.isUnanswered(on: today) ? .unanswered : nil) { return why(failure, visit) }
+        let state = term.state(on: today)
+        if state == .waitsForParent, let until = term.consentUntil {
+            return visit.tr("The parents' part is more than the family agreed to. It can answer until %@.", visit.format.date(until))
+        }
+        let lastDay = term.lastOn.map { visit.tr("The last day of study is %@.", visit.format.date($0)) }
+        let words = [lastDay, contract.reason].compactMap(\.self)
+        return words.isEmpty ? nil : words.joined(separator: " ")
+    }
+
     static func tag(_ state: StudyApplication.State, _ visit: Visit) -> Tag {
         switch state {
         case .filed: .wait(visit.tr("filed, waits for the organisation"))
@@ -54,8 +67,10 @@ enum ContractWords {
     static let outcome = Input.choice("done", of: Outcome.allCases)
 
     /// What an address behind a form says when it was done.
-    static func done(_ visit: Visit) -> String? {
-        switch visit.query(outcome) {
+    static func done(_ visit: Visit) -> String? { visit.query(outcome).map { text($0, visit) } }
+
+    static func text(_ outcome: Outcome, _ visit: Visit) -> String {
+        switch outcome {
         case .applied: visit.tr("The application is with the organisation.")
         case .withdrawn: visit.tr("The application is withdrawn.")
         case .refused: visit.tr("You have refused. The place is free for others.")
@@ -77,7 +92,6 @@ enum ContractWords {
         case .ending: visit.tr("The contract is terminated. Study goes on until the end of this month, which is paid in full.")
         case .programmes: visit.tr("The child has as many programmes at the budget's expense as the certificate allows.")
         case .share: visit.tr("The share is recorded. Its money goes back to the certificate and to the parents.")
-        case nil: nil
         }
     }
 }

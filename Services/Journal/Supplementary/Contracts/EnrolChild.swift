@@ -4,12 +4,14 @@ import Kernel
 import Postgres
 
 /// A contract comes into being, and with it a place in the learning group, from its first day to its last: lessons, timetable and
-/// absence follow from that, as for clubs.
+/// absence follow from that, as for clubs. Where a certificate pays, the place is only held until Ledger has answered (CE-7).
 struct EnrolChild {
-    /// Why the database refused.
+    /// Why no contract was made.
     enum Refused: Error {
         case full
         case learnsThere
+        /// The child has as many free programmes as the budget pays (SE-02).
+        case programmes
     }
 
     let contract: UUID
@@ -22,18 +24,31 @@ struct EnrolChild {
     var follows: UUID? = nil
     let term: StudyTerm
     let by: UUID
+    /// The most that the family has agreed to pay, and who agreed.
+    var agreedPart = Money.zero
+    var guardian: UUID? = nil
+    /// How many free programmes the child may have at a time in the contract's year; nil where nobody has set it.
+    var programmes: Int? = nil
 
     /// - Throws: ``Refused``, with the transaction as it was.
     func run(at now: Date, in transaction: borrowing Transaction) throws {
         try StudyGroups.lock(group.organisationID, in: transaction)
+        if let programmes, group.isFree {
+            // Two organisations may confirm for one child at once.
+            try transaction.execute("select pg_advisory_xact_lock(hashtext('study_contract'), hashtext(\(child.text)))")
+            let others = try StudyContract.freeProgrammes(of: child, besides: group.programmeID, during: term, in: transaction)
+            guard others < programmes else { throw Refused.programmes }
+        }
+        let waitsFor = group.isCertified ? StudyTerm.Wait.ledger.rawValue : nil
         do {
             try transaction.savepoint {
                 _ = try transaction.execute(
                     """
                     insert into study_contract (id, group_id, organisation_id, person_id, certificate, full_name, application_id, follows,
-                        starts_on, ends_on, objection_until, made_by, made_at)
+                        starts_on, ends_on, objection_until, made_by, made_at, payment, whole_price, waits_for)
                     values (\(contract), \(group.id), \(group.organisationID), \(child), \(certificate), \(fullName), \(application),
-                        \(follows), \(term.starts), \(term.ends), \(term.objectionUntil), \(by), \(now))
+                        \(follows), \(term.starts), \(term.ends), \(term.objectionUntil), \(by), \(now), \(group.payment), \(group.price),
+                        \(waitsFor))
                     """)
             }
         } catch let error as PostgresError where error.constraint == "study_contract_has_place" {
@@ -41,44 +56,32 @@ struct EnrolChild {
         } catch let error as PostgresError where ["study_contract_once", "study_contract_prolonged_once"].contains(error.constraint) {
             throw Refused.learnsThere
         }
+        guard group.isCertified else { return try Self.seat(child, in: group, from: term.starts, in: transaction) }
+        try transaction.execute(
+            """
+            insert into contract_funding (contract_id, programme, direction, hours, group_starts_on, group_ends_on, confirmed_on,
+                agreed_part, guardian_id)
+            values (\(contract), \(group.programme), \(group.direction), \(group.hours), \(group.starts), \(group.ends),
+                \(group.today(at: now)), \(agreedPart), \(guardian))
+            """)
+    }
+
+    /// Puts a child into the learning group for the days of his contracts that begin on a day or later. There are several when
+    /// Ledger's answer about an earlier one comes last.
+    static func seat(_ child: UUID, in group: AppliedGroup, from day: Day, in transaction: borrowing Transaction) throws {
         // The learning group is there since somebody wrote the group of the programme; a list may have brought it without.
         _ = try StudyGroups.found(
             group.id, .supplementary, "\(group.programme): \(group.title)", group.programme, classes: [], school: group.organisationID,
             in: transaction)
-        _ = try GroupPeople.join(child, group.id, from: term.starts, in: transaction)
-        _ = try GroupPeople.leave(child, group.id, from: term.ends + 1, in: transaction)
-        try GroupStates.changed([group.id], in: transaction)
-    }
-}
-
-/// A contract ends before its last day: the family refuses or stops, or the organisation does. What prolongs it goes with it.
-struct CloseContract {
-    let contract: StudyContract
-    let by: UUID
-    let isByFamily: Bool
-    var reason: String? = nil
-
-    /// - Returns: whether there was anything left to end.
-    @discardableResult
-    func run(on today: Day, at now: Date, in transaction: borrowing Transaction) throws -> Bool {
-        try StudyGroups.lock(contract.organisationID, in: transaction)
-        // Somebody else may have ended it while this one waited.
-        guard let held = try StudyContract.one(contract.id, of: contract.childID, in: transaction), let end = held.term.end(on: today)
-        else { return false }
-        try transaction.execute(
+        let stays = try transaction.rows(
             """
-            with recursive chain as (
-                select id from study_contract where id = \(contract.id)
-                union all select later.id from study_contract later join chain on later.follows = chain.id)
-            update study_contract c
-            set closed_on = \(today), closed_as = case when c.id = \(contract.id) then \(end.rawValue) else 'refused' end,
-                closed_by = \(by), closed_by_family = \(isByFamily), closed_at = \(now), reason = \(reason),
-                version = version + 1
-            from chain where chain.id = c.id and c.closed_on is null
-            """)
-        if try GroupPeople.leave(contract.childID, contract.groupID, from: max(held.term.starts, today), in: transaction) {
-            try GroupStates.changed([contract.groupID], in: transaction)
+            select starts_on, coalesce(last_on, closed_on - 1, ends_on) from study_contract
+            where group_id = \(group.id) and person_id = \(child) and waits_for is null and starts_on >= \(day) order by 1, 2
+            """, as: Day.self, Day.self)
+        for (first, last) in stays where first <= last {
+            _ = try GroupPeople.join(child, group.id, from: first, in: transaction)
+            _ = try GroupPeople.leave(child, group.id, from: last + 1, in: transaction)
         }
-        return true
+        try GroupStates.changed([group.id], in: transaction)
     }
 }

@@ -6,18 +6,24 @@ import Messaging
 import Postgres
 
 /// Builds and publishes `EnrolmentChanged` events for contracts and rejected applications.
+///
+/// A contract that only holds a place is no enrolment. Nothing is said of it, unless the organisation takes its confirmation back: that
+/// is a rejection.
 enum EnrolmentStates {
     private static let columns: SQL = """
-        select e.id, e.version, e.person_id, e.organisation_id, p.title, e.state, p.payment = 'certificate' as is_certified,
-            e.starts_on, e.ends_on, e.objection_until, e.changed_at
+        select e.id, e.version, e.person_id, e.organisation_id, p.title, e.state,
+            coalesce(e.payment, p.payment) = 'certificate' as is_certified, e.starts_on, e.ends_on, e.objection_until, e.changed_at
         from (
-            select id, version, person_id, organisation_id, group_id, starts_on, ends_on, objection_until,
-                coalesce(closed_at, made_at) as changed_at,
-                case when closed_on is not null and closed_by_family then 'left' when closed_on is not null then 'terminated'
-                    when objection_until is not null then 'prolonged' else 'enrolled' end as state
-            from study_contract
+            select id, version, person_id, organisation_id, group_id, starts_on, coalesce(last_on, ends_on) as ends_on, objection_until,
+                coalesce(closed_at, admitted_at, made_at) as changed_at,
+                case when waits_for is not null then 'rejected' when closed_by_family or failure is not null then 'left'
+                    when closed_on is not null then 'terminated' when objection_until is not null then 'prolonged'
+                    else 'enrolled' end as state,
+                payment
+            from study_contract where waits_for is null or (closed_by is not null and not closed_by_family and objection_until is null)
             union all
-            select a.id, 1::bigint, a.person_id, a.organisation_id, a.group_id, g.starts_on, g.ends_on, null::date, a.decided_at, 'rejected'
+            select a.id, 1::bigint, a.person_id, a.organisation_id, a.group_id, g.starts_on, g.ends_on, null::date, a.decided_at, 'rejected',
+                null
             from study_application a join programme_group g on g.id = a.group_id where a.state = 'rejected'
         ) e join programme_group g on g.id = e.group_id join programme p on p.id = g.programme_id
         """
@@ -71,7 +77,7 @@ enum EnrolmentStates {
         try states("\(after)::uuid is null or e.id > \(after)::uuid order by e.id limit \(limit)", in: transaction)
     }
 
-    /// Publishes every enrolment and group that has changed since it was last published.
+    /// Publishes every enrolment and group that has changed since it was last published, and what those contracts ask of Ledger.
     static func tell(in transaction: borrowing Transaction, outbox: Outbox) throws {
         let contracts = try transaction.rows(
             """
@@ -89,6 +95,7 @@ enum EnrolmentStates {
         if !changed.isEmpty {
             try outbox.publish(try states("e.id = any(\(changed)) order by e.id", in: transaction), in: transaction)
         }
+        try FundingRequests.tell(contracts, in: transaction, outbox: outbox)
         try GroupStates.tell(in: transaction, outbox: outbox)
     }
 }

@@ -37,18 +37,37 @@ enum FundingRequests {
     }
 
     /// Publishes the requests of these contracts that have changed since they were last sent.
-    static func tell(_ contracts: [UUID], at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    static func tell(_ contracts: [UUID], in transaction: borrowing Transaction, outbox: Outbox) throws {
         guard !contracts.isEmpty else { return }
-        try send("contract_id = any(\(contracts)) and told_version < version order by contract_id for update", now, transaction, outbox)
+        try send("contract_id = any(\(contracts)) and told_version < version order by contract_id for update", Date(), transaction, outbox)
     }
 
-    /// Publishes a portion of the requests that were never sent, as those of inherited contracts, and of those that have no answer.
+    /// Publishes a portion of the requests of inherited contracts, and of those that have no answer.
     ///
     /// - Returns: how many were sent.
     static func tellOverdue(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
-        let next: SQL = "limit \(portion) for update skip locked"
-        return try send("told_version < version order by contract_id \(next)", now, transaction, outbox)
-            + send("answered_version < told_version and told_at <= \(now - patience) order by told_at \(next)", now, transaction, outbox)
+        let unanswered: SQL = """
+            answered_version < told_version and told_at <= \(now - patience) order by told_at limit \(portion) for update skip locked
+            """
+        return try tellInherited(at: now, in: transaction, outbox: outbox) + send(unanswered, now, transaction, outbox)
+    }
+
+    /// Ledger decides once about an inherited contract, by the balance that it finds. So the request waits until the certificate has
+    /// a nominal, at most until the first day that is paid for.
+    private static func tellInherited(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+        let unasked = try transaction.rows(
+            """
+            update contract_funding f set told_at = \(now) from study_contract c
+            where c.id = f.contract_id and f.contract_id = any(array(
+                select contract_id from contract_funding where told_version < version and (told_at is null or told_at <= \(now - patience))
+                order by told_at nulls first limit \(portion) for update skip locked))
+            returning c.id, c.person_id, coalesce(f.charged_from, c.starts_on)
+            """, as: UUID.self, UUID.self, Day.self)
+        let (certificates, today) = (try CertificateCopy.of(unasked.map(\.1), in: transaction), SchoolZone.moscow.day(of: now))
+        let ready = unasked.filter { _, child, first in
+            first <= today || certificates[child].map { $0.account != nil && $0.balance(of: first.year, on: today).nominal != nil } == true
+        }
+        return ready.isEmpty ? 0 : try send("contract_id = any(\(ready.map(\.0)))", now, transaction, outbox)
     }
 
     @discardableResult

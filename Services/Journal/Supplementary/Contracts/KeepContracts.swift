@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -12,32 +13,55 @@ struct ProlongContracts {
     var only: UUID? = nil
     let by: UUID
 
-    /// Each is prolonged once, however often this runs.
-    ///
-    /// - Returns: how many were prolonged, and for how many there was no place.
-    func run(at now: Date, in transaction: borrowing Transaction) throws -> (count: Int, full: Int) {
+    struct Outcome: Equatable {
+        var count = 0
+        /// How many of the prolonged ones wait for Ledger.
+        var held = 0
+        /// For how many there was no place.
+        var full = 0
+        /// How many children have all the programmes that the budget pays.
+        var over = 0
+    }
+
+    /// Each is prolonged once, however often this runs; a prolongation that got no money can be made again.
+    func run(at now: Date, in transaction: borrowing Transaction) throws -> Outcome {
+        try StudyGroups.lock(organisation, in: transaction)
         let oldest = SchoolZone.moscow.day(of: now) - StudyTerm.daysAfter - 1
         let contracts = try StudyContract.found(
             "c.organisation_id = \(organisation) and c.closed_on is null and c.ends_on >= \(oldest)", in: transaction)
         let groups = try AppliedGroup.all(contracts.map(\.groupID), in: transaction)
-        var (count, full) = (0, 0)
+        let certificates = try CertificateCopy.of(contracts.map(\.childID), in: transaction)
+        let failed = Dictionary(
+            try transaction.rows(
+                "select follows, count(*) from study_contract where follows = any(\(contracts.map(\.id))) group by follows",
+                as: UUID.self, Int.self), uniquingKeysWith: { $1 })
+        var outcome = Outcome()
         for contract in contracts where !contract.isProlonged && (only == nil || only == contract.id) {
             guard let group = groups[contract.groupID],
                 let term = contract.term.prolonged(groupEnds: group.ends, on: group.today(at: now))
             else { continue }
+            let (certificate, today) = (certificates[contract.childID], group.today(at: now))
+            // Silence accepts the split of a price that the family knows. A higher one needs its yes, if it has to pay.
+            let isKnown = contract.payment == .certificate && group.price <= contract.wholePrice
             let next = EnrolChild(
-                contract: .derived(from: contract.id, "prolonged"), group: group, child: contract.childID,
-                certificate: contract.certificate, fullName: contract.fullName, follows: contract.id, term: term, by: by)
+                contract: .derived(from: contract.id, failed[contract.id].map { "prolonged \($0 + 1)" } ?? "prolonged"), group: group,
+                child: contract.childID, certificate: certificate?.number ?? contract.certificate, fullName: contract.fullName,
+                follows: contract.id, term: term, by: by,
+                agreedPart: isKnown ? Quote(group, term: term, certificate, on: today).split?.parentsPart ?? .zero : .zero,
+                guardian: contract.funding?.guardianID, programmes: certificate?.balance(of: term.starts.year, on: today).programmes)
             do {
                 try next.run(at: now, in: transaction)
-                count += 1
+                outcome.count += 1
+                if group.isCertified { outcome.held += 1 }
             } catch EnrolChild.Refused.full {
-                full += 1
+                outcome.full += 1
+            } catch EnrolChild.Refused.programmes {
+                outcome.over += 1
             } catch EnrolChild.Refused.learnsThere {
                 continue
             }
         }
-        return (count, full)
+        return outcome
     }
 }
 
@@ -56,12 +80,16 @@ struct KeepContracts {
         let only = reader[Self.contract]
         guard only != nil || !reader.has(Self.contract) else { throw Problem.badRequest }
         let prolonging = ProlongContracts(organisation: school, only: only, by: visit.viewer.personID)
-        let (count, full) = try await database.transaction { [outbox] tx -> (count: Int, full: Int) in
+        let done = try await database.transaction { [outbox] tx -> ProlongContracts.Outcome in
             let done = try prolonging.run(at: visit.now, in: tx)
             try EnrolmentStates.tell(in: tx, outbox: outbox)
             return done
         }
-        return .seeOther(Routes.address("/journal/schools/{school}/study-contracts", school, query: ["prolonged": count, "full": full]))
+        let (held, over) = (done.held > 0 ? done.held : nil, done.over > 0 ? done.over : nil)
+        return .seeOther(
+            Routes.address(
+                "/journal/schools/{school}/study-contracts", school,
+                query: ["prolonged": done.count, "full": done.full, "held": held, "over": over]))
     }
 
     func end(_ visit: Visit) async throws -> Answer {
@@ -73,9 +101,9 @@ struct KeepContracts {
             }
             let today = try AppliedGroup.one(contract.groupID, in: tx).today(at: visit.now)
             let closing = CloseContract(contract: contract, by: visit.viewer.personID, isByFamily: false, reason: reason)
-            guard try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
+            guard let state = try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
             try EnrolmentStates.tell(in: tx, outbox: outbox)
-            return "closed"
+            return state == .ending ? "ending" : "closed"
         }
         return .seeOther(Routes.address("/journal/schools/{school}/study-contracts", school, query: ["done": done]))
     }

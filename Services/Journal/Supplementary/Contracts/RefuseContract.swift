@@ -16,9 +16,9 @@ struct RefuseContract {
             guard let contract = try StudyContract.one(id, of: child, in: tx) else { throw Problem.notFound }
             let today = try AppliedGroup.one(contract.groupID, in: tx).today(at: visit.now)
             let closing = CloseContract(contract: contract, by: visit.viewer.personID, isByFamily: true)
-            guard try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
+            guard let state = try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
             try EnrolmentStates.tell(in: tx, outbox: outbox)
-            return contract.term.end(on: today) == .terminated ? "terminated" : "refused"
+            return state == .ending ? "ending" : state == .terminated ? "terminated" : "refused"
         }
         return .seeOther(Routes.address("/journal/children/{child}/contracts/{contract}", child, id, query: ["done": done]))
     }

@@ -62,6 +62,18 @@ struct StudyContract: Sendable, Equatable {
         return Set(people)
     }
 
+    /// How many other programmes a child has free of charge on some of these days (SE-02).
+    static func freeProgrammes(
+        of child: UUID, besides programme: UUID, during term: StudyTerm, in transaction: borrowing Transaction
+    ) throws -> Int {
+        try transaction.first(
+            """
+            select count(distinct g.programme_id) from study_contract c join programme_group g on g.id = c.group_id
+            where c.person_id = \(child) and c.payment = 'free' and g.programme_id <> \(programme)
+                and c.starts_on <= \(term.ends) and \(holdsUntil) >= \(term.starts)
+            """, as: Int.self) ?? 0
+    }
+
     /// A contract as it is once nobody else changes its organisation's groups and contracts.
     static func locked(_ id: UUID, in transaction: borrowing Transaction) throws -> StudyContract? {
         guard let organisation = try transaction.first("select organisation_id from study_contract where id = \(id)", as: UUID.self)

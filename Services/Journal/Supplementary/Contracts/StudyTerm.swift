@@ -71,7 +71,7 @@ struct StudyTerm: Sendable, Equatable {
         return day < starts ? .accepted : .active
     }
 
-    /// Whether the time for the parent's yes has passed. A round then closes it.
+    /// Whether the time for the parent's yes has passed. ``ContractRound`` then closes it.
     func isUnanswered(on day: Day) -> Bool { closedAs == nil && consentUntil.map { day > $0 } == true }
 
     /// What it becomes when somebody ends it on a day; nil when there is nothing left to end.

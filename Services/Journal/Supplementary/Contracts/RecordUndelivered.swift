@@ -1,0 +1,67 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// An organisation records the share of a month that it did not deliver, and Ledger returns its money (CE-10).
+struct RecordUndelivered {
+    struct Fields: Inputs {
+        let month = Input.day("month", .tr("Month"))
+        let percent = Input.whole(
+            "percent", .tr("Not delivered, %"), in: 1...100, hint: .tr("Of the whole month. It can be raised later, but not lowered."))
+        /// For every contract of the group that has this month.
+        let isForGroup = Input.tick("whole-group")
+    }
+
+    static let inputs = Fields()
+    let database: Database
+    let outbox: Outbox
+
+    /// The months of a contract that have begun and were paid for.
+    static func months(of contract: StudyContract, on today: Day) -> [Day] {
+        guard contract.term.waitsFor == nil, contract.term.closedAs != .refused, let funding = contract.funding, funding.wasReserved
+        else { return [] }
+        return (funding.answer?.months ?? []).map(\.month).filter { max($0, contract.term.starts) <= today }
+    }
+
+    func record(_ visit: Visit) async throws -> Answer {
+        let (school, id) = (try visit.uuid("school"), try visit.uuid("contract"))
+        let (reader, inputs) = (try await visit.formReader(), Self.inputs)
+        try await database.transaction { [outbox] tx in
+            try StudyGroups.lock(school, in: tx)
+            guard let contract = try StudyContract.found("c.id = \(id) and c.organisation_id = \(school)", in: tx).first else {
+                throw Problem.notFound
+            }
+            let (month, percent) = try reader.read(inputs.month, inputs.percent)
+            let today = try Directory.zone(of: school, in: tx).day(of: visit.now)
+            guard Self.months(of: contract, on: today).contains(month) else {
+                throw FieldErrors(inputs.month, visit.tr("Choose a month of this contract that has begun."))
+            }
+            if let recorded = contract.funding?.undelivered(in: month), percent < recorded {
+                throw FieldErrors(inputs.percent, visit.tr("%@ percent of this month have gone back already.", recorded))
+            }
+            let all = try reader[inputs.isForGroup] == true ? StudyContract.found("c.group_id = \(contract.groupID)", in: tx) : [contract]
+            let share = UndeliveredShare(month: month, percent: percent)
+            try FundingRequests.tell(try Self.raise(all, to: share, on: today, in: tx), in: tx, outbox: outbox)
+        }
+        return .seeOther(Routes.address("/journal/schools/{school}/study-contracts/{contract}", school, id, query: ["done": "share"]))
+    }
+
+    /// - Returns: the contracts that have the month and had a smaller share in it.
+    private static func raise(
+        _ contracts: [StudyContract], to share: UndeliveredShare, on today: Day, in transaction: borrowing Transaction
+    ) throws -> [UUID] {
+        var raised: [UUID] = []
+        for contract in contracts where months(of: contract, on: today).contains(share.month) {
+            guard let funding = contract.funding, funding.undelivered(in: share.month) < share.percent else { continue }
+            let shares = (funding.undelivered.filter { $0.month != share.month } + [share]).sorted { $0.month < $1.month }
+            try transaction.execute(
+                "update contract_funding set undelivered = \(JSON(shares)), version = version + 1 where contract_id = \(contract.id)")
+            raised.append(contract.id)
+        }
+        return raised
+    }
+}
