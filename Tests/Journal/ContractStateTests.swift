@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -37,31 +38,44 @@ import Testing
     }
 }
 
-/// A year of a group in which children come, go on and leave in any order, beside a model that walks from day to day.
+/// A year of a group in which children come, go on and leave and Ledger answers in any order, beside a model that walks from day to day.
 @Suite("Contracts in any order", .serialized, .database(JournalService.migrations)) struct ContractStateTests {
     /// What the test itself knows of a contract.
     private struct Known {
         let id: UUID
         let child: Int
-        let starts: Day
+        var starts: Day
         let ends: Day
-        /// The day of the prolongation; nil where the family applied.
-        let prolongedOn: Day?
+        /// The day on which the family was told of the prolongation; nil where it applied.
+        var prolongedOn: Day?
         let follows: UUID?
         var state: StudyTerm.State
+        /// The day on which the parent was asked for his yes.
+        var askedOn: Day?
+        /// The end of the month in which it was terminated.
+        var lastDay: Day?
+        /// Whether it got no money.
+        var hasFailed = false
+        /// How many of Ledger's words about it there were.
+        var answers: Int64 = 0
 
         /// Another morning.
         mutating func wake(on day: Day) {
+            if state == .waitsForParent, let askedOn, day == askedOn + 8 || day > ends { (state, hasFailed) = (.refused, true) }
+            if state == .ending, let lastDay, day > lastDay { state = .terminated }
             if state == .awaiting, let prolongedOn, day == prolongedOn + 8 { state = .accepted }
             if state == .accepted, day >= starts { state = .active }
             if [.awaiting, .accepted, .active].contains(state), day > ends { state = .finished }
         }
 
         var isOpen: Bool { state != .refused && state != .terminated }
+        var isHeld: Bool { state == .waitsForLedger || state == .waitsForParent }
     }
 
     private struct World {
         static let places = 3
+        /// Whether the certificate pays; otherwise the family does, and nobody waits for Ledger.
+        let isCertified: Bool
         var today: Day
         var contracts: [Known] = []
         /// On which days each child has a place.
@@ -75,42 +89,77 @@ import Testing
         }
 
         func hasPlace(_ child: Int, _ starts: Day, _ ends: Day) -> Bool {
-            (starts...ends).allSatisfy { day in days.filter { $0.key != child && $0.value.contains(day) }.count < Self.places }
+            (starts...ends).allSatisfy { day in
+                let held = contracts.filter { $0.isHeld && ($0.starts...$0.ends).contains(day) }.map(\.child)
+                return Set(days.filter { $0.value.contains(day) }.map(\.key) + held).subtracting([child]).count < Self.places
+            }
+        }
+
+        mutating func add(_ id: UUID, of child: Int, _ starts: Day, _ ends: Day, follows: UUID? = nil) {
+            contracts.append(Known(id: id, child: child, starts: starts, ends: ends, follows: follows, state: .waitsForLedger))
+            if !isCertified { enrol(contracts.count - 1) }
+        }
+
+        mutating func enrol(_ index: Int) {
+            let contract = contracts[index]
+            days[contract.child, default: []].formUnion(contract.starts...contract.ends)
+            contracts[index].prolongedOn = contract.follows == nil ? nil : today
+            contracts[index].state = contract.follows == nil ? .accepted : .awaiting
+            contracts[index].wake(on: today)
+        }
+
+        mutating func hear(_ answer: FundingState, about index: Int) {
+            guard contracts[index].state == .waitsForLedger else { return }
+            switch answer {
+            case .reserved: enrol(index)
+            case .needsConsent:
+                (contracts[index].state, contracts[index].askedOn) = (.waitsForParent, today)
+                contracts[index].wake(on: today)
+            case .refused, .ended: (contracts[index].state, contracts[index].hasFailed) = (.refused, true)
+            }
         }
 
         func learns(_ child: Int, _ starts: Day, _ ends: Day) -> Bool {
-            contracts.contains { $0.child == child && $0.isOpen && $0.starts <= ends && $0.ends >= starts }
+            contracts.contains { $0.child == child && $0.isOpen && $0.starts <= ends && $0.lastDay ?? $0.ends >= starts }
         }
 
         /// - Returns: whether there was anything to end.
         mutating func end(_ id: UUID) -> Bool {
             guard let index = contracts.firstIndex(where: { $0.id == id }) else { return false }
             let contract = contracts[index]
+            var firstDayAway = max(contract.starts, today)
             switch contract.state {
+            case .waitsForLedger, .waitsForParent:
+                contracts[index].state = .refused
+                return true
             case .awaiting, .accepted: contracts[index].state = .refused
+            case .active where isCertified:
+                while firstDayAway.month == today.month { firstDayAway = firstDayAway + 1 }
+                (contracts[index].state, contracts[index].lastDay) = (.ending, firstDayAway - 1)
             case .active: contracts[index].state = .terminated
             default: return false
             }
             for later in contracts.indices where contracts[later].follows == id { contracts[later].state = .refused }
-            days[contract.child] = days[contract.child]?.filter { $0 < max(contract.starts, today) }
+            days[contract.child] = days[contract.child]?.filter { $0 < firstDayAway }
             return true
         }
     }
 
-    @Test("SE-14 to SE-18, D-07: states, places and days of study are those of the model", arguments: 0..<12)
+    @Test("SE-14 to SE-18, D-07, CE-7, CE-10: states, places and days of study are those of the model", arguments: 0..<12)
     func anyOrder(seed: Int) async throws {
         let palace = Palace(places: World.places)
-        try await palace.open()
-        let database = palace.school.database
+        let (database, outbox, ledger) = (palace.school.database, palace.school.outbox, LedgerDouble(palace: palace))
+        try await ledger.open()
         let (begin, end) = (try #require(Day("2026-09-01")), try #require(Day("2027-05-31")))
         let newYear = try #require(Day("2027-01-01"))
         var dice = SeededGenerator(seed: seed)
         let children = (0..<5).map { _ in dice.uuid() }
-        var world = World(today: begin - 12)
-        for step in 0..<45 {
+        var world = World(isCertified: seed % 3 != 0, today: begin - 12)
+        if !world.isCertified { try await database.execute("update programme set payment = 'paid'") }
+        for step in 0..<(world.isCertified ? 70 : 45) {
             let now = try Palace.noon(world.today.iso)
             let today = world.today
-            switch dice.below(10) {
+            switch dice.below(world.isCertified ? 16 : 10) {
             case 0...2:
                 // Somebody new, or somebody who has left before.
                 let child = dice.below(children.count)
@@ -125,33 +174,73 @@ import Testing
                         contract: id, group: group, child: children[child], certificate: "0512345678", fullName: "Ребёнок \(child)",
                         term: term, by: palace.head)
                     do { try enrolment.run(at: now, in: tx) } catch is EnrolChild.Refused { return false }
+                    try EnrolmentStates.tell(in: tx, outbox: outbox)
                     return true
                 }
                 let isExpected = !world.learns(child, starts, ends) && world.hasPlace(child, starts, ends)
                 #expect(isEnrolled == isExpected, "step \(step): \(child) on \(today)")
-                guard isExpected else { break }
-                world.days[child, default: []].formUnion(starts...ends)
-                world.contracts.append(
-                    Known(
-                        id: id, child: child, starts: starts, ends: ends, prolongedOn: nil, follows: nil,
-                        state: starts > today ? .accepted : .active))
+                if isExpected { world.add(id, of: child, starts, ends) }
             case 3...4:
                 guard let one = world.contracts.randomElement(using: &dice) else { break }
                 let isEnded = try await database.transaction { tx -> Bool in
                     guard let contract = try StudyContract.one(one.id, of: children[one.child], in: tx) else { return false }
-                    return try CloseContract(contract: contract, by: palace.head, isByFamily: true).run(on: today, at: now, in: tx)
+                    let state = try CloseContract(contract: contract, by: palace.head, isByFamily: true).run(on: today, at: now, in: tx)
+                    try EnrolmentStates.tell(in: tx, outbox: outbox)
+                    return state != nil
                 }
                 let isExpected = world.end(one.id)
                 #expect(isEnded == isExpected, "step \(step)")
             case 5:
-                let done = try await database.transaction { tx -> (count: Int, full: Int) in
-                    try ProlongContracts(organisation: palace.id, by: palace.head).run(at: now, in: tx)
+                let done = try await database.transaction { tx -> ProlongContracts.Outcome in
+                    let done = try ProlongContracts(organisation: palace.id, by: palace.head).run(at: now, in: tx)
+                    try EnrolmentStates.tell(in: tx, outbox: outbox)
+                    return done
                 }
                 let expected = prolong(&world, begin: newYear, end: end)
                 #expect(done.count == expected, "step \(step) on \(today)")
+            case 10...14: try await answer(&world, ledger, &dice)
+            case 15: try await agree(&world, palace)
             default: world.pass(1 + dice.below(22))
             }
+            if world.contracts.contains(where: { $0.askedOn != nil }) { try await ledger.round(at: try Palace.noon(world.today.iso)) }
             try await compare(world, children, palace, step)
+        }
+        // What Ledger was told last is how each contract stands.
+        for one in world.contracts where world.isCertified {
+            let request = try await ledger.request(one.id)
+            #expect(request.from == one.starts && request.endsOn == one.lastDay)
+            if !one.hasFailed || request.isWithdrawn { #expect(request.isWithdrawn == (one.state == .refused)) }
+        }
+    }
+
+    /// Ledger answers a contract that waits for it, or says something late about one that does not; then an earlier word comes again.
+    private func answer(_ world: inout World, _ ledger: LedgerDouble, _ dice: inout SeededGenerator) async throws {
+        let waiting = world.contracts.indices.filter { world.contracts[$0].state == .waitsForLedger }
+        let others = world.contracts.indices.filter { !world.contracts[$0].isHeld }
+        guard let index = waiting.randomElement(using: &dice) ?? others.randomElement(using: &dice) else { return }
+        let state = [FundingState.reserved, .reserved, .reserved, .needsConsent, .needsConsent, .refused][dice.below(6)]
+        let (request, now) = (try await ledger.request(world.contracts[index].id), try Palace.noon(world.today.iso))
+        world.contracts[index].answers += 1
+        let version = world.contracts[index].answers
+        try await ledger.answer(request, state, refusal: state == .refused ? .cap : nil, version: version, at: now)
+        try await ledger.answer(request, state == .reserved ? .refused : .reserved, version: version - Int64(dice.below(2)), at: now)
+        world.hear(state, about: index)
+    }
+
+    /// Every parent who is asked says yes.
+    private func agree(_ world: inout World, _ palace: Palace) async throws {
+        let today = world.today
+        for index in world.contracts.indices where world.contracts[index].state == .waitsForParent {
+            let isAgreed = try await palace.school.database.transaction { [id = world.contracts[index].id] tx -> Bool in
+                guard let contract = try StudyContract.locked(id, in: tx), let part = contract.funding?.answer?.parentsPart,
+                    try AgreeToSplit.run(contract, part: part, by: palace.school.mother, on: today, in: tx)
+                else { return false }
+                try FundingRequests.tell([id], in: tx, outbox: palace.school.outbox)
+                return true
+            }
+            #expect(isAgreed)
+            world.contracts[index].starts = max(world.contracts[index].starts, today)
+            world.contracts[index].state = .waitsForLedger
         }
     }
 
@@ -161,16 +250,14 @@ import Testing
         let today = world.today
         let candidates = world.contracts.filter { one in
             one.ends == newYear - 1 && (one.state == .active || one.state == .finished) && one.ends - 60 <= today && today <= one.ends + 31
-                && !world.contracts.contains { $0.follows == one.id }
+                && !world.contracts.contains { $0.follows == one.id && !$0.hasFailed }
         }.sorted { ($1.starts, $0.child) < ($0.starts, $1.child) }
         for one in candidates {
             let starts = max(newYear, today)
             guard !world.learns(one.child, starts, end), world.hasPlace(one.child, starts, end) else { continue }
-            world.days[one.child, default: []].formUnion(starts...end)
-            world.contracts.append(
-                Known(
-                    id: .derived(from: one.id, "prolonged"), child: one.child, starts: starts, ends: end, prolongedOn: today,
-                    follows: one.id, state: .awaiting))
+            let earlier = world.contracts.count { $0.follows == one.id }
+            let id = UUID.derived(from: one.id, earlier == 0 ? "prolonged" : "prolonged \(earlier + 1)")
+            world.add(id, of: one.child, starts, end, follows: one.id)
             count += 1
         }
         return count

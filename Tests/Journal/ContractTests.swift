@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -13,6 +14,7 @@ import Web
 @Suite("Applications and contracts", .serialized, .database(JournalService.migrations)) struct ContractTests {
     private let palace = Palace()
     private var school: School { palace.school }
+    private var ledger: LedgerDouble { LedgerDouble(palace: palace) }
     private var settings: String { "/journal/children/\(school.masha.text)/certificate" }
 
     private func count(_ table: String) async throws -> Int {
@@ -52,9 +54,9 @@ import Web
             let head = try await school.reader(palace.head, client)
             let desk = try await head.get(palace.desk)
             Palace.isWhole(desk)
-            for text in ["Белова Маша Петровна", "0512345678", "13 лет", "сертификат не активирован"] {
-                #expect(desk.body.contains(text), "\(text)")
-            }
+            for text in ["Белова Маша Петровна", "13 лет", "сертификат не активирован"] { #expect(desk.body.contains(text), "\(text)") }
+            #expect(!desk.body.contains("0512345678"), "a typed number is a request to the keeper")
+            #expect(try await ledger.published(CertificateTyped.self, about: school.masha).map(\.number) == ["0512345678"])
             let one = "\(palace.desk)/\(try await newest("study_application"))"
             #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=inactive")
             #expect(try await count("study_contract") == 0)
@@ -65,7 +67,12 @@ import Web
             let wordless = try await mother.post(settings, palace.form(["presence": "codeWord"]))
             #expect(wordless.status == .unprocessableContent && wordless.body.contains("От 4 до 60 знаков"))
             #expect(try await mother.post(settings, palace.form(["presence": "forbidden"])).status == .seeOther)
-            for _ in 1...2 { #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed") }
+            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=inactive")
+            try await palace.activate()
+            #expect(try await head.get(palace.desk).body.contains("0512345678"))
+            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=held")
+            try await ledger.reserveAll()
+            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed")
             #expect(try await count("study_contract") == 1)
             let days = try await school.database.rows("select from_on, until_on from study_group_member", as: Day.self, Day.self)
             #expect(days.map { "\($0.0) \($0.1)" } == ["2026-11-20 2026-12-31"], "money of a certificate is of one year")
@@ -91,6 +98,7 @@ import Web
     @Test("a child, a certificate and a contract reach the family and the organisation where it applied, and nobody else")
     func strangers() async throws {
         try await palace.open()
+        try await palace.activate()
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
@@ -108,6 +116,9 @@ import Web
             let contract = try await newest("study_contract")
             let ending = "/journal/schools/\(palace.other.text)/study-contracts/\(contract)/end"
             #expect(try await stranger.post(ending, ["reason": "x"]).status == .notFound)
+            let sheet = "/journal/schools/\(palace.other.text)/study-contracts/\(contract)"
+            #expect(try await stranger.get(sheet).status == .notFound)
+            #expect(try await stranger.post("\(sheet)/undelivered", ["month": "2026-11-01", "percent": "5"]).status == .notFound)
             let family = "/journal/children/\(school.masha.text)"
             for reader in [
                 try await school.reader(school.otherMother, client), try await school.reader(school.masha, client, isPupil: true),
@@ -164,6 +175,7 @@ import Web
             }
             let refusal = "зачислить ребёнка нельзя"
             #expect(try await enrol().body.contains(refusal), "nobody knows the certificate")
+            try await palace.activate()
             for (presence, word) in [("forbidden", ""), ("name", ""), ("codeWord", "Синяя птица")] {
                 #expect(try await mother.post(settings, palace.form(["presence": presence, "word": word])).status == .seeOther)
                 #expect(try await enrol().body.contains(refusal), "\(presence)")
@@ -175,7 +187,9 @@ import Web
             // An empty word keeps the one that was set.
             #expect(try await mother.post(settings, palace.form(["presence": "codeWord", "word": ""])).status == .seeOther)
             #expect(
-                try await enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=confirmed") == true)
+                try await enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=held") == true)
+            let made = try #require(UUID(uuidString: try await newest("study_contract")))
+            #expect(try await ledger.request(made).agreedParentsPart == .zero)
             let origin = try await mother.visit("/journal/children/\(school.masha.text)/contracts/\(try await newest("study_contract"))")
             #expect(origin.body.contains("Ребёнка зачислила организация"))
 
@@ -185,7 +199,7 @@ import Web
             #expect(try await mother.post(settings, palace.form(["presence": "name"])).status == .seeOther)
             #expect(try await enrol().body.contains(refusal))
             #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
-            #expect(try await enrol().location?.hasSuffix("done=confirmed") == true)
+            #expect(try await enrol().location?.hasSuffix("done=held") == true)
             #expect(try await count("study_application") == 1, "the wish that waited is the one that is confirmed")
         }
     }
@@ -197,6 +211,7 @@ import Web
 
     @Test("SE-11: tries are limited, also for the right word") func guessing() async throws {
         try await palace.open()
+        try await palace.activate()
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let head = try await school.reader(palace.head, client)
@@ -216,6 +231,7 @@ import Web
     @Test("SE-14 to SE-21: prolonged without the family, accepted after seven days, in force by itself, rated after its end")
     func prolonged() async throws {
         try await palace.open()
+        try await palace.activate()
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
@@ -223,12 +239,14 @@ import Web
             let head = try await school.reader(palace.head, client)
             #expect(try await head.post("\(palace.desk)/\(try await newest("study_application"))/confirmation").status == .seeOther)
         }
+        try await ledger.reserveAll()
         try await school.serve(at: try Palace.noon("2026-12-28")) { [self] client in
             let head = try await school.reader(palace.head, client)
             Palace.isWhole(try await head.get(palace.book))
-            for count in [1, 0] {
-                #expect(try await head.post("\(palace.book)/prolongation").location == "\(palace.book)?prolonged=\(count)&full=0")
+            for outcome in ["prolonged=1&full=0&held=1", "prolonged=0&full=0"] {
+                #expect(try await head.post("\(palace.book)/prolongation").location == "\(palace.book)?\(outcome)")
             }
+            try await ledger.reserveAll(at: try Palace.noon("2026-12-28"))
             Palace.isWhole(try await head.get("\(palace.book)?prolonged=1&full=0"))
         }
         let next = try await school.database.rows("select id from study_contract where follows is not null", as: UUID.self)[0].text
@@ -247,9 +265,13 @@ import Web
         try await school.serve(at: try Palace.noon("2027-03-10")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.get("\(card)/rating").status == .notFound, "study is not over")
-            for done in ["terminated", "over"] { #expect(try await mother.post("\(card)/refusal").location == "\(card)?done=\(done)") }
+            for done in ["ending", "over"] { #expect(try await mother.post("\(card)/refusal").location == "\(card)?done=\(done)") }
             let members = try await school.database.rows("select until_on from study_group_member", as: Day.self)
-            #expect(members.map(\.iso) == ["2027-03-09"])
+            #expect(members.map(\.iso) == ["2027-03-31"])
+            #expect(try await mother.get("\(card)/rating").status == .notFound, "the month is studied to its end")
+        }
+        try await school.serve(at: try Palace.noon("2027-03-31")) { [self] client in
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
             Palace.isWhole(try await mother.get("\(card)/rating"))
             let scores = ["content": "80", "teacher": "100", "conditions": "0", "results": "55"]
             #expect(try await mother.post("\(card)/rating", scores.merging(["results": "101"]) { $1 }).status == .badRequest)
@@ -258,11 +280,11 @@ import Web
             Palace.isWhole(rated)
             #expect(rated.body.contains("55\u{a0}%") && rated.body.contains("Изменить оценку"))
         }
-        try await school.serve(at: try Palace.noon("2027-04-09")) { [self] client in
+        try await school.serve(at: try Palace.noon("2027-04-30")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.post("\(card)/rating", Self.scores("1")).status == .seeOther)
         }
-        try await school.serve(at: try Palace.noon("2027-04-10")) { [self] client in
+        try await school.serve(at: try Palace.noon("2027-05-01")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.post("\(card)/rating", Self.scores("2")).status == .conflict)
             #expect(try await mother.get(card).body.contains("1\u{a0}%"))

@@ -1,0 +1,318 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Journal
+
+/// Contracts that a certificate pays, from the family's and the organisation's pages to what Ledger is asked.
+@Suite("Contracts that wait for Ledger", .serialized, .database(JournalService.migrations)) struct ContractFundingTests {
+    private let palace = Palace(places: 1)
+    private var school: School { palace.school }
+    private var ledger: LedgerDouble { LedgerDouble(palace: palace) }
+
+    private func card(_ contract: UUID) -> String { "/journal/children/\(school.masha.text)/contracts/\(contract.text)" }
+    private func sum(_ kopecks: Int64) -> String { Format(.russian).money(Money(kopecks: kopecks)) }
+
+    /// Masha's mother and the head of the palace at noon of a day.
+    private func on(_ day: String, _ act: @escaping @Sendable (_ mother: Browser, _ head: Browser) async throws -> Void) async throws {
+        try await school.serve(at: try Palace.noon(day)) { [self] client in
+            try await act(
+                try await school.reader(school.mother, client, kids: [school.masha]), try await school.reader(palace.head, client))
+        }
+    }
+
+    private func filed() async throws -> UUID {
+        try #require(try await school.database.rows("select id from study_application where state = 'filed'", as: UUID.self).first)
+    }
+
+    /// The mother applies and the head confirms.
+    private func confirmed(_ mother: Browser, _ head: Browser, agreed: String? = nil) async throws -> UUID {
+        let form = palace.form(agreed.map { ["agreed-\(palace.group.text)": $0] } ?? [:])
+        #expect(try await mother.post(palace.applying, form).status == .seeOther)
+        let application = try await filed()
+        for _ in 1...2 {
+            #expect(try await head.post("\(palace.desk)/\(application.text)/confirmation").location == "\(palace.desk)?done=held")
+        }
+        return .derived(from: application, "contract")
+    }
+
+    private func stays() async throws -> [String] {
+        try await school.database.rows("select from_on || ' ' || until_on from study_group_member order by 1", as: String.self)
+    }
+
+    private func contract(_ id: UUID) async throws -> StudyContract {
+        try #require(try await school.database.read { try StudyContract.found("c.id = \(id)", in: $0).first })
+    }
+
+    @Test("CE-6, SE-05, ID-39: before applying a family reads both years' split and its data, and the organisation reads the one number")
+    func applying() async throws {
+        try await ledger.open()
+        try await on("2026-09-01") { [self] mother, head in
+            let unknown = try await mother.get(palace.applying)
+            #expect(unknown.body.contains("пока неизвестно") && !unknown.body.contains("name=\"agreed-"))
+            try await palace.hear(
+                CertificateAccountChanged(
+                    personID: school.masha, version: 1, registerID: school.school, number: "4702118635", state: .issued))
+            try await school.database.execute(
+                """
+                insert into application_data (guardian_id, child_id, passport, version)
+                values (\(school.mother), \(school.masha), '4510 123456', 1)
+                """)
+            let page = try await mother.get(palace.applying)
+            Palace.isWhole(page)
+            for text in [482_637, 333_333, 149_304, 597_362, 477_890, 119_472, 622_110].map(sum) + ["4510 123456", "4702118635"] {
+                #expect(page.body.contains(text), "\(text)")
+            }
+            #expect(
+                page.body.contains("name=\"agreed-\(palace.group.text)\" value=\"1493.04\"") && !page.body.contains("name=\"certificate\""))
+            try await ledger.setTerms(isCapReached: true)
+            let capped = try await mother.get(palace.applying)
+            #expect(
+                capped.body.contains("Достигнут лимит") && !capped.body.contains(sum(333_333)) && !capped.body.contains("name=\"agreed-"))
+
+            #expect(try await mother.post(palace.applying, palace.form(["agreed-\(palace.group.text)": "1493.04"])).status == .seeOther)
+            let application = try await filed().text
+            let own = try await mother.get("/journal/children/\(school.masha.text)/applications/\(application)")
+            Palace.isWhole(own)
+            #expect(own.body.contains(sum(149_304)) && own.body.contains("4510 123456") && own.body.contains("6\u{a0}сентября"))
+            #expect(try await head.get("/journal/applications").location == palace.desk)
+            let desk = try await head.get(palace.desk)
+            Palace.isWhole(desk)
+            for text in [
+                "4702118635", "4510 123456", "ответить по 6\u{a0}сентября", "/ledger/schools/\(palace.id.text)/certificate-register",
+            ] {
+                #expect(desk.body.contains(text), "\(text)")
+            }
+            #expect(!desk.body.contains("0512345678"), "what was typed is not the child's number")
+            #expect(try await head.post("\(palace.desk)/\(application)/confirmation").location == "\(palace.desk)?done=inactive")
+        }
+        try await on("2026-09-07") { [self] _, head in
+            let desk = try await head.get(palace.desk)
+            #expect(desk.body.contains("срок ответа истёк"))
+        }
+    }
+
+    @Test("CE-7: the last place is held, an answer in the next month enrols from the first day, and a later price changes nothing")
+    func held() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        try await palace.activate(school.egor, number: "4702118635")
+        try await on("2026-09-30") { [self] mother, head in
+            let id = try await confirmed(mother, head, agreed: "5000")
+            #expect(try await stays().isEmpty)
+            #expect(try await ledger.published(EnrolmentChanged.self, about: id).isEmpty)
+            #expect(try await head.get(palace.desk).body.contains("средства резервируются"))
+            #expect(try await mother.get(palace.applying).body.contains("сейчас мест нет"))
+            let egors = UUID.v7()
+            try await school.database.execute(
+                """
+                insert into study_application (id, group_id, organisation_id, person_id, certificate, full_name, born_on, by_organisation,
+                    filed_by, filed_at)
+                values (\(egors), \(palace.group), \(palace.id), \(school.egor), '', 'Агапов Егор', '2013-01-01', false, \(UUID.v7()), now())
+                """)
+            #expect(try await head.post("\(palace.desk)/\(egors.text)/confirmation").location == "\(palace.desk)?done=full")
+
+            try await school.database.execute("update programme set price = 5, hours = 1, payment = 'paid'")
+            #expect(try await ledger.round(at: Date()) == 0)
+            #expect(try await ledger.round(at: Date() + FundingRequests.patience + 1) == 1, "unanswered, it is sent again")
+            let requests = try await ledger.published(FundingRequested.self, about: id)
+            #expect(requests.map(\.version) == [1, 1] && requests.allSatisfy { $0.wholePrice.kopecks == 1_080_000 && $0.hours == 72 })
+            let request = try await ledger.request(id)
+            #expect(request.agreedParentsPart == Money(roubles: 5000) && request.guardianID == school.mother)
+            for _ in 1...2 { try await ledger.answer(request, at: try Palace.noon("2026-10-02")) }
+            #expect(try await stays() == ["2026-09-30 2026-12-31"])
+            let told = try await ledger.published(EnrolmentChanged.self, about: id)
+            #expect(told.map(\.state) == [.enrolled] && told.allSatisfy { $0.isCertified && $0.day.iso == "2026-10-02" })
+            #expect(try await ledger.round(at: Date() + 3 * FundingRequests.patience) == 0)
+        }
+    }
+
+    @Test("CE-7, CE-13: a refusal frees the place and says why, and a reserve that comes after a withdrawal enrols nobody")
+    func freed() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        try await on("2026-11-20") { [self] mother, head in
+            let refused = try await confirmed(mother, head)
+            try await ledger.answer(try await ledger.request(refused), .refused, refusal: .cap)
+            for seen in [try await mother.get(card(refused)), try await head.get(palace.desk), try await head.get(palace.book)] {
+                #expect(seen.body.contains("Достигнут лимит"))
+            }
+            #expect(try await ledger.published(FundingRequested.self, about: refused).count == 1)
+
+            let withdrawn = try await confirmed(mother, head)
+            let first = try await ledger.request(withdrawn)
+            #expect(try await mother.post("\(card(withdrawn))/refusal").location == "\(card(withdrawn))?done=refused")
+            try await ledger.answer(first, .reserved)
+            let last = try await ledger.request(withdrawn)
+            #expect(last.isWithdrawn && last.version == 2)
+
+            let rejected = try await confirmed(mother, head)
+            #expect(try await head.post("\(palace.book)/\(rejected.text)/end", ["reason": "Ошибка"]).status == .seeOther)
+            #expect(try await stays().isEmpty)
+            for (id, states) in [(refused, []), (withdrawn, []), (rejected, [EnrolmentState.rejected])] {
+                #expect(try await ledger.published(EnrolmentChanged.self, about: id).map(\.state) == states)
+            }
+        }
+    }
+
+    @Test("CE-7: a greater part waits seven days for the parent's yes to that very sum")
+    func consent() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        let september = try Palace.noon("2026-09-01")
+        try await on("2026-09-01") { [self] mother, head in
+            let id = try await confirmed(mother, head)
+            try await ledger.answer(try await ledger.request(id), balance: 333_333, at: september)
+            #expect(try await head.get(palace.desk).body.contains("по 8\u{a0}сентября"))
+            try await ledger.round(at: september + 7 * 86_400)
+            #expect(try await contract(id).failure == nil)
+            try await ledger.round(at: september + 8 * 86_400)
+            #expect(try await contract(id).failure == .unanswered)
+            #expect(try await ledger.request(id).isWithdrawn)
+            #expect(try await mother.post("\(card(id))/consent", ["part": "1493.04"]).location == "\(card(id))?done=changed")
+            let again = try await confirmed(mother, head, agreed: "1493.03")
+            try await ledger.answer(try await ledger.request(again), balance: 333_333, at: september)
+        }
+        try await on("2026-09-08") { [self] mother, head in
+            let id = try await school.database.rows("select id from study_contract where closed_on is null", as: UUID.self)[0]
+            let first = try await ledger.request(id)
+            #expect(try await head.post("\(card(id))/consent", ["part": "1493.04"]).status == .notFound)
+            #expect(try await mother.post("\(card(id))/consent", ["part": "1000"]).location == "\(card(id))?done=changed")
+            for _ in 1...2 {
+                #expect(try await mother.post("\(card(id))/consent", ["part": "1493.04"]).location == "\(card(id))?done=agreed")
+            }
+            // Ledger's word about the first request comes once more, as it does when Ledger says everything again.
+            try await ledger.answer(first, balance: 333_333, version: 2)
+            #expect(try await contract(id).term.waitsFor == .ledger)
+            let second = try await ledger.request(id)
+            #expect(second.version == 2 && second.agreedParentsPart.kopecks == 149_304 && second.from.iso == "2026-09-08")
+            try await ledger.answer(second, balance: 333_333, version: 3)
+            #expect(try await stays() == ["2026-09-08 2026-12-31"])
+        }
+    }
+
+    @Test("CE-10, CE-12: silence agrees to a known price only, an undelivered share grows, and a termination takes the month's end")
+    func later() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        try await on("2026-09-01") { [self] mother, head in _ = try await confirmed(mother, head, agreed: "1493.04") }
+        try await ledger.reserveAll()
+        let id = try await school.database.rows("select id from study_contract", as: UUID.self)[0]
+        try await on("2026-11-20") { [self] mother, head in
+            let own = "\(palace.book)/\(id.text)"
+            Palace.isWhole(try await head.get(own))
+            for (month, percent, status) in [
+                ("2026-10-01", "25", HTTPResponse.Status.seeOther), ("2026-10-01", "25", .seeOther),
+                ("2026-10-01", "20", .unprocessableContent),
+                ("2026-12-01", "10", .unprocessableContent), ("2026-11-01", "101", .unprocessableContent), ("2026-11-01", "50", .seeOther),
+            ] {
+                let form = ["month": month, "percent": percent, "whole-group": percent == "50" ? "yes" : ""]
+                #expect(try await head.post("\(own)/undelivered", form).status == status, "\(month) \(percent)")
+            }
+            let shares = try await ledger.request(id)
+            #expect(shares.version == 3 && shares.undelivered.map { "\($0.month) \($0.percent)" } == ["2026-10-01 25", "2026-11-01 50"])
+
+            try await school.database.execute("update programme set price = 1080001")
+            #expect(try await head.post("\(palace.book)/prolongation").location == "\(palace.book)?prolonged=1&full=0&held=1")
+            let dearer = try await ledger.request(.derived(from: id, "prolonged"))
+            #expect(dearer.agreedParentsPart == .zero)
+            try await ledger.answer(dearer, .refused, refusal: .noNominal)
+            try await school.database.execute("update programme set price = 1080000")
+            #expect(try await head.post("\(palace.book)/prolongation").location == "\(palace.book)?prolonged=1&full=0&held=1")
+            let next = UUID.derived(from: id, "prolonged 2")
+            #expect(try await ledger.request(next).agreedParentsPart.kopecks == 119_472)
+            try await ledger.reserveAll(at: try Palace.noon("2026-11-23"))
+            #expect(try await ledger.published(EnrolmentChanged.self, about: next).map(\.objectionUntil?.iso) == ["2026-11-30"])
+            #expect(try await stays() == ["2026-09-01 2027-05-31"])
+
+            for done in ["ending", "over"] { #expect(try await mother.post("\(card(id))/refusal").location == "\(card(id))?done=\(done)") }
+            #expect(try await stays() == ["2026-09-01 2026-11-30"])
+            let (ended, prolongation) = (try await ledger.request(id), try await ledger.request(next))
+            #expect(ended.endsOn?.iso == "2026-11-30" && !ended.isWithdrawn && prolongation.isWithdrawn)
+            #expect(try await ledger.published(EnrolmentChanged.self, about: id).last?.until.iso == "2026-11-30")
+            #expect(try await mother.post(palace.applying, palace.form()).body.contains("уже есть договор"))
+        }
+    }
+
+    @Test("a pupil who leaves his school stops paying with the month")
+    func leaver() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        try await on("2026-11-20") { [self] mother, head in
+            let id = try await confirmed(mother, head)
+            try await ledger.reserveAll()
+            let gone = PupilChanged(
+                personID: school.masha, version: 2, schoolID: school.school, classID: nil, accountNumber: "0270000001",
+                pupilCode: "I44F2EUE1", rosterNumber: "P1", ended: true)
+            try await school.database.transaction { [school] tx in
+                try Directory.apply([Told(gone)], in: tx)
+                try WhenPupilLeaves.react(to: [school.masha], at: School.noon, in: tx, school.outbox)
+            }
+            #expect(try await ledger.request(id).endsOn?.iso == "2026-11-30")
+        }
+    }
+
+    @Test("SE-02: the budget pays as many free programmes at a time as the terms say, and no money moves")
+    func programmes() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        try await ledger.setTerms(programmes: 1)
+        let (chess, group, running) = (UUID.v7(), UUID.v7(), UUID.v7())
+        try await school.database.transaction { [palace] tx in
+            try tx.execute("update programme set payment = 'free', price = 0")
+            try tx.execute(
+                """
+                insert into programme (id, organisation_id, title, direction, from_age, until_age, payment)
+                values (\(chess), \(palace.other), 'Шахматы', 'sport', 10, 14, 'free')
+                """)
+            try tx.execute(
+                """
+                insert into programme_group (id, programme_id, title, starts_on, ends_on, places)
+                values (\(group), \(chess), 'Первая', '2026-09-01', '2026-12-31', 5)
+                """)
+            try tx.execute(
+                """
+                insert into study_contract (id, group_id, organisation_id, person_id, certificate, full_name, starts_on, ends_on, made_by, made_at)
+                values (\(running), \(group), \(palace.other), \(palace.school.masha), '', 'x', '2026-09-01', '2026-12-31', \(palace.head), now())
+                """)
+        }
+        try await on("2026-11-20") { [self] mother, head in
+            #expect(try await mother.get(palace.applying).body.contains("столько бюджетных программ"))
+            #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
+            let application = try await filed()
+            let confirmation = "\(palace.desk)/\(application.text)/confirmation"
+            #expect(try await head.post(confirmation).location == "\(palace.desk)?done=programmes")
+            #expect(try await mother.post("\(card(running))/refusal").location == "\(card(running))?done=terminated")
+            #expect(try await head.post(confirmation).location == "\(palace.desk)?done=confirmed")
+            #expect(try await stays() == ["2026-11-20 2026-12-31"])
+            #expect(try await ledger.published(FundingRequested.self, about: .derived(from: application, "contract")).isEmpty)
+        }
+    }
+
+    @Test("a desk shows thirty applications at a time, and a program gets them all")
+    func pages() async throws {
+        try await ledger.open()
+        try await school.database.execute(
+            """
+            insert into study_application (id, group_id, organisation_id, person_id, certificate, full_name, born_on, by_organisation,
+                filed_by, filed_at)
+            select gen_random_uuid(), \(palace.group), \(palace.id), gen_random_uuid(), '', 'Ребёнок №' || n || '!', '2013-01-01', false,
+                \(school.mother), now() + n * interval '1 second'
+            from generate_series(1, 31) n
+            """)
+        try await on("2026-11-20") { [self] _, head in
+            let (first, second) = (try await head.get(palace.desk).body, try await head.get("\(palace.desk)?page=9").body)
+            #expect(first.contains("№30!") && !first.contains("№31!") && first.contains("?page=2"))
+            #expect(second.contains("№31!") && !second.contains("№30!"))
+            let all = try await head.get("\(palace.desk).json", accept: "application/json").body
+            #expect(all.contains("№1!") && all.contains("№31!"))
+        }
+    }
+}

@@ -1,0 +1,74 @@
+import Events
+import Foundation
+import Kernel
+import Service
+import Support
+import Testing
+
+@testable import Journal
+@testable import Postgres
+
+/// The schema in which no money moved for a contract.
+private let before = JournalService.migrations.map { series in
+    guard series.name == "journal" else { return series }
+    return Migrations(series.name, files: series.files.filter { $0.number < 380 }.map { ($0.name, $0.text) })
+}
+
+@Suite("Contracts of before", .database(before)) struct InheritedContractTests {
+    @Test("contracts that run go on, and those of a certificate are asked for once, from the next month, without a parents' part")
+    func migrated() async throws {
+        let palace = Palace()
+        let (database, ledger) = (palace.school.database, LedgerDouble(palace: palace))
+        try await palace.open()
+        let today = SchoolZone.moscow.day(of: Date())
+        let nextMonth = ContractPrice.lastDay(ofMonth: today) + 1
+        // In December a contract that reaches the next month is a prolongation.
+        let (first, last) = (
+            try #require(Day(year: nextMonth.year, month: 1, day: 1)), try #require(Day(year: nextMonth.year, month: 12, day: 31))
+        )
+        let (running, uncertified, closed, ending, paid) = (UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7(), UUID.v7())
+        try await database.transaction { tx in
+            let (programme, group) = (UUID.v7(), UUID.v7())
+            try tx.execute("update programme set price = 1080000")
+            try tx.execute("update programme_group set starts_on = \(first - 365), ends_on = \(last)")
+            try tx.execute(
+                """
+                insert into programme (id, organisation_id, title, direction, from_age, until_age, payment, price)
+                values (\(programme), \(palace.id), 'Шахматы', 'sport', 10, 14, 'paid', 500000)
+                """)
+            try tx.execute(
+                """
+                insert into programme_group (id, programme_id, title, starts_on, ends_on, places)
+                values (\(group), \(programme), 'А', \(first), \(last), 5)
+                """)
+            for id in [running, uncertified, closed, ending, paid] {
+                try tx.execute(
+                    """
+                    insert into study_contract (id, group_id, organisation_id, person_id, certificate, full_name, starts_on, ends_on, made_by, made_at)
+                    values (\(id), \(id == paid ? group : palace.group), \(palace.id), \(id == running ? palace.school.masha : UUID.v7()), '1', 'x',
+                        \(id == ending ? today : first), \(id == ending ? nextMonth - 1 : last), \(palace.head), now())
+                    """)
+            }
+            try tx.execute(
+                "update study_contract set closed_on = \(today), closed_as = 'terminated', closed_by = \(palace.head) where id = \(closed)")
+        }
+        try await Migrations.apply(JournalService.migrations, to: database)
+
+        let contracts = try await database.read { try StudyContract.found("c.organisation_id = \(palace.id)", in: $0) }
+        #expect(contracts.count == 5 && contracts.allSatisfy { $0.term.waitsFor == nil })
+        #expect(
+            contracts.allSatisfy { $0.id == paid ? $0.payment == .paid && $0.wholePrice.kopecks == 500_000 : $0.payment == .certificate })
+        #expect(Set(contracts.filter { $0.funding?.chargedFrom == nextMonth }.map(\.id)) == [running, uncertified])
+        #expect(contracts.count { $0.funding != nil } == 2)
+
+        try await palace.activate()
+        try await ledger.setTerms(years: [nextMonth.year: 1_000_000])
+        #expect(try await ledger.round(at: Date()) == 1, "the other child has no nominal yet")
+        let request = try await ledger.request(running)
+        #expect(request.chargedFrom == nextMonth && request.agreedParentsPart == .zero && request.hours > 200)
+        try await ledger.answer(request, .reserved)
+        #expect(try await ledger.round(at: try Palace.noon(nextMonth.iso)) == 1, "on its first paid day it is asked for anyway")
+        #expect(try await ledger.published(FundingRequested.self, about: running).count == 1)
+        #expect(try await ledger.request(uncertified).isInherited)
+    }
+}
