@@ -16,7 +16,7 @@ enum CertificateRoutes {
                 Routes.address("/journal/children/{child}/certificate", child)
             }
         }
-        book.page(page, .seeContracts, about: child, inputs: ChildCertificatePage.outcome) {
+        book.page(page, .seeContracts, about: child, inputs: ChildCertificatePage.outcome.and(Input.saved)) {
             try await ChildCertificatePage(for: $0, database)
         }
         book.form(page, .representChild, about: child, inputs: SettleCertificate.both, again: again) {
@@ -27,6 +27,10 @@ enum CertificateRoutes {
         }
         book.form("\(page)/protection", .representChild, about: child, inputs: SettleCertificate.protection, again: again) {
             try await settling.protect($0)
+        }
+        // The address is each guardian's own, as in the navigator.
+        book.form("\(page)/address", .keepParticulars, about: child, inputs: SaveConvenientAddress.typed, again: again) {
+            try await SaveConvenientAddress(database: database).save($0)
         }
     }
 }

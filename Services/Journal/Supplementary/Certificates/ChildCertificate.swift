@@ -12,20 +12,6 @@ struct ChildCertificate: Sendable, Equatable {
     let presence: PresenceCheck
     let codeWordHash: String?
 
-    /// Those that have a number and a protection, by child. Whether one is active is `CertificateCopy`'s to say.
-    static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [UUID: ChildCertificate] {
-        var found: [UUID: ChildCertificate] = [:]
-        for (child, copy) in try CertificateCopy.of(children, in: transaction) {
-            guard let number = copy.number, let protection = try CertificateProtection.of(child, in: transaction),
-                let name = protection.fullName, let born = protection.born
-            else { continue }
-            found[child] = ChildCertificate(
-                childID: child, number: number, fullName: name, born: born, presence: protection.presence,
-                codeWordHash: protection.codeWordHash)
-        }
-        return found
-    }
-
     /// The certificate with this number and name. Case, extra spaces and the dots of «ё» make no difference.
     ///
     /// One whose family has chosen no protection is not found, for enrolment is forbidden by default.

@@ -5,9 +5,10 @@ import Kernel
 import Postgres
 import Web
 
-/// A child's certificate: a family activates it here, and says how an application on an organisation's initiative is confirmed (SE-01,
-/// SE-11).
+/// The family's one page of a child's certificate: what waits, its state and money, and its settings (SE-01 to SE-07, SE-11, BY-20).
 struct ChildCertificatePage: Page {
+    enum Outcome: String, CaseIterable { case requested, active, protected, address }
+
     struct Choice: Encodable, Sendable, Equatable {
         let id: String
         let value: String
@@ -16,16 +17,36 @@ struct ChildCertificatePage: Page {
         let isChosen: Bool
     }
 
-    enum Outcome: String, CaseIterable { case requested, active, protected }
+    /// A contract that waits for the family's answer.
+    struct Waiting: Encodable, Sendable, Equatable {
+        let title: String
+        let sentence: String
+        let address: String
+    }
 
+    /// A folded part with a form.
+    struct Setting: Encodable, Sendable, Equatable {
+        /// What holds now.
+        let value: String
+        let action: String
+        let inputs: [Field]
+        let isOpen: Bool
+        /// Beneath the value.
+        var note: String?
+    }
+
+    static let template = "certificate/show"
     static let outcome = Input.choice("done", of: Outcome.allCases)
-    static let template = "contracts/certificate"
+    /// How many waiting contracts are named.
+    static let mostWaiting = 4
+
     let title: String
-    let section = "contracts"
+    let section = "certificate"
     let name: String
     let accent: String
     let siblings: LinkRow?
     let done: String?
+    /// Where programs send `fields` with the protection.
     let address: String
     let isActive: Bool
     let fields: [Field]
@@ -33,54 +54,170 @@ struct ChildCertificatePage: Page {
     /// What is wrong with the choice.
     let wrongChoice: String?
     let codeWord: Field
+    /// What is wrong with fields that the page does not draw.
+    let wrongFields: [String]
+    /// False for an adult who only reads.
+    let mayDecide: Bool
+    let waiting: [Waiting]
+    /// How many more wait.
+    let moreWaiting: String?
+    let number: String?
+    let standing: CertificateStanding
+    /// The number for the keeper; nil where there is nothing to ask for, or the reader does not decide.
+    let request: Setting?
+    let thisYear: CertificateYearBlock
+    /// Says that an issued certificate has no nominal yet.
+    let noNominal: String?
+    /// How many programmes the budget pays.
+    let programmes: String?
+    let regulation: String?
+    let contact: String?
+    let navigator: String
+    let payments: ComingMonths?
+    let forecast: ComingMonths?
+    /// Nil while no contract asks for its money.
+    let nextYear: CertificateYearBlock?
+    let protection: Setting
+    let convenientAddress: Setting
+    /// Where the address is placed by an organisation or by coordinates.
+    let placing: String
+    /// Identity's fragment, and its page for a browser without scripts.
+    let particularsPart: String
+    let particulars: String
+    let isParticularsOpen: Bool
+
+    static func address(_ child: UUID, after outcome: Outcome) -> String {
+        Routes.address("/journal/children/{child}/certificate", child, query: ["done": outcome.rawValue])
+    }
 }
 
 extension ChildCertificatePage {
+    private struct Reading {
+        let child: ChildRecord
+        let siblings: [ChildRecord]
+        let mayDecide: Bool
+        let copy: CertificateCopy
+        let contracts: [FamilyContract]
+        let protection: CertificateProtection?
+        let born: Day?
+        let near: ConvenientAddress?
+
+        init(_ id: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+            siblings = try Directory.children(of: visit.viewer, .seeContracts, at: visit.now, in: tx)
+            // A refused form comes here by the right to decide, which does not open the topic.
+            guard let record = siblings.first(where: { $0.id == id }) else { throw Problem.notFound }
+            child = record
+            mayDecide = try Directory.decide(visit.viewer, .representChild, about: .child(id), on: visit.today, in: tx) == .allowed
+            copy = try CertificateCopy.of(id, in: tx)
+            let found = try StudyContract.found("c.person_id = \(id) and extract(year from c.ends_on) >= \(visit.today.year)", in: tx)
+            let groups = try AppliedGroup.all(found.map(\.groupID), in: tx)
+            contracts = found.compactMap { one in groups[one.groupID].map { FamilyContract(one, in: $0, at: visit.now) } }
+            protection = try CertificateProtection.of(id, in: tx)
+            born = try mayDecide ? protection?.born ?? CertificateProtection.birthday(of: id, in: tx) : nil
+            near = try ConvenientAddress.of(visit.viewer.personID, in: tx)
+        }
+    }
+
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let child = try visit.uuid("child")
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (record, known, copy, siblings) = try await database.read { tx in
-            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            return (
-                record, try CertificateProtection.of(child, in: tx), try CertificateCopy.of(child, in: tx),
-                try Directory.children(of: visit.viewer, .representChild, at: visit.now, in: tx)
-            )
-        }
+        let read = try await database.read { try Reading(child, visit, in: $0) }
+        let (copy, today, outcome) = (read.copy, visit.today, visit.query(Self.outcome))
         title = visit.tr("Certificate of supplementary education")
-        name = record.name?.given ?? record.pupilCode
-        accent = record.accent.rawValue
-        self.siblings = ChildSwitch.row(siblings, current: child, visit) { Routes.address("/journal/children/{child}/certificate", $0) }
-        done = ContractWords.done(visit)
+        name = read.child.name?.given ?? read.child.pupilCode
+        accent = read.child.accent.rawValue
+        siblings = ChildSwitch.row(read.siblings, current: child, visit) { Routes.address("/journal/children/{child}/certificate", $0) }
+        done = Self.done(outcome, visit)
         address = Routes.address("/journal/children/{child}/certificate", child)
-        isActive = copy.isActive(on: visit.today)
-        fields = GivenChild.fields(
-            .init(certificate: copy.number, fullName: known?.fullName ?? record.name?.full, born: known?.born), form)
+        mayDecide = read.mayDecide
+
+        let asking = read.contracts.reversed().compactMap { one in
+            one.question(visit).map { Waiting(title: one.group.programme, sentence: $0, address: one.address) }
+        }
+        waiting = Array(asking.prefix(Self.mostWaiting))
+        moreWaiting = asking.count > Self.mostWaiting ? visit.tr("Waiting besides these: %@", asking.count - Self.mostWaiting) : nil
+
+        isActive = copy.isActive(on: today)
+        number = copy.number
+        standing = CertificateStanding(copy, visit)
+        let typed = copy.requestedNumber ?? copy.number
+        let fullName = read.protection?.fullName ?? read.child.name?.full
+        fields = GivenChild.fields(.init(certificate: typed, fullName: fullName, born: read.born), form)
+        wrongFields = [form.errors[GivenChild.inputs.name]].compactMap(\.self)
+        request = read.mayDecide ? Self.request(typed, standing, child: child, form) : nil
+
+        let balance = copy.balance(of: today.year, on: today)
+        thisYear = CertificateYearBlock(balance, contracts: read.contracts, visit)
+        let lacksNominal = copy.number != nil && copy.account?.hasExpired(on: today) != true && balance.nominal == nil
+        noNominal = lacksNominal && !balance.isCapReached ? visit.tr("The nominal for %@ is not set yet.", "\(today.year)") : nil
+        programmes = balance.programmes.map { Self.programmes($0, read.contracts, visit) }
+        regulation = copy.terms.flatMap { $0.regulation.isEmpty ? nil : $0.regulation }
+        contact = copy.terms.flatMap { $0.contact.isEmpty ? nil : $0.contact }
+        navigator = Routes.address("/journal/programmes", query: ["child": child])
+        payments = ComingMonths.payments(read.contracts, visit)
+        forecast = ComingMonths.forecast(balance, lastDay: copy.account?.lastDay, visit)
+        let next = CertificateYearBlock(copy.balance(of: today.year + 1, on: today), contracts: read.contracts, visit)
+        nextYear = next.contracts.isEmpty ? nil : next
+
         let inputs = SettleCertificate.protection
-        let chosen = form.text(inputs.presence, known?.presence)
-        choices = PresenceCheck.allCases.map { check in
-            let (title, sentence) = Self.words(check)
-            return Choice(
-                id: "presence-\(check.rawValue)", value: check.rawValue, title: visit.tr(title), sentence: visit.tr(sentence),
-                isChosen: check.rawValue == chosen)
+        let chosen = form.text(inputs.presence, read.protection?.presence ?? .safeDefault)
+        choices = PresenceCheck.allCases.map {
+            Choice(
+                id: "presence-\($0.rawValue)", value: $0.rawValue, title: $0.title(visit), sentence: $0.sentence(visit),
+                isChosen: $0.rawValue == chosen)
         }
         wrongChoice = form.errors[inputs.presence]
         // It is never shown again.
         codeWord = FormRenderer(for: visit, typed: nil, errors: errors).field(
             inputs.word,
-            hint: known?.codeWordHash == nil
+            hint: read.protection?.codeWordHash == nil
                 ? visit.tr("Only where it is asked for. You say it to the organisation.")
                 : visit.tr("Leave it empty to keep the present one. Change it from time to time."))
+        protection = Self.protection(read, form)
+        convenientAddress = Setting(
+            value: read.near?.text(visit) ?? visit.tr("Not given"),
+            action: Routes.address("/journal/children/{child}/certificate/address", child),
+            inputs: [form.field(SaveConvenientAddress.typed, read.near?.typed)],
+            isOpen: form.errors[SaveConvenientAddress.typed] != nil || (outcome == .address && read.near?.warning(visit) != nil),
+            note: read.near?.warning(visit))
+        placing = Routes.address("/journal/children/{child}/navigator", child)
+        particularsPart = Routes.address("/identity/children/{child}/certificate/part", child)
+        particulars = Routes.address("/identity/children/{child}/certificate", child)
+        isParticularsOpen = visit.isAsked(.saved)
     }
 
-    private static func words(_ check: PresenceCheck) -> (String, String) {
-        switch check {
-        case .forbidden: ("Enrolment forbidden", "New applications come from your own cabinet only.")
-        case .name:
-            (
-                "Confirmation by full name",
-                "Where you have applied before, the certificate's number and the child's name are enough. Not recommended."
-            )
-        case .codeWord: ("Confirmation by code word", "You have to be there and say the word. Recommended.")
+    private static func done(_ outcome: Outcome?, _ visit: Visit) -> String? {
+        switch outcome {
+        case .requested: visit.tr("The request is sent to the keeper of the register.")
+        case .active: visit.tr("The certificate with this number is active already.")
+        case .protected: visit.tr("The protection is saved.")
+        case .address: visit.tr("The convenient address is saved.")
+        case nil: visit.isAsked(.saved) ? visit.tr("Saved") : nil
         }
+    }
+
+    private static func request(_ typed: String?, _ standing: CertificateStanding, child: UUID, _ form: FormRenderer) -> Setting? {
+        let isWrong = form.errors[SettleCertificate.number] != nil
+        guard standing.mayRequest || isWrong else { return nil }
+        return Setting(
+            value: standing.isRequested ? form.visit.tr("Correct the number") : form.visit.tr("I have the certificate's number"),
+            action: Routes.address("/journal/children/{child}/certificate/request", child),
+            inputs: [form.field(SettleCertificate.number, typed)], isOpen: isWrong || !standing.isRequested)
+    }
+
+    private static func protection(_ read: Reading, _ form: FormRenderer) -> Setting {
+        let (inputs, visit) = (SettleCertificate.protection, form.visit)
+        let asksBirthday = read.born == nil || form.errors[inputs.born] != nil
+        let hint = visit.tr("Needed unless enrolment is forbidden: programmes are for an age.")
+        return Setting(
+            value: read.protection?.presence.title(visit) ?? visit.tr("%@, until you choose", PresenceCheck.safeDefault.title(visit)),
+            action: Routes.address("/journal/children/{child}/certificate/protection", read.child.id),
+            inputs: asksBirthday ? [form.field(inputs.born, hint: hint)] : [],
+            isOpen: (form.errors[inputs.presence] ?? form.errors[inputs.word] ?? form.errors[inputs.born]) != nil)
+    }
+
+    private static func programmes(_ most: Int, _ contracts: [FamilyContract], _ visit: Visit) -> String {
+        let free = contracts.filter { $0.contract.payment == .free && !$0.isOver && $0.contract.term.starts.year == visit.today.year }
+        return visit.tr("Programmes at the budget's expense: %@ taken of %@", Set(free.map(\.group.programmeID)).count, most)
     }
 }

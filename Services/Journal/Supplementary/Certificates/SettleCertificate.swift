@@ -92,6 +92,6 @@ struct SettleCertificate {
     }
 
     private static func page(_ child: UUID, _ done: ChildCertificatePage.Outcome) -> Answer {
-        .seeOther(Routes.address("/journal/children/{child}/certificate", child, query: ["done": done.rawValue]))
+        .seeOther(ChildCertificatePage.address(child, after: done))
     }
 }

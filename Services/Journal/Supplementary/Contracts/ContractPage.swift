@@ -5,8 +5,18 @@ import Kernel
 import Postgres
 import Web
 
-/// The card of a contract: what it says, how it is refused, and how the family has rated the programme (SE-16 to SE-21).
+/// The card of a contract: what it says and costs, how it is agreed to or refused, and how the family has rated the programme (SE-16 to
+/// SE-21, CE-7, CE-10). It prints as the contract.
 struct ContractPage: Page {
+    /// The parent's yes to a greater part.
+    struct Consent: Encodable, Sendable, Equatable {
+        let action: String
+        /// The field that names the part which he has read.
+        let name: String
+        let value: String
+        let button: String
+    }
+
     static let template = "contracts/show"
     let title: String
     let section = "contracts"
@@ -32,6 +42,18 @@ struct ContractPage: Page {
     let mayRate: Bool
     /// Until when.
     let rateUntil: String
+    /// On paper: what the document is, with its day.
+    let heading: String
+    /// Whether `next` is a question to the family.
+    let isAsked: Bool
+    let consent: Consent?
+    let money: ContractMoney?
+    let organisationAddress: String?
+    /// Who applied or agreed; nil where no parent was asked.
+    let guardian: String?
+    let certificatePage: String
+    /// Why it ends on 31 December although the group goes on.
+    let yearsEnd: String?
 }
 
 extension ContractPage {
@@ -43,6 +65,10 @@ extension ContractPage {
         let application: StudyApplication?
         let rating: ProgrammeRating?
         let mayDecide: Bool
+        /// The certificate's, which the keeper may have corrected since.
+        let number: String?
+        let organisation: Organisation
+        let guardian: String?
     }
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -51,27 +77,31 @@ extension ContractPage {
             guard let record = try Directory.child(child, in: tx), let contract = try StudyContract.one(id, of: child, in: tx) else {
                 throw Problem.notFound
             }
+            let application = try contract.applicationID.flatMap { try StudyApplication.found("id = \($0)", in: tx).first }
+            let guardian = contract.funding?.guardianID ?? application.flatMap { $0.isByOrganisation ? nil : $0.filedBy }
             return Reading(
                 child: record, contract: contract, group: try AppliedGroup.one(contract.groupID, in: tx),
-                application: try contract.applicationID.flatMap { try StudyApplication.found("id = \($0)", in: tx).first },
-                rating: try ProgrammeRating.of(id, in: tx),
-                mayDecide: try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed)
+                application: application, rating: try ProgrammeRating.of(id, in: tx),
+                mayDecide: try Directory.decide(visit.viewer, .representChild, about: .child(child), on: visit.today, in: tx) == .allowed,
+                number: try CertificateCopy.of(child, in: tx).number, organisation: try Organisation.of(contract.organisationID, in: tx),
+                guardian: try guardian.flatMap { try Directory.person($0, in: tx)?.name.full })
         }
         let (record, contract, group, application) = (read.child, read.contract, read.group, read.application)
         let (term, today) = (contract.term, group.today(at: visit.now))
-        let state = term.state(on: today)
+        let own = FamilyContract(contract, in: group, at: visit.now)
+        let state = own.state
         let refusing = Routes.address("/journal/children/{child}/contracts/{contract}/refusal", child, id)
         title = visit.tr("Contract")
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
         done = ContractWords.done(visit)
         self.state = ContractWords.tag(state, visit)
-        next = Self.next(contract, state, visit)
+        next = Self.next(own, visit)
         organisation = group.organisation
         programme = group.programme
         self.group = group.title
-        days = ContractWords.days(term.starts, term.ends, visit)
-        certificate = "\(contract.certificate), \(contract.fullName)"
+        days = Self.days(term, visit)
+        certificate = "\(read.number ?? contract.certificate), \(contract.fullName)"
         let made = visit.format.date(group.today(at: contract.madeAt))
         origin =
             if let application, application.isByOrganisation {
@@ -81,45 +111,86 @@ extension ContractPage {
             } else {
                 visit.tr("Prolonged by the organisation, %@", made)
             }
-        refusal = read.mayDecide ? Self.refusal(term.end(on: today), action: refusing, visit) : nil
+        refusal = read.mayDecide ? Self.refusal(own, action: refusing, visit) : nil
         scores = read.rating.map { RatingScore.all($0.scores, visit) } ?? []
         hasScores = !scores.isEmpty
         rating = Routes.address("/journal/children/{child}/contracts/{contract}/rating", child, id)
         mayRate = read.mayDecide && term.mayRate(on: today)
         rateUntil = term.ratedUntil.map { visit.tr("until %@", visit.format.date($0)) } ?? ""
+        heading = visit.tr("Contract of supplementary education of %@", Self.dated(group.today(at: contract.madeAt), visit))
+        isAsked = own.question(visit) != nil
+        consent = (read.mayDecide && state == .waitsForParent ? own.split : nil).map {
+            Consent(
+                action: Routes.address("/journal/children/{child}/contracts/{contract}/consent", child, id), name: AgreeToSplit.part.name,
+                value: $0.parentsPart.description, button: visit.tr("Agree to pay %@", visit.format.money($0.parentsPart)))
+        }
+        money = ContractMoney(own, visit)
+        organisationAddress = read.organisation.address.isEmpty ? nil : read.organisation.address
+        guardian = read.guardian
+        certificatePage = Routes.address("/journal/children/{child}/certificate", child)
+        yearsEnd = Self.yearsEnd(own, visit)
     }
 
-    private static func next(_ contract: StudyContract, _ state: StudyTerm.State, _ visit: Visit) -> String? {
-        let term = contract.term
-        switch state {
+    /// With its year, for paper outlives it.
+    private static func dated(_ day: Day, _ visit: Visit) -> String { visit.format.date(day, thisYear: day.year - 1) }
+
+    /// A contract lies within one year.
+    private static func days(_ term: StudyTerm, _ visit: Visit) -> String {
+        "\(visit.format.date(term.starts)) – \(dated(term.ends, visit))"
+    }
+
+    private static func next(_ own: FamilyContract, _ visit: Visit) -> String? {
+        let (contract, term) = (own.contract, own.contract.term)
+        switch own.state {
+        case .waitsForLedger: return visit.tr("The place is held. The child is enrolled as soon as the certificate's money is reserved.")
+        case .waitsForParent: return own.question(visit)
         case .awaiting:
             guard let until = term.objectionUntil else { return nil }
-            return visit.tr(
+            let silence = visit.tr(
                 "If you agree, do nothing. You can refuse until %@; after that the contract counts as accepted.", visit.format.date(until))
+            return [silence, own.parts(visit)].compactMap(\.self).joined(separator: " ")
         case .accepted: return visit.tr("It comes into force by itself on %@.", visit.format.date(term.starts))
-        case .waitsForLedger, .waitsForParent, .active, .ending, .finished: return nil
-        case .terminated, .refused:
+        case .active, .finished: return nil
+        case .ending, .terminated, .refused:
+            if let failure = contract.failure ?? (term.isUnanswered(on: own.today) ? .unanswered : nil) {
+                return ContractWords.why(failure, visit)
+            }
             guard let day = term.closedOn else { return nil }
             let date = visit.format.date(day)
             let by =
                 contract.isClosedByFamily ? visit.tr("Ended by the family, %@.", date) : visit.tr("Ended by the organisation, %@.", date)
-            return contract.reason.map { "\(by) \($0)" } ?? by
+            let lastDay = term.lastOn.map { visit.tr("The last day of study is %@.", visit.format.date($0)) }
+            return [by, lastDay, contract.reason].compactMap(\.self).joined(separator: " ")
         }
     }
 
-    private static func refusal(_ end: StudyTerm.End?, action: String, _ visit: Visit) -> Confirmation? {
-        switch end {
-        case nil: nil
+    private static func yearsEnd(_ own: FamilyContract, _ visit: Visit) -> String? {
+        let term = own.contract.term
+        guard term.ends.month == 12, term.ends.day == 31, own.group.ends > term.ends, term.closedAs == nil else { return nil }
+        let why =
+            own.contract.payment == .certificate
+            ? visit.tr("The contract ends on 31 December because a certificate's money is given for one financial year.")
+            : visit.tr("The contract ends on 31 December because it is made for one financial year.")
+        let then = visit.tr(
+            "The group goes on until %@. The organisation prolongs the contract without a new application; you have seven days to refuse.",
+            dated(own.group.ends, visit))
+        return "\(why) \(then)"
+    }
+
+    private static func refusal(_ own: FamilyContract, action: String, _ visit: Visit) -> Confirmation? {
+        let sentence = own.costOfEnding(visit)
+        switch own.contract.term.end(on: own.today) {
+        case nil: return nil
         case .refused:
-            Confirmation(
-                id: "refuse", button: visit.tr("Refuse"), heading: visit.tr("Refuse this contract?"),
-                sentence: visit.tr("The place will be free for others. To come back you apply again."), action: action,
+            return Confirmation(
+                id: "refuse", button: visit.tr("Refuse"), heading: visit.tr("Refuse this contract?"), sentence: sentence, action: action,
                 decision: visit.tr("Refuse"))
         case .terminated:
-            Confirmation(
-                id: "refuse", button: visit.tr("Stop studying"), heading: visit.tr("Stop studying as of today?"),
-                sentence: visit.tr("The place will be free for others. To come back you apply again."), action: action,
-                decision: visit.tr("Stop studying"))
+            let endsToday = own.contract.lastDay(ifEndedOn: own.today) == nil
+            return Confirmation(
+                id: "refuse", button: visit.tr("Stop studying"),
+                heading: endsToday ? visit.tr("Stop studying as of today?") : visit.tr("Stop studying at the end of this month?"),
+                sentence: sentence, action: action, decision: visit.tr("Stop studying"))
         }
     }
 }

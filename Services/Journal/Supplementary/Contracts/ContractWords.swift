@@ -59,7 +59,7 @@ enum ContractWords {
 
     /// What came of a form.
     enum Outcome: String, CaseIterable {
-        case applied, withdrawn, refused, terminated, over, rated, activated
+        case applied, withdrawn, refused, terminated, over, rated
         case confirmed, rejected, decided, inactive, full, learns, ended, closed
         case held, agreed, changed, ending, programmes, share
     }
@@ -77,7 +77,6 @@ enum ContractWords {
         case .terminated: visit.tr("Study is over as of today.")
         case .over: visit.tr("There is nothing left to end.")
         case .rated: visit.tr("Thank you, your rating is saved.")
-        case .activated: visit.tr("The certificate is activated, the settings are saved.")
         case .confirmed: visit.tr("The child is enrolled.")
         case .rejected: visit.tr("The application is rejected, the family reads why.")
         case .decided: visit.tr("Somebody has decided about this application already.")

@@ -37,6 +37,8 @@ struct ContractsPage: Page {
         /// Organisation, group and days.
         let detail: String
         let state: Tag
+        /// Of a contract: what the family is asked and until when, or else who pays how much.
+        var note: String?
     }
 
     /// A child's certificate, and where it is settled.
@@ -105,14 +107,14 @@ extension ContractsPage {
         }
         for contract in read.contracts {
             guard let group = read.groups[contract.groupID], let child = names[contract.childID] else { continue }
-            let state = contract.term.state(on: group.today(at: visit.now))
+            let own = FamilyContract(contract, in: group, at: visit.now)
+            let days = ContractWords.days(contract.term.starts, contract.term.lastOn ?? contract.term.ends, visit)
             add(
                 Row(
-                    title: group.programme,
-                    address: Routes.address("/journal/children/{child}/contracts/{contract}", contract.childID, contract.id),
-                    child: child,
-                    detail: [group.organisation, group.title, ContractWords.days(contract.term.starts, contract.term.ends, visit)]
-                        .joined(separator: " · "), state: ContractWords.tag(state, visit)), Tab(state))
+                    title: group.programme, address: own.address, child: child,
+                    detail: [group.organisation, group.title, days].joined(separator: " · "), state: ContractWords.tag(own.state, visit),
+                    note: own.question(visit) ?? own.parts(visit) ?? contract.failure.map { ContractWords.why($0, visit) }),
+                Tab(own.state))
         }
         let asked = visit.query(Self.tab)
         // Where something waits, it is seen first.

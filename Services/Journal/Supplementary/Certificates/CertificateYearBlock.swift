@@ -1,0 +1,116 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// A certificate's money in one financial year, for the partials `certificate/balance` and `certificate/contracts`.
+struct CertificateYearBlock: Encodable, Sendable, Equatable {
+    struct Sums: Encodable, Sendable, Equatable {
+        let nominal: Money
+        let free: Money
+        let reserved: Money
+        let paid: Money
+        /// The free balance in large: roubles, and what follows them.
+        let roubles: String
+        let rest: String
+        /// What the nominal is, and whether it shrinks.
+        let sentence: String
+        /// Paid, reserved and free; empty while all of it is free.
+        let shares: [Share]
+    }
+
+    /// A part of the bar.
+    struct Share: Encodable, Sendable, Equatable {
+        let title: String
+        let sum: String
+        let style: String
+        let start: String
+        let width: String
+    }
+
+    /// What is reserved for one contract.
+    struct Contract: Encodable, Sendable, Equatable {
+        let title: String
+        let address: String
+        /// The organisation, and what is paid.
+        let detail: String
+        /// Nil where nothing is reserved any more.
+        let reserved: String?
+        /// Nil for one that is simply in force.
+        let state: Tag?
+    }
+
+    let year: String
+    /// Above the free balance.
+    let label: String
+    /// Nil where there is no nominal, or where the message stands instead.
+    let sums: Sums?
+    /// Why the certificate pays for nothing new (SE-05).
+    let message: String?
+    let contracts: [Contract]
+}
+
+extension CertificateYearBlock {
+    /// - Parameter all: the child's contracts of any year.
+    init(_ balance: CertificateBalance, contracts all: [FamilyContract], _ visit: Visit) {
+        year = "\(balance.year)"
+        label = visit.tr("Balance for %@", year)
+        sums = balance.isCapReached ? nil : balance.nominal.map { Self.sums(balance, nominal: $0, visit) }
+        if balance.isCapReached {
+            message = visit.tr(
+                "The certificate's money cannot be used: the limit for %@ is reached. Contracts that it already pays go on.", year)
+        } else {
+            message = nil
+        }
+        contracts = all.filter { $0.contract.term.starts.year == balance.year }.reversed().compactMap { Self.row($0, visit) }
+    }
+
+    private static func sums(_ balance: CertificateBalance, nominal: Money, _ visit: Visit) -> Sums {
+        let (shown, (roubles, rest)) = (visit.format.money(nominal), visit.format.parts(balance.free))
+        var words = [visit.tr("The nominal is %@.", shown)]
+        if let yearly = balance.yearly, yearly > nominal {
+            words = [visit.tr("The nominal is %@ of the whole year's %@.", shown, visit.format.money(yearly))]
+        }
+        if balance.chosenOn != nil { words.append(visit.tr("A programme is chosen, so it shrinks no more.")) }
+        if balance.free > .zero { words.append(visit.tr("What is left lapses after 31 December.")) }
+        return Sums(
+            nominal: nominal, free: balance.free, reserved: balance.reserved, paid: balance.paid, roubles: roubles, rest: rest,
+            sentence: words.joined(separator: " "), shares: shares(balance, nominal: nominal, visit))
+    }
+
+    private static func shares(_ balance: CertificateBalance, nominal: Money, _ visit: Visit) -> [Share] {
+        guard balance.paid + balance.reserved > .zero else { return [] }
+        let parts = [
+            (visit.tr("paid out"), balance.paid, "m-lunch"), (visit.tr("in reserve"), balance.reserved, "m-service"),
+            (visit.tr("not spent"), balance.free, "m-own"),
+        ]
+        var before = Money.zero
+        return parts.filter { $0.1 > .zero }.map { title, sum, style in
+            let start = before.percent(of: nominal)
+            before += sum
+            return Share(
+                title: title, sum: visit.format.money(sum), style: style, start: "\(start)%",
+                width: "\(before.percent(of: nominal) - start)%")
+        }
+    }
+
+    /// Nil for a contract that holds no money of the certificate and asks for none.
+    private static func row(_ one: FamilyContract, _ visit: Visit) -> Contract? {
+        let reserved = one.months.filter { !$0.isPaid }.map(\.certificate).total
+        let paid = one.months.filter(\.isPaid).map(\.certificate).total
+        guard reserved + paid > .zero || one.state == .waitsForLedger else { return nil }
+        let detail = [one.group.organisation, paid > .zero ? visit.tr("%@ paid out", visit.format.money(paid)) : nil]
+        return Contract(
+            title: one.group.programme, address: one.address, detail: detail.compactMap(\.self).joined(separator: " · "),
+            reserved: reserved > .zero ? visit.format.money(reserved) : nil,
+            state: one.state == .active ? nil : ContractWords.tag(one.state, visit))
+    }
+}
+
+extension Money {
+    /// Whole percent from 0 to 100, for the length of a bar.
+    func percent(of whole: Money) -> Int {
+        guard whole > .zero else { return 0 }
+        return Int((Double(Swift.min(Swift.max(self, .zero), whole).kopecks) / Double(whole.kopecks) * 100).rounded())
+    }
+}

@@ -1,0 +1,22 @@
+import Directory
+import Postgres
+import Web
+
+/// A guardian types the convenient address on the certificate's page (SE-10). The navigator's page has the other ways to say it.
+struct SaveConvenientAddress {
+    static let typed = ConvenientAddressInputs().typed
+
+    let database: Database
+
+    func save(_ visit: Visit) async throws -> Answer {
+        let (child, guardian) = (try visit.uuid("child"), visit.viewer.personID)
+        let reader = try await visit.formReader()
+        let typed = try reader.read(Self.typed)
+        try await database.transaction { tx in
+            // The same text keeps the place that was chosen for it.
+            guard reader.has(Self.typed), try typed != ConvenientAddress.of(guardian, in: tx)?.typed else { return }
+            try ConvenientAddress.save(ConvenientAddress.placing(typed, in: tx), of: guardian, in: tx)
+        }
+        return .seeOther(ChildCertificatePage.address(child, after: .address))
+    }
+}
