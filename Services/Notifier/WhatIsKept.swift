@@ -35,6 +35,7 @@ enum WhatIsKept {
             .kept("What a school has answered belongs to whoever asked.")),
         KeptTable("homework_task_pupil", about: ["person_id"], .deleted),
         KeptTable("absence_note", about: ["child_id"], isForGuardians: true, .deleted),
+        KeptTable("certificate_heard", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_account", about: ["child_id"], isForGuardians: true, .deleted),
         // A copy: parents find the averages in Journal's part of the file.

@@ -131,6 +131,17 @@ struct StoredNoticeSample: Sendable {
         Self(
             "enrolment", #"{"below": 0, "until": "2026-12-26", "amount": 3200}"#,
             .shrinkingCertificate(thisMonth: sum, nextMonth: .zero, lastDayOfMonth: day)),
+        Self("enrolment", #"{"certificate": "activated"}"#, .certificate(.activated)),
+        Self("enrolment", #"{"text": "Нет", "certificate": "requestDeclined"}"#, .certificate(.requestDeclined(reason: "Нет"))),
+        Self(
+            "enrolment", #"{"text": "Роботы", "amount": 3200, "parents": 0, "certificate": "reserved"}"#,
+            .certificate(.reserved(programme: "Роботы", certificate: sum, parents: .zero))),
+        Self(
+            "enrolment", #"{"text": "Роботы", "parents": 3200, "contract": "\#(sale.uuidString)", "certificate": "splitWaits"}"#,
+            .certificate(.splitWaits(programme: "Роботы", parents: sum, contractID: sale))),
+        Self(
+            "enrolment", #"{"text": "Роботы", "refusal": "cap", "certificate": "reserveRefused"}"#,
+            .certificate(.reserveRefused(programme: "Роботы", .cap))),
     ]
 
     private static func lesson(_ keys: String, _ state: Notice.ChangedLesson.State) -> Self {

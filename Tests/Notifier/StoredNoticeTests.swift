@@ -60,6 +60,7 @@ import Web
             (StoredFacts.isClassMeal, { if case .purchase(_, .collective, _) = $0 { true } else { false } }),
             (StoredFacts.isOfferedPlace, { if case .course(.offered, _, _) = $0 { true } else { false } }),
             (StoredFacts.isProlongation, { if case .enrolment(.prolonged, _, _) = $0 { true } else { false } }),
+            (StoredFacts.isWaitingSplit, { if case .certificate(.splitWaits) = $0 { true } else { false } }),
             (StoredFacts.isShrinkingCertificate, { if case .shrinkingCertificate = $0 { true } else { false } }),
         ]
         for (condition, isMeant) in conditions {

@@ -28,6 +28,7 @@ struct LetterGroups {
         case .remark, .refusal, .lowBalance, .loanReminder, .discrepancy: true
         case .attendance(let attendance): attendance.state == .absent
         case .service(.refused, _), .enrolment(.prolonged, _, _), .prolongationReminder: true
+        case .certificate(.splitWaits), .certificate(.requestDeclined), .certificate(.reserveRefused): true
         default: false
         }
     }

@@ -109,6 +109,8 @@ struct WeekWords {
             LetterWeek.Action(text: line(notice), link: topUp)
         case .enrolment(.prolonged, _, let until?) where until >= today, .prolongationReminder(_, let until) where until >= today:
             LetterWeek.Action(text: line(notice), link: LetterWeek.Link(title: words.tr("The contracts"), path: "/journal/contracts"))
+        case .certificate(.splitWaits):
+            LetterWeek.Action(text: line(notice), link: LetterWeek.Link(title: words.tr("The contracts"), path: "/journal/contracts"))
         default: nil
         }
     }

@@ -40,6 +40,8 @@ struct DayMaterial: Sendable {
     let day: Day
     /// By child, what his guardians wanted to be told of, where the account has fallen below it.
     let thresholds: [UUID: Money]
+    /// Prolongations that can still be refused, and splits that wait for a parent's yes.
+    let waitingContracts: [Notice]
     /// Newest first.
     private let notices: [UUID: [Notice]]
     /// By class: the day itself, then the next one with lessons.
@@ -58,7 +60,8 @@ struct DayMaterial: Sendable {
     private let zones: [UUID: SchoolZone]
     private let modules: [UUID: ConnectedModules]
 
-    /// - Parameter lowSince: from which day on a low balance counts for `thresholds`; from the day itself unless one is named.
+    /// - Parameter lowSince: from which day on a low balance counts for `thresholds`, and a prolongation for `waitingContracts`;
+    ///   from the day itself unless one is named.
     init(of children: [ChildRecord], on day: Day, lowSince: Day? = nil, in tx: borrowing Transaction) throws {
         let ids = Array(Set(children.map(\.id)))
         let classes = Array(Set(children.compactMap(\.classID)))
@@ -66,6 +69,7 @@ struct DayMaterial: Sendable {
         let told = try Notice.of(ids, on: day, lowSince: lowSince ?? day, in: tx)
         notices = Dictionary(grouping: told.ofDay, by: \.childID)
         thresholds = told.thresholds
+        waitingContracts = told.waiting
         standings = try Self.standings(of: ids, on: day, in: tx)
         groups = try Directory.groups(beside: ids, on: day, in: tx)
         let groupIDs = Set(groups.values.flatMap(\.keys))

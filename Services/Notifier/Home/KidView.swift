@@ -147,6 +147,10 @@ struct KidView: Encodable, Sendable {
         case .complaintAnswer(let sale, _, _) where day.sharing.purchases:
             Link(title: words.tr("The purchase"), path: Routes.address("/canteen/children/{child}/purchases/{sale}", day.child.id, sale))
         case .shrinkingCertificate: Link(title: words.tr("Choose a programme"), path: "/journal/programmes")
+        case .certificate(.splitWaits(_, _, let contract)):
+            Link(title: words.tr("Answer"), path: Routes.address("/journal/children/{child}/contracts/{contract}", day.child.id, contract))
+        case .certificate:
+            Link(title: words.tr("The certificate"), path: Routes.address("/journal/children/{child}/certificate", day.child.id))
         case .enrolment, .prolongationReminder: Link(title: words.tr("Contracts"), path: "/journal/contracts")
         default: nil
         }
@@ -198,6 +202,7 @@ extension HomePage {
         var unreached = Unreached()
         /// What the guardians wanted to be told of, where the account has fallen below it.
         var low: [UUID: Money] = [:]
+        var contracts: [Notice] = []
         var work: [WaitsForReader] = []
     }
 
@@ -224,7 +229,7 @@ extension HomePage {
             return Read(
                 days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
                 unreached: try Unreached.of(reader.personID, in: tx), low: materials.values.first?.thresholds ?? [:],
-                work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
+                contracts: materials.min { $0.key < $1.key }?.value.waitingContracts ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
         }
         let days = read.days
         let kids = days.map { KidView($0, visit.words(catalogue, zone: $0.zone)) }
@@ -232,8 +237,8 @@ extension HomePage {
         let day = days.first?.day ?? visit.today
         let menu = visit.menuSections
         let waits =
-            WaitsForReader.all(of: zip(days, kids), low: read.low, read.unreached.address, visit) + read.unreached.linesOfDevices(visit)
-            + read.work
+            WaitsForReader.all(of: zip(days, kids), low: read.low, read.unreached.address, visit)
+            + WaitsForReader.contracts(read.contracts, of: zip(days, kids), words) + read.unreached.linesOfDevices(visit) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty,

@@ -44,6 +44,28 @@ extension WaitsForReader {
         }
         return missed + poor + [silent].compactMap(\.self)
     }
+
+    /// Contracts that wait for the family: a split without a parent's yes, and a prolongation that silence accepts (CE-7, SE-17).
+    static func contracts(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {
+        children.flatMap { day, kid in
+            waiting.filter { $0.childID == day.child.id && day.isToday && day.sharing.shows($0) }.compactMap { notice -> WaitsForReader? in
+                switch notice.facts {
+                case .certificate(.splitWaits(let programme, let parents, let contract)):
+                    let text = words.certificate(.splitWaits(programme: programme, parents: parents, contractID: contract))
+                    return WaitsForReader(
+                        text: "\(kid.childName). \(text).", action: words.tr("Answer"),
+                        address: Routes.address("/journal/children/{child}/contracts/{contract}", day.child.id, contract))
+                case .enrolment(.prolonged, let programme, let until?):
+                    let text = words.tr(
+                        "The contract for «%@» goes on by itself unless you refuse it until %@", programme, words.format.date(until))
+                    return WaitsForReader(
+                        text: "\(kid.childName). \(text).", action: words.tr("Open the contract"),
+                        address: Routes.address("/journal/contracts", query: ["tab": "waiting"]))
+                default: return nil
+                }
+            }
+        }
+    }
 }
 
 extension ChildDay {

@@ -32,7 +32,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .lowBalance, .topUp, .refund, .service, .movement: .wallet
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
-        case .enrolment, .prolongationReminder, .shrinkingCertificate: nil
+        case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: nil
         }
     }
 

@@ -44,6 +44,7 @@ extension Notice {
         case prolongationReminder(programme: String, objectionUntil: Day)
         /// A certificate for which no programme is chosen can pay less from the next month on (SE-03).
         case shrinkingCertificate(thisMonth: Money, nextMonth: Money, lastDayOfMonth: Day)
+        case certificate(CertificateNews)
 
         var kind: Kind {
             switch self {
@@ -65,7 +66,7 @@ extension Notice {
             case .transfer: .transfer
             case .loanReminder: .loan
             case .course: .course
-            case .enrolment, .prolongationReminder, .shrinkingCertificate: .enrolment
+            case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: .enrolment
             }
         }
     }
@@ -126,6 +127,17 @@ extension Notice {
         case charged(amount: Money)
         case refused(amount: Money, reason: DeclineReason, retriedUntil: Day?)
         case refunded(amount: Money)
+    }
+
+    /// What can happen to a certificate of supplementary education and its money (BY-20).
+    enum CertificateNews: Sendable, Equatable {
+        case activated
+        case requestDeclined(reason: String)
+        /// Both parts of a contract's price.
+        case reserved(programme: String, certificate: Money, parents: Money)
+        /// The parents' part is above what they agreed to (CE-7).
+        case splitWaits(programme: String, parents: Money, contractID: UUID)
+        case reserveRefused(programme: String, FundingRefusal)
     }
 
     var mark: Mark? { if case .mark(let mark) = facts { mark } else { nil } }

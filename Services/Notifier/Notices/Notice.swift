@@ -120,18 +120,22 @@ struct Notice: Sendable, Equatable {
         ).map(\.notice)
     }
 
-    // The next three write their kind out, for a plan that is kept can use `notice_waiting` only so.
+    // The next three write their kind out, for a plan that is kept can use a partial index only so.
 
-    /// The notices of one day, and the sum below which each child's account was last said to have fallen since another.
+    /// The notices of one day; the sum below which each child's account was last said to have fallen since another; and, the oldest
+    /// first, those of contracts that wait for the family on that day.
     static func of(
         _ children: [UUID], on day: Day, lowSince since: Day, in transaction: borrowing Transaction
-    ) throws -> (ofDay: [Notice], thresholds: [UUID: Money]) {
+    ) throws -> (ofDay: [Notice], thresholds: [UUID: Money], waiting: [Notice]) {
         let theirs: SQL = "\(columns) where child_id = any(\(children)) and not ended"
         let all = try found(
             """
             \(theirs) and day = \(day)
             union all
             \(theirs) and kind = 'lowBalance' and day >= \(since) and day <> \(day)
+            union all
+            \(theirs) and kind = 'enrolment' and day <> \(day)
+                and (\(StoredFacts.isWaitingSplit) or \(StoredFacts.isProlongation) and day >= \(since))
             order by happened_at desc, id
             """, in: transaction
         ).map(\.notice)
@@ -139,7 +143,14 @@ struct Notice: Sendable, Equatable {
         for notice in all.filter({ $0.kind == .lowBalance && $0.day >= since }).sorted(by: { ($0.at, $0.id) < ($1.at, $1.id) }) {
             if case .lowBalance(_, let threshold) = notice.facts { thresholds[notice.childID] = threshold }
         }
-        return (all.filter { $0.day == day }, thresholds)
+        let waiting = all.reversed().filter { notice in
+            switch notice.facts {
+            case .certificate(.splitWaits): true
+            case .enrolment(.prolonged, _, let until?): until >= day
+            default: false
+            }
+        }
+        return (all.filter { $0.day == day }, thresholds, waiting)
     }
 
     /// What people were reminded of by the library and has not been taken back, the oldest first.

@@ -66,6 +66,8 @@ enum NotifierHearings {
             .batch(LoanChanged.self) { received, tx, _ in try tell(loans: received, in: tx) },
             told(CourseSignUpChanged.self) { NewsOfCourses.notice(of: $0.event, version: $0.version) },
             .each(CertificateChanged.self) { change, tx, _ in try CountDownNominals.remember(change, in: tx) },
+            .each(CertificateAccountChanged.self) { heard, tx, _ in try NewsOfCertificates.tell(heard, in: tx) },
+            .each(FundingChanged.self) { heard, tx, _ in try NewsOfCertificates.tell(heard, in: tx) },
             .batch(EnrolmentChanged.self) { received, tx, _ in try NewsOfEnrolments.tell(received, in: tx) },
             told(BalanceLow.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(AbsenceNoteChanged.self) { received, tx, _ in try WhenAbsenceIsTold.remember(received, in: tx) },

@@ -12,6 +12,10 @@ struct StoredFacts: Codable, Sendable {
         case subscribed, ended, charged, refused, refunded
     }
 
+    private enum Certificate: String, Codable {
+        case activated, requestDeclined, reserved, splitWaits, reserveRefused
+    }
+
     private var place: String?
     private var subject: String?
     private var lessonNumber: Int?
@@ -43,6 +47,10 @@ struct StoredFacts: Codable, Sendable {
     private var lessonDay: Day?
     private var movedToNumber: Int?
     private var staleAt: Date?
+    private var certificate: Certificate?
+    private var parents: Money?
+    private var contract: UUID?
+    private var refusal: FundingRefusal?
 
     // MARK: - Writing
 
@@ -86,6 +94,18 @@ struct StoredFacts: Codable, Sendable {
             (value, previous) = (EnrolmentState.prolonged.rawValue, EnrolmentState.prolonged.rawValue)
             (text, until) = (programme, objectionUntil)
         case .shrinkingCertificate(let thisMonth, let nextMonth, let lastDay): (amount, below, until) = (thisMonth, nextMonth, lastDay)
+        case .certificate(let news): store(news)
+        }
+    }
+
+    /// Without `value`, `previous` and `below`: an earlier version then leaves the notice out, and mistakes it for no other.
+    private mutating func store(_ news: Notice.CertificateNews) {
+        switch news {
+        case .activated: certificate = .activated
+        case .requestDeclined(let reason): (certificate, text) = (.requestDeclined, reason)
+        case .reserved(let programme, let sum, let part): (certificate, text, amount, parents) = (.reserved, programme, sum, part)
+        case .splitWaits(let programme, let part, let id): (certificate, text, parents, contract) = (.splitWaits, programme, part, id)
+        case .reserveRefused(let programme, let why): (certificate, text, refusal) = (.reserveRefused, programme, why)
         }
     }
 
@@ -145,6 +165,7 @@ struct StoredFacts: Codable, Sendable {
         case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)
         case .loan: try .loanReminder(state(), title: required(text), dueOn: required(until))
         case .course: try .course(state(), title: required(text), answerBy: answerBy)
+        case .enrolment where certificate != nil: try .certificate(certificateNews())
         case .enrolment where below != nil:
             try .shrinkingCertificate(thisMonth: required(amount), nextMonth: required(below), lastDayOfMonth: required(until))
         case .enrolment where previous != nil: try .prolongationReminder(programme: required(text), objectionUntil: required(until))
@@ -178,6 +199,16 @@ struct StoredFacts: Codable, Sendable {
         try Notice.Bill(tillName: required(place), items: required(items), amount: required(amount))
     }
 
+    private func certificateNews() throws -> Notice.CertificateNews {
+        switch try required(certificate) {
+        case .activated: .activated
+        case .requestDeclined: try .requestDeclined(reason: required(text))
+        case .reserved: try .reserved(programme: required(text), certificate: required(amount), parents: required(parents))
+        case .splitWaits: try .splitWaits(programme: required(text), parents: required(parents), contractID: required(contract))
+        case .reserveRefused: try .reserveRefused(programme: required(text), required(refusal))
+        }
+    }
+
     private func serviceNews() throws -> Notice.ServiceNews {
         switch try required(service) {
         case .subscribed: .subscribed
@@ -203,6 +234,8 @@ extension StoredFacts {
 
     /// An `enrolment` that is prolonged; its reminders are not meant.
     static let isProlongation: SQL = "(kind = 'enrolment' and facts ->> 'value' = 'prolonged' and facts ->> 'previous' is null)"
+
+    static let isWaitingSplit: SQL = "(kind = 'enrolment' and facts ->> 'certificate' = 'splitWaits')"
 
     static let isShrinkingCertificate: SQL = "(kind = 'enrolment' and facts ->> 'below' is not null)"
 

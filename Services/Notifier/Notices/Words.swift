@@ -67,6 +67,7 @@ struct Words: Sendable {
             return tr("The contract for «%@» goes on by itself unless you refuse it until %@", programme, format.date(objectionUntil))
         case .shrinkingCertificate(let thisMonth, let nextMonth, let lastDay):
             return nominal(thisMonth, until: format.date(lastDay), nextMonth)
+        case .certificate(let news): return certificate(news)
         }
     }
 
