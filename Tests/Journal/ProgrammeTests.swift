@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Support
@@ -192,6 +193,35 @@ import Web
             #expect(try await hear("Лесная 3", after: nil) == chosen)
             #expect(try await hear("Лесная 3", after: "Лесная 3") == chosen)
             #expect(try await hear("", after: "Лесная 3") == chosen)
+        }
+    }
+
+    @Test("CE-6: a programme's page says what the chosen child's certificate would pay, and only to his family") func quote() async throws {
+        try await school.story { [self] client in
+            let director = try await school.reader(school.director, client)
+            let desk = try await make(director)
+            let programme = try #require(desk.split(separator: "/").last.map { "/journal/programmes/\($0)" })
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            #expect(try await !mother.get(programme).body.contains("<h3>"), "the family pays for it")
+            // A program that does not know of hours leaves them as they are.
+            let certified = Self.chess.merging(["payment": "certificate"]) { $1 }.filter { $0.key != "hours" }
+            #expect(try await director.post(desk, certified).status == .seeOther)
+            let account = CertificateAccountChanged(
+                personID: school.masha, version: 1, registerID: school.school, number: "0512345678", state: .active, years: [])
+            let rate = CertificateRate(direction: "sport", perHour: Money(roubles: 120))
+            let year = CertificateYearTerms(year: 2026, nominal: Money(roubles: 12_000), rates: [rate])
+            let terms = CertificateTermsChanged(registerID: school.school, version: 1, years: [year], regulation: "", contact: "")
+            try await school.database.transaction { tx in
+                try WhenCertificateChanges.remember(Received(account), in: tx)
+                try WhenCertificateChanges.remember(Received(terms), in: tx)
+            }
+            // 42 of the group's 273 days: 1,846.15 of the price and 1,329.23 of 72 hours at 120, out of a balance of 2,000.
+            let seen = try await mother.get(programme)
+            Self.isWhole(seen)
+            for sum in ["1\u{A0}846,15", "1\u{A0}329,23", "516,92", "670,77"] { #expect(seen.body.contains(sum), "\(sum)") }
+            for stranger in [director, try await school.reader(school.otherMother, client)] {
+                #expect(try await !stranger.get(programme).body.contains("670,77"))
+            }
         }
     }
 

@@ -17,6 +17,8 @@ struct ChosenChild: Sendable {
     let address: ConvenientAddress?
     /// Whether the reader may apply for the child. Parents may; those to whom they gave access only read.
     let mayApply: Bool
+    /// Whether the reader may know what the child's certificate has left.
+    let seesCertificate: Bool
     /// Where his birthday and the convenient address are written; nil for whoever was not let in to his certificate.
     let settings: String?
     /// The others to choose from; nil for one child alone.
@@ -24,7 +26,9 @@ struct ChosenChild: Sendable {
 
     /// - Parameter page: the address of the same page for another child.
     init(_ visit: Visit, page: (UUID) -> String, in transaction: borrowing Transaction) throws {
-        let seen = try Self.open(.seeProgrammes, to: visit, in: transaction)
+        let permissions: [Permission] = [.seeProgrammes, .representChild, .keepParticulars, .seeContracts]
+        let allowed = try Directory.children(of: visit.viewer, permissions, at: visit.now, in: transaction).map { Set($0.map(\.id)) }
+        let (seen, decided, kept, told) = (allowed[0], allowed[1], allowed[2], allowed[3])
         let children = visit.viewer.children.filter { seen.contains($0.id) }
         let asked = visit.query(Self.input)
         let chosen = children.first { $0.id == asked } ?? children.first
@@ -33,9 +37,8 @@ struct ChosenChild: Sendable {
         accent = chosen?.accent.rawValue
         born = try chosen.flatMap { try NavigatorChild.born($0.id, in: transaction) }
         address = try chosen == nil ? nil : ConvenientAddress.of(visit.viewer.personID, in: transaction)
-        let decided = try Self.open(.representChild, to: visit, in: transaction)
         mayApply = chosen.map { decided.contains($0.id) } ?? false
-        let kept = try Self.open(.keepParticulars, to: visit, in: transaction)
+        seesCertificate = chosen.map { told.contains($0.id) } ?? false
         settings = chosen.flatMap { kept.contains($0.id) ? Routes.address("/journal/children/{child}/navigator", $0.id) : nil }
         kids =
             children.count < 2
@@ -54,10 +57,5 @@ struct ChosenChild: Sendable {
     func distance(to organisation: Organisation, _ visit: Visit) -> String? {
         guard let from = address?.place, let place = organisation.place else { return nil }
         return visit.tr("%@ from your convenient address", ProgrammeWords.distance(from.kilometres(to: place), visit))
-    }
-
-    /// The children about whom he holds a permission.
-    private static func open(_ permission: Permission, to visit: Visit, in transaction: borrowing Transaction) throws -> Set<UUID> {
-        Set(try Directory.children(of: visit.viewer, permission, at: visit.now, in: transaction).map(\.id))
     }
 }

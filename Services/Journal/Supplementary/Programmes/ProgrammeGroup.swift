@@ -65,27 +65,23 @@ struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     }
 
     private static func found(_ condition: SQL, on day: Day, in transaction: borrowing Transaction) throws -> [ProgrammeGroup] {
-        var groups = try transaction.records(
+        try transaction.records(
             """
-            select g.id, g.programme_id, g.title, g.starts_on, g.ends_on, g.places, g.is_open, \(taken(on: day)) as taken, p.hours
-            from programme_group g join programme p on p.id = g.programme_id where \(condition) order by g.starts_on, g.title, g.id
+            select g.id, g.programme_id, g.title, g.starts_on, g.ends_on, g.places, g.is_open, \(taken(on: day)) as taken,
+                (select hours from programme where id = g.programme_id), t.weekdays, t.beginnings, t.endings
+            from programme_group g cross join lateral (
+                select array_agg(weekday::bigint order by weekday, starts_at) as weekdays,
+                    array_agg(starts_at order by weekday, starts_at) as beginnings, array_agg(ends_at order by weekday, starts_at) as endings
+                from programme_time where group_id = g.id) t
+            where \(condition) order by g.starts_on, g.title, g.id
             """
-        ) { row in
-            try ProgrammeGroup(
+        ) { row -> ProgrammeGroup in
+            let clock = try zip(row["beginnings", as: [TimeOfDay]?.self] ?? [], row["endings", as: [TimeOfDay]?.self] ?? [])
+            let times = try zip(row["weekdays", as: [Int]?.self] ?? [], clock).map { Time(weekday: $0, starts: $1.0, ends: $1.1) }
+            return try ProgrammeGroup(
                 id: row["id"], programmeID: row["programme_id"], title: row["title"], starts: row["starts_on"], ends: row["ends_on"],
-                places: row["places"], isOpen: row["is_open"], taken: row["taken"], statedHours: row["hours"])
+                places: row["places"], isOpen: row["is_open"], times: times, taken: row["taken"], statedHours: row["hours"])
         }
-        let times = try transaction.records(
-            """
-            select group_id, weekday, starts_at, ends_at from programme_time where group_id = any(\(groups.map(\.id)))
-            order by weekday, starts_at
-            """
-        ) { row -> (groupID: UUID, time: Time) in
-            try (row["group_id"], Time(weekday: row["weekday"], starts: row["starts_at"], ends: row["ends_at"]))
-        }
-        let byGroup = Dictionary(grouping: times, by: \.groupID)
-        for index in groups.indices { groups[index].times = byGroup[groups[index].id]?.map(\.time) ?? [] }
-        return groups
     }
 
     /// Those of some programmes, the earliest first, with the places that are taken on a day.

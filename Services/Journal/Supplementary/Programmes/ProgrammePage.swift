@@ -19,6 +19,8 @@ struct ProgrammePage: Page {
         let clash: String?
         /// Where one applies, also to a full group, for somebody may leave it; nil where nobody can now.
         let apply: String?
+        /// What the chosen child's certificate and his parents would pay (CE-6).
+        let quote: QuoteBlock?
     }
 
     struct Fact: Encodable, Sendable, Equatable {
@@ -46,11 +48,13 @@ extension ProgrammePage {
     private struct Reading {
         let programme: Programme
         let organisation: Organisation
-        let organisationName: String
+        let school: SchoolRecord?
         let groups: [ProgrammeGroup]
         let chosen: ChosenChild
         /// Nil when no child is chosen.
         let busy: BusyHours?
+        /// Nil where no certificate pays, or the reader may not see the child's.
+        let certificate: CertificateCopy?
         let mean: MeanRating?
     }
 
@@ -61,19 +65,20 @@ extension ProgrammePage {
             let organisation = try Organisation.of(programme.organisationID, in: tx)
             guard organisation.isOpen else { throw Problem.notFound }
             let chosen = try ChosenChild(visit, page: programme.page(for:), in: tx)
+            let payer = programme.payment == .certificate && chosen.seesCertificate ? chosen.id : nil
             return Reading(
                 programme: programme, organisation: organisation,
-                organisationName: try Organisation.names(of: [organisation.id], in: tx)[organisation.id] ?? "",
+                school: try Directory.schools([organisation.id], in: tx).first,
                 groups: try ProgrammeGroup.of([id], on: visit.today, in: tx), chosen: chosen,
                 busy: try chosen.id.map { try BusyHours.of($0, for: visit.viewer, on: visit.today, in: tx) },
-                mean: try MeanRating.of(id, visit, in: tx))
+                certificate: try payer.map { try CertificateCopy.of($0, in: tx) }, mean: try MeanRating.of(id, visit, in: tx))
         }
         let (programme, organisation, chosen) = (read.programme, read.organisation, read.chosen)
         title = programme.title
         accent = chosen.accent
         kids = chosen.kids
         back = Routes.address("/journal/programmes", query: ["child": chosen.id])
-        self.organisation = read.organisationName
+        self.organisation = read.school?.name ?? ""
         organisationAddress = organisation.page(for: chosen.id)
         about = programme.about.split(whereSeparator: \.isNewline).map(String.init)
         let place = [organisation.address, chosen.distance(to: organisation, visit) ?? ""]
@@ -90,19 +95,33 @@ extension ProgrammePage {
             let unsuitable = chosen.born.flatMap {
                 ProgrammeWords.unsuitable(programme.ages, age: Programme.age(on: group.firstDay(on: visit.today), born: $0), visit)
             }
-            let isOffered = chosen.mayApply && group.isOffered(on: visit.today) && unsuitable == nil
+            let suits = group.isOffered(on: visit.today) && unsuitable == nil
+            let applied = AppliedGroup(group, of: programme, at: read.school)
             return Group(
                 id: group.id, title: group.title, period: ProgrammeWords.period(group, visit),
                 times: ProgrammeWords.times(group.times, visit),
                 places: group.isOpen ? ProgrammeWords.places(group.free, visit) : visit.tr("nobody new is taken now"),
                 isFull: !group.isOpen || group.free == 0, unsuitable: unsuitable,
                 clash: read.busy?.clash(with: group, visit),
-                apply: isOffered
+                apply: suits && chosen.mayApply
                     ? chosen.id.map {
                         Routes.address("/journal/programmes/{programme}/apply", id, query: ["group": group.id, "child": $0])
-                    } : nil)
+                    } : nil,
+                quote: suits ? read.certificate.flatMap { QuoteBlock(applied, $0, visit) } : nil)
         }
         hasGroups = !self.groups.isEmpty
         self.mean = read.mean
+    }
+}
+
+extension AppliedGroup {
+    /// From what the page has read already, about a programme that families find.
+    fileprivate init(_ group: ProgrammeGroup, of programme: Programme, at school: SchoolRecord?) {
+        self.init(
+            id: group.id, title: group.title, programmeID: programme.id, programme: programme.title,
+            organisationID: programme.organisationID, organisation: school?.name ?? "", zone: school?.zone ?? .moscow, ages: programme.ages,
+            payment: programme.payment.rawValue, isPublished: true, isOpen: group.isOpen, hasTimes: !group.times.isEmpty,
+            starts: group.starts, ends: group.ends, places: group.places, price: programme.price, direction: programme.direction.rawValue,
+            hours: group.hours)
     }
 }
