@@ -105,7 +105,7 @@ import Web
         }
         try await palace.setTerms(terms(false), version: 3)
         try await on("2026-02-10") { [self] mother, _ in
-            expect(try await mother.get(page), [amount(916_666), amount(666_666), "Дальнейшие месяцы", amount(583_333), amount(83_333)])
+            expect(try await mother.get(page), [amount(916_666), amount(750_000), "Дальнейшие месяцы", amount(666_666), amount(83_333)])
         }
     }
 
@@ -199,6 +199,12 @@ import Web
             let question = ["4\u{a0}января", sum(477_890), sum(119_472)]
             expect(try await mother.get(page), ["Ждёт ответа"] + question + ["Следующий год", sum(622_110), card(id), sum(477_890)])
             expect(try await mother.get(card(id)), question + ["Отказать"], without: ["финансовый год"])
+            let first = try await school.database.rows("select follows from study_contract where id = \(id)", as: UUID.self)[0]
+            for path in [page, "/journal/contracts", card(first), card(id)] {
+                let log = StatementLog()
+                _ = try await log.noting { try await mother.get(path) }
+                #expect((1...15).contains(log.statements.count), "\(path): \(log.statements.map(\.text))")
+            }
         }
         let next = card(try await school.database.rows("select id from study_contract where follows is not null", as: UUID.self)[0])
         try await on("2027-03-10") { [self] mother, _ in

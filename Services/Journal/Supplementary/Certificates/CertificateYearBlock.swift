@@ -32,7 +32,7 @@ struct CertificateYearBlock: Encodable, Sendable, Equatable {
     struct Contract: Encodable, Sendable, Equatable {
         let title: String
         let address: String
-        /// The organisation, and what is paid.
+        /// The organisation, what is paid, and whether the contract is older than certificate money.
         let detail: String
         /// Nil where nothing is reserved any more.
         let reserved: String?
@@ -99,7 +99,10 @@ extension CertificateYearBlock {
         let reserved = one.months.filter { !$0.isPaid }.map(\.certificate).total
         let paid = one.months.filter(\.isPaid).map(\.certificate).total
         guard reserved + paid > .zero || one.state == .waitsForLedger else { return nil }
-        let detail = [one.group.organisation, paid > .zero ? visit.tr("%@ paid out", visit.format.money(paid)) : nil]
+        let detail = [
+            one.group.organisation, paid > .zero ? visit.tr("%@ paid out", visit.format.money(paid)) : nil,
+            one.split?.isInherited == true ? visit.tr("the parents' part is not taken from the account") : nil,
+        ]
         return Contract(
             title: one.group.programme, address: one.address, detail: detail.compactMap(\.self).joined(separator: " · "),
             reserved: reserved > .zero ? visit.format.money(reserved) : nil,

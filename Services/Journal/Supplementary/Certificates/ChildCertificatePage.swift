@@ -200,7 +200,7 @@ extension ChildCertificatePage {
         let isWrong = form.errors[SettleCertificate.number] != nil
         guard standing.mayRequest || isWrong else { return nil }
         return Setting(
-            value: standing.isRequested ? form.visit.tr("Correct the number") : form.visit.tr("I have the certificate's number"),
+            value: standing.isRequested ? form.visit.tr("Correct the number") : form.visit.tr("A request to the keeper of the register"),
             action: Routes.address("/journal/children/{child}/certificate/request", child),
             inputs: [form.field(SettleCertificate.number, typed)], isOpen: isWrong || !standing.isRequested)
     }

@@ -20,7 +20,7 @@ struct ComingMonths: Encodable, Sendable, Equatable {
     }
 
     /// How many months stand unfolded.
-    static let shown = 4
+    static let shown = 3
 
     let first: Table
     /// The folded rest.
