@@ -1,11 +1,11 @@
 """Supplementary education: two organisations publish what they teach, and the family says what it looks for (SE-08 to SE-10)."""
 
 import datetime
-import secrets
-import time
 from urllib.request import OpenerDirector
 
 from school import Demo, write
+from sign_ins import give_sign_in
+from waiting import awaited
 
 PALACE = "Дворец творчества «Маяк»"
 #: What families read about an organisation.
@@ -22,7 +22,7 @@ ABOUT = {
 }
 #: Whose, title, direction, ages, payment, price, special needs, what is learned, places, and the week by day: from and until.
 PROGRAMMES = [
-    ("palace", "Робототехника: от шестерёнки до робота", "technical", (7, 12), "certificate", "14400", "no",
+    ("palace", "Робототехника: от шестерёнки до робота", "technical", (7, 14), "certificate", "14400", "no",
      "Собираем механизмы, учим их видеть линию и обходить препятствия. К весне у каждого будет свой робот.",
      12, {2: ("17:00", "18:30"), 4: ("17:00", "18:30")}),
     ("palace", "Плавание для начинающих", "sport", (6, 14), "paid", "21600", "yes",
@@ -52,17 +52,9 @@ def found(demo: Demo) -> str:
         "school", "staff_number", "surname", "given_name", "patronymic", "gender", "role", "class", "subject", "phone", "email"],
           [["palace", "D001", "Маякова", "Вера", "Андреевна", "f", "curator", "", "", "", ""]])
     demo.run("identity", "import-roster", folder / "school.csv", folder / "staff.csv", "--wait")
-    if all(person["who"] != "organiser" for person in demo.facts["signIns"]):
-        password = "".join(secrets.choice("abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789") for _ in range(14))
-        demo.run("identity", "set-password", "--number", "D001", "--login", "demo-organiser", "--password-stdin", given=password + "\n")
-        organiser = {"who": "organiser", "login": "demo-organiser", "password": password, "number": "D001"}
-        demo.save(signIns=[*demo.facts["signIns"], organiser])
-    end = time.time() + 120
-    while not (known := demo.ask(f"select id from journal.directory_school where name = '{PALACE}'")):
-        if time.time() > end:
-            raise SystemExit(f"{PALACE}: the journal has not heard of it within two minutes")
-        time.sleep(0.5)
-    return str(known[0][0])
+    give_sign_in(demo, "organiser", "D001")
+    known = f"select id from journal.directory_school where name = '{PALACE}'"
+    return str(awaited(f"the journal knows {PALACE}", lambda: demo.ask(known))[0][0])
 
 
 def write_programme(demo: Demo, opener: OpenerDirector, school: str, programme: tuple) -> None:
@@ -70,7 +62,7 @@ def write_programme(demo: Demo, opener: OpenerDirector, school: str, programme: 
     _, title, direction, (youngest, oldest), payment, price, needs, about, places, week = programme
     made = demo.send(opener, f"/journal/schools/{school}/new-programme", {
         "title": title, "direction": direction, "about": about, "from-age": str(youngest), "until-age": str(oldest), "payment": payment,
-        "price": price, "needs": needs, "once": "demo"})
+        "price": price, "needs": needs, "hours": "72" if payment == "certificate" else "", "once": "demo"})
     hours = {f"{edge}-{day}": time_ for day, times in week.items() for edge, time_ in zip(("from", "until"), times, strict=True)}
     demo.send(opener, f"{made['address']}/groups", {
         **period(demo.today), **hours, "title": "Группа 1", "places": str(places), "open": "yes", "once": "demo"})
@@ -89,7 +81,7 @@ def publish(demo: Demo) -> str:
         demo.send(openers[whose], f"/journal/schools/{school}/organisation", ABOUT[whose] | {"open": "yes"})
     for programme in PROGRAMMES:
         write_programme(demo, openers[programme[0]], schools[programme[0]], programme)
-    # The mother has said where lessons suit her, and how old her elder child is.
+    # The mother has said where lessons suit her, and how old her first child is.
     child, born = demo.ask(f"select id, birth_on from identity.person where roster_number = '{demo.facts['family'][0]}'")[0]
-    demo.send(demo.signed_in("guardian"), f"/journal/children/{child}/navigator", {"born": born, "near": schools["school"]})
+    demo.send(demo.signed_in("guardian"), f"/journal/children/{child}/navigator", {"born": born, "address": "Набережная, 17"})
     return f"supplementary education: {len(PROGRAMMES)} programmes of {len(schools)} organisations"
