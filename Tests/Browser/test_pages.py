@@ -2,7 +2,7 @@
 import pytest
 from conftest import DESK, PHONE
 
-# {child} is the demo mother's elder child, {class} his class, {parent} the mother.
+# {child} is the demo mother's elder child, {class} his class, {parent} the mother, {register} the municipality, {palace} its organisation.
 PAGES = {
     "guardian": [
         "/", "/journal/diary", "/journal/timetable", "/ledger/money", "/canteen/meals", "/access/attendance", "/notifier/letters", "/identity/profile",
@@ -50,6 +50,11 @@ PAGES = {
         "/journal/schools/{school}/substitution-hours", "/journal/schools/{school}/timetable-files", "/journal/schools/{school}/school-year",
         "/journal/schools/{school}/timetable-lines?class={class}", "/journal/course-offers", "/journal/schools/{school}/course-offers",
         "/journal/schools/{school}/programmes", "/journal/schools/{school}/organisation", "/journal/schools/{school}/new-programme"],
+    "organiser": ["/", "/journal/schools/{palace}/study-contracts", "/ledger/schools/{palace}/certificate-register"],
+    "registerKeeper": ["/", "/identity/certificates", "/identity/schools/{register}/certificates?q=лес",
+                       "/identity/schools/{register}/certificates/{child}", "/identity/schools/{register}/certificate-lists"],
+    "authorisedBody": ["/", "/ledger/certificate-terms", "/ledger/schools/{register}/certificate-registers/{palace}",
+                       "/identity/municipal-staff", "/identity/municipalities/{register}/staff/new"],
     None: ["/identity/sign-in", "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
            "/notifier/schools", "/notifier/schools/{school}", "/notifier/help"],
 }
@@ -94,9 +99,11 @@ def test_pages(visitor, demo, family, who):
     school_class, parent, school = demo.ask(
         f"select u.class_id, g.guardian_id, u.school_id from identity.pupil u join identity.guardianship g on g.child_id = u.person_id"
         f" where u.person_id = '{child}' and g.is_primary and not g.ended")[0]
+    palace = demo.ask("select id from identity.school where code = 'palace'")[0][0]
     wrong = []
     for path in (path.replace("{child}", child).replace("{class}", school_class).replace("{parent}", parent)
-                 .replace("{school}", school) for path in PAGES[who]):
+                 .replace("{school}", school).replace("{register}", demo.facts["municipality"]).replace("{palace}", palace)
+                 for path in PAGES[who]):
         page = one.go(path)
         # The next page is loaded at the width at which this one ends: half of them begin on a phone, half on a desk.
         first = page.viewport_size
