@@ -23,13 +23,11 @@ extension StrangerTests {
                 guard let real = path(route.path, about, world, things, isReal: true),
                     let imagined = path(route.path, about, world, things, isReal: false)
                 else {
-                    // His own pages; a stream has no end, and a form would change only what is his.
-                    if case .live = route.act { continue }
-                    guard !isHis, route.method == .get || !permission.everyone else { continue }
+                    // What everybody has about himself, `openOwnPages` opens.
+                    if isHis || permission.everyone { continue }
                     let address = route.path.replacing(/\{[a-z]*[Dd]ay\}/, with: "2026-11-20").replacing("{number}", with: "1")
                     let seen = try await knock(client, route.method, address, token)
-                    let isRefused = seen.status == .notFound || route.isStart && seen.status == .seeOther
-                    #expect(permission.everyone ? seen.status.code < 500 : isRefused, "\(said): \(seen.status)")
+                    #expect(seen.status == (route.isStart ? .seeOther : .notFound), "\(said): \(seen.status)")
                     #expect(!seen.namesChild, "\(said) reads the name")
                     continue
                 }
@@ -40,6 +38,17 @@ extension StrangerTests {
                 #expect(isOwn(about) || seen.status == .notFound, "\(said): \(seen.status)")
                 #expect(!seen.namesChild, "\(said) reads the name")
             }
+        }
+    }
+
+    /// The pages that everybody has about himself show a keeper nothing of the school. They may write: the log notes his own export.
+    func openOwnPages(_ client: TestClient, _ book: RouteBook, _ world: World) async throws {
+        let token = try await world.token(world.registerKeeper)
+        for route in book.routes where route.method == .get && !route.path.contains("{") {
+            guard case .permitted(let permission, _) = route.door, permission.everyone else { continue }
+            if case .live = route.act { continue }
+            let seen = try await knock(client, .get, route.path, token)
+            #expect(seen.status.code < 500 && !seen.namesChild, "the register keeper at \(route.path): \(seen.status)")
         }
     }
 

@@ -135,6 +135,7 @@ import Web
             let joined = try await state(of: database)
             try await knockAsMunicipality(client, book, world, things)
             #expect(try await state(of: database) == joined, "a municipality's knock at a school changes nothing that is kept")
+            try await openOwnPages(client, book, world)
             try await knockAtMunicipality(client, book, world, things)
         }
     }
