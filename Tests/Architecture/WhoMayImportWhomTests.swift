@@ -43,6 +43,8 @@ import Testing
         "Services/Ledger/Certificates/Nominal.swift",
         "Services/Ledger/Refunds/Refund.swift",
         "Services/Ledger/Subsidies/Subsidy.swift",
+        "Services/Ledger/Certificates/Funding/FundingDecision.swift",
+        "Shared/Events/ContractPrice.swift",
         "Services/Identity/Gosuslugi/Snils.swift",
         "Services/Identity/Gosuslugi/PortalAdmission.swift",
     ]

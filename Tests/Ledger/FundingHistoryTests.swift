@@ -11,7 +11,7 @@ import Testing
 /// Seeded histories from August to the next summer, in which messages come late, twice and out of order, and rounds are missed.
 @Suite("Histories of certificate money", .database(LedgerService.migrations)) struct FundingHistoryTests {
     private struct History {
-        static let paidIn: Int64 = 50_000_000
+        static let paidIn: Int64 = 10_000_000
 
         let town = TownOfTests()
         var dice: SeededGenerator

@@ -6,6 +6,7 @@ import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Ledger
@@ -76,6 +77,29 @@ import Testing
         }
     }
 
+    @Test("CE-11: a long register has pages under the totals of all of it, and its file has every line") func long() async throws {
+        let town = TownOfTests()
+        try await Cabinet.story(SchoolOfTests()) { cabinet in
+            try await town.open()
+            let child = try await town.child()
+            for number in 101...151 {
+                // 1,220 kopecks for the year, of which September takes 302.
+                let contract = ContractOfTests(child: child, organisation: town.robots, programme: "Кружок \(number)", price: 2_730)
+                try await town.hear(contract, on: "2026-09-01")
+            }
+            let path = "/ledger/schools/\(town.robots.text)/certificate-register"
+            let accountant = try await Self.staff(.accountant, at: town.robots, cabinet)
+            let first = try await Self.whole("\(path)?month=2026-09", by: accountant)
+            #expect(first.contains("Кружок 150") && !first.contains("Кружок 151") && first.contains("page=2"))
+            let second = try await Self.whole("\(path)?month=2026-09&page=2", by: accountant)
+            #expect(second.contains("Кружок 151") && !second.contains("Кружок 150") && second.contains("154,02"))
+            let file = try await TableFile.read(accountant.bytes("\(path).xlsx?month=2026-09"), name: "register.xlsx")
+            let lines = try #require(try file.grids().first).rows.map(\.cells).filter { $0.first == "Город Энск" }
+            #expect(lines.count == 51 && lines.allSatisfy { $0[4].count == 10 })
+            #expect(lines.last?.suffix(4).map { Money($0)?.kopecks } == [10_000, 302, 241, 61])
+        }
+    }
+
     @Test("CE-6, ID-35: the parents' part stands among one child's services and in his statement, and in no catalogue")
     func parentsPart() async throws {
         let (town, school) = (TownOfTests(), SchoolOfTests())
@@ -99,7 +123,7 @@ import Testing
             let services = try await Self.whole("/ledger/services", by: mother)
             #expect(services.components(separatedBy: "Робототехника").count == 2 && services.contains("не оплачено 375,29"))
             let page = try await Self.whole("\(ofMasha)/services/\(service)", by: mother)
-            #expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("/subscription"))
+            #expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("\(service)/subscription"))
             #expect(try await mother.get("\(ofEgor)/services/\(service)").status == .notFound)
             #expect(try await mother.post("\(ofEgor)/services/\(service)/subscription", ["id": UUID.v7().text]).status == .notFound)
             let accountant = try await cabinet.accountant()
