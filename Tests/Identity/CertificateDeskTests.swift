@@ -148,6 +148,19 @@ import Testing
             }
             let hers = try await registers.signIn(client, "pedagogue").visit("/identity/certificates").body
             #expect(hers.contains("Дальнова Вера") && !hers.contains("Ветров"))
+
+            // Whoever keeps two registers chooses.
+            let pedagogue = try await school.id("S7")
+            try await school.database.transaction { tx in
+                try tx.execute(
+                    """
+                    insert into role_held (id, person_id, school_id, role)
+                    values (\(UUID.v7()), \(pedagogue), \(registers.town), 'registerKeeper')
+                    """)
+                try RightsOf.changed([pedagogue], in: tx, school.outbox)
+            }
+            let choice = try await registers.signIn(client, "pedagogue").get("/identity/certificates").body
+            #expect(choice.contains(registers.desk) && choice.contains("/identity/schools/\(registers.alone.text)/certificates"))
         }
     }
 

@@ -81,6 +81,13 @@ import Testing
                             try Directory.apply([Told(ClassChanged.example)], in: tx)
                         }
                         if hearing.queue.hasSuffix(".passages") { try Directory.apply([Told(PupilChanged.example)], in: tx) }
+                        if hearing.queue == "identity.certificates" {
+                            try tx.execute(
+                                """
+                                insert into person (id, kind, surname, given_name, gender, accent)
+                                values (\(CertificateAccountChanged.example.personID), 'pupil', 'Ветрова', 'Анна', 'female', 'sea')
+                                """)
+                        }
                         if hearing.queue == "journal.meals" {
                             let note = AbsenceNoteChanged.example
                             try tx.execute(
