@@ -169,7 +169,7 @@ extension ApplicationDeskPage {
         moreHeld = read.held.count > Self.pageSize ? Routes.address("/journal/schools/{school}/study-contracts", school) : nil
         hasRows = !rows.isEmpty
         address = Routes.address("/journal/schools/{school}/applications/enrolment", school)
-        let open = groups.filter { $0.isPublished && $0.isOpen && $0.hasTimes && $0.ends >= $0.today(at: visit.now) }
+        let open = groups.filter { $0.isPublished && $0.isOpen && !$0.times.isEmpty && $0.ends >= $0.today(at: visit.now) }
         let (inputs, enrolling) = (DecideApplications.enrolment, form.ifSent(rejected == nil))
         group = open.isEmpty ? nil : enrolling.field(inputs.group, among: open.map { ($0.id, "\($0.programme), \($0.title)") })
         hasGroup = !open.isEmpty

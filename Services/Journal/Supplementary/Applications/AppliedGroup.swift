@@ -31,7 +31,7 @@ struct AppliedGroup: Sendable, Equatable {
     /// Whether families find it.
     let isPublished: Bool
     let isOpen: Bool
-    let hasTimes: Bool
+    let times: [ProgrammeGroup.Time]
     let starts: Day
     let ends: Day
     let places: Int
@@ -72,7 +72,7 @@ struct AppliedGroup: Sendable, Equatable {
                 id: row["id"], title: row["title"], programmeID: row["programme_id"], programme: row["programme"],
                 organisationID: row["organisation_id"], organisation: "", zone: .moscow,
                 ages: youngest...max(youngest, row["until_age", as: Int.self]), payment: row["payment"], isPublished: row["is_published"],
-                isOpen: row["is_open"], hasTimes: !times.isEmpty, starts: timed.starts, ends: timed.ends, places: row["places"],
+                isOpen: row["is_open"], times: times, starts: timed.starts, ends: timed.ends, places: row["places"],
                 price: row["price"], direction: row["direction"], hours: timed.hours)
         }
         let schools = Dictionary(
@@ -114,7 +114,7 @@ struct AppliedGroup: Sendable, Equatable {
     func refusal(born: Day, on today: Day) -> Refusal? {
         if !isPublished || !isOpen { return .closed }
         if today > ends { return .over }
-        if !hasTimes { return .noTimes }
+        if times.isEmpty { return .noTimes }
         let age = Self.age(born: born, on: firstDay(on: today))
         return ages.contains(age) ? nil : .age(age)
     }

@@ -92,7 +92,7 @@ extension ApplyPage {
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
         address = Routes.address("/journal/programmes/{programme}/apply", programme)
-        let open = read.groups.filter { $0.isOpen && $0.hasTimes && $0.ends >= $0.today(at: visit.now) }
+        let open = read.groups.filter { $0.isOpen && !$0.times.isEmpty && $0.ends >= $0.today(at: visit.now) }
         func choice(_ group: AppliedGroup) -> (UUID, String) {
             let free = max(0, group.places - (read.taken[group.id] ?? 0))
             let places = free == 0 ? visit.tr("no free place now") : visit.trn(free, "%d free place", "%d free places")

@@ -120,7 +120,7 @@ extension AppliedGroup {
         self.init(
             id: group.id, title: group.title, programmeID: programme.id, programme: programme.title,
             organisationID: programme.organisationID, organisation: school?.name ?? "", zone: school?.zone ?? .moscow, ages: programme.ages,
-            payment: programme.payment.rawValue, isPublished: true, isOpen: group.isOpen, hasTimes: !group.times.isEmpty,
+            payment: programme.payment.rawValue, isPublished: true, isOpen: group.isOpen, times: group.times,
             starts: group.starts, ends: group.ends, places: group.places, price: programme.price, direction: programme.direction.rawValue,
             hours: group.hours)
     }
