@@ -97,6 +97,7 @@ import Testing
                                     \(note.personID), \(note.at))
                                 """)
                         }
+                        if hearing.queue == "journal.funding" { try Self.makeContract(of: FundingChanged.example, in: tx) }
                         var snapshots = [try Snapshot(without: ["outbox"], in: tx)]
                         for body in bodies {
                             try subscription.deliver(body, in: tx, parts.outbox)
@@ -117,6 +118,26 @@ import Testing
             }
         }
         #expect(withoutVersion.sorted() == Self.keepNoVersion.keys.filter { $0.hasPrefix(S.name + ".") }.sorted())
+    }
+
+    /// Journal keeps Ledger's answers only about contracts that it has.
+    private static func makeContract(of answer: FundingChanged, in tx: borrowing Transaction) throws {
+        let (id, organisation, day) = (answer.contractID, answer.organisationID, Day(daysSince1970: 20_000))
+        try tx.execute("insert into organisation (id) values (\(organisation))")
+        try tx.execute(
+            """
+            insert into programme (id, organisation_id, title, direction, from_age, until_age, payment)
+            values (\(id), \(organisation), \(answer.programme), 'technical', 7, 9, 'certificate')
+            """)
+        try tx.execute(
+            """
+            insert into programme_group (id, programme_id, title, starts_on, ends_on, places)
+            values (\(id), \(id), 'А', \(day), \(day + 9), 1)
+            """)
+        try EnrolChild(
+            contract: id, group: try AppliedGroup.one(id, in: tx), child: answer.personID, certificate: "", fullName: "Белова Маша",
+            term: StudyTerm(starts: day, ends: day + 9), by: organisation
+        ).run(at: Date(), in: tx)
     }
 
     /// The example with another version, its own or that of the account in it; nil when it has none.
