@@ -40,7 +40,7 @@ import Testing
         "Services/Access/Passages/WayThrough.swift",
         "Services/Access/Passages/DeviceClock.swift",
         "Services/Journal/Supplementary/Contracts/StudyTerm.swift",
-        "Services/Ledger/Certificates/Nominal.swift",
+        "Shared/Events/Ledger+CertificateTerms.swift",
         "Services/Ledger/Refunds/Refund.swift",
         "Services/Ledger/Subsidies/Subsidy.swift",
         "Services/Ledger/Certificates/Funding/FundingDecision.swift",

@@ -81,7 +81,7 @@ extension CertificatePage {
                 ? visit.tr("The municipality has given out all the money of this year: certificates cannot pay for programmes now.") : nil,
             shown: balance?.nominal, shownText: balance?.nominal.map { visit.money($0) }, yearlyText: balance?.yearly.map { visit.money($0) },
             chosen: balance?.chosenOn.map { visit.tr("A programme was chosen on %@: the nominal shrinks no more.", visit.date($0)) },
-            months: months, hasMonths: !months.isEmpty,
+            months: months, hasMonths: balance?.chosenOn == nil && !months.isEmpty,
             regulation: Regulation.paragraphs(said.excerpt), hasRegulation: !said.excerpt.isEmpty,
             contact: Regulation.paragraphs(said.contact), hasContact: !said.contact.isEmpty,
             freeText: balance.flatMap { $0.reserved + $0.paid > .zero ? visit.money($0.free) : nil },

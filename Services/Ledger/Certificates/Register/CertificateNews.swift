@@ -8,10 +8,13 @@ import Postgres
 enum CertificateNews {
     /// A child of whom Ledger has not heard is published when it has.
     static func tell(_ children: [UUID], in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        let places = Array(try CertificatePlace.of(children, in: transaction))
         let known = try transaction.rows(
             """
             update certificate_account a set version = a.version + 1, school_id = p.school_id, register_id = p.register_id
-            from \(CertificatePlace.all) p where p.person_id = a.person_id and a.person_id = any(\(children)) returning a.person_id
+            from unnest(\(places.map(\.key)), \(places.map(\.value.schoolID)), \(places.map(\.value.registerID)))
+                as p (person_id, school_id, register_id)
+            where a.person_id = p.person_id returning a.person_id
             """, as: UUID.self)
         let states = try tellNominals(of: known, in: transaction, outbox, at: now)
         if !states.isEmpty { try outbox.publish(states.map(\.event), in: transaction) }

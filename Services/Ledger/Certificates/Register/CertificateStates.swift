@@ -3,31 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Where a child's certificate is kept: in the register of his present school, or of the last one when he has left.
-struct CertificatePlace: Sendable, Equatable {
-    let schoolID: UUID
-    let registerID: UUID
-    let zone: SchoolZone
-
-    /// `person_id, school_id, register_id, time_zone` of every pupil whom Ledger knows.
-    static let all: SQL = """
-        (select m.person_id, m.school_id, coalesce(s.municipality_id, m.school_id) as register_id, m.time_zone
-        from meals_account m left join directory_school s on s.id = m.school_id)
-        """
-
-    static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> CertificatePlace? {
-        try transaction.records("select school_id, register_id, time_zone from \(all) p where person_id = \(child)", as: Self.self).first
-    }
-}
-
-extension CertificatePlace: Record {
-    init(row: DatabaseRow) throws {
-        try self.init(
-            schoolID: row["school_id"], registerID: row["register_id"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow)
-    }
-}
-
-/// Reads children's certificates whole, in four statements for any number of them.
+/// Reads children's certificates whole, in the same few statements for any number of them.
 enum CertificateStates {
     struct State: Sendable {
         let place: CertificatePlace
@@ -37,19 +13,20 @@ enum CertificateStates {
     /// By child. One of whom Ledger has no certificate or has not heard is left out.
     static func of(_ children: [UUID], in transaction: borrowing Transaction) throws -> [State] {
         guard !children.isEmpty else { return [] }
+        let places = try CertificatePlace.of(children, in: transaction)
         let years = try years(of: children, in: transaction)
         let claims = try openClaims(of: children, in: transaction)
         return try transaction.records(
             """
-            select \(StoredCertificate.columns), a.version, p.school_id, p.register_id, p.time_zone,
+            select \(StoredCertificate.columns), a.version,
                 not a.is_erased and exists (
                     select from certificate_account o where o.number = a.number and o.person_id <> a.person_id and not o.is_erased
                 ) as is_shared
-            from certificate_account a join \(CertificatePlace.all) p on p.person_id = a.person_id
-            where a.person_id = any(\(children)) order by a.person_id
+            from certificate_account a where a.person_id = any(\(children)) order by a.person_id
             """
-        ) { row in
-            let (stored, place) = (try StoredCertificate(row: row), try CertificatePlace(row: row))
+        ) { row -> State? in
+            let stored = try StoredCertificate(row: row)
+            guard let place = places[stored.child] else { return nil }
             let open = claims[stored.child] ?? []
             return try State(
                 place: place,
@@ -58,7 +35,7 @@ enum CertificateStates {
                     state: stored.state, lastDay: stored.lastDay, activatedOn: stored.activatedOn, request: stored.request(in: place.zone),
                     declined: stored.declined, claims: open.contains { $0.number != stored.number } ? open : [],
                     isNumberShared: row["is_shared"], years: years[stored.child] ?? [], answer: stored.answer, ended: stored.isErased))
-        }
+        }.compactMap(\.self)
     }
 
     /// A page of all that have been published, for republishing.

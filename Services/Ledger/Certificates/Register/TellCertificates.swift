@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -49,7 +50,7 @@ struct TellCertificates: RepeatedWork {
         for register in registers { try RegisterTerms.tell(register, changesNominals: false, in: transaction, outbox) }
         guard registers.isEmpty else { return registers.count }
         if try registerOneEntry(in: transaction, outbox, at: now) { return 1 }
-        for source in changed(at: now) {
+        for source in changed(at: now, schools: try Directory.schools(in: transaction)) {
             let children = try locked(source, in: transaction)
             guard !children.isEmpty else { continue }
             try CertificateNews.tell(children, in: transaction, outbox, at: now)
@@ -62,13 +63,13 @@ struct TellCertificates: RepeatedWork {
     }
 
     /// The certificates whose time has come, whose pupil has become known, and whose school has another register.
-    private static func changed(at now: Date) -> [SQL] {
+    private static func changed(at now: Date, schools: [SchoolRecord]) -> [SQL] {
         [
             "certificate_account a join meals_account m on m.person_id = a.person_id and a.tell_at <= \(now)",
             "certificate_account a join meals_account m on m.person_id = a.person_id and a.school_id is null",
             """
-            directory_school s join certificate_account a on a.school_id = s.id
-                and (a.register_id < coalesce(s.municipality_id, s.id) or a.register_id > coalesce(s.municipality_id, s.id))
+            unnest(\(schools.map(\.id)), \(schools.map(\.registerID))) as s (id, register_id)
+                join certificate_account a on a.school_id = s.id and (a.register_id < s.register_id or a.register_id > s.register_id)
             """,
         ]
     }
