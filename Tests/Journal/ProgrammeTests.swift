@@ -218,7 +218,7 @@ import Web
             // 42 of the group's 273 days: 1,846.15 of the price and 1,329.23 of 72 hours at 120, out of a balance of 2,000.
             let seen = try await mother.get(programme)
             Self.isWhole(seen)
-            for sum in ["1\u{A0}846,15", "1\u{A0}329,23", "516,92", "670,77"] { #expect(seen.body.contains(sum), "\(sum)") }
+            for sum in ["1846,15", "1329,23", "516,92", "670,77"] { #expect(seen.body.contains(sum), "\(sum)") }
             for stranger in [director, try await school.reader(school.otherMother, client)] {
                 #expect(try await !stranger.get(programme).body.contains("670,77"))
             }
