@@ -97,7 +97,7 @@ public struct KeptFile: Sendable, Codable, Equatable {
 /// Everything that a service keeps about people. The list is complete: a test compares it with the schema.
 ///
 /// Names are in Directory, which hears that a person has none any more; beside it only where somebody has `signed`. Ledger forgets
-/// nothing: its books stay by law.
+/// only what stands beside its books, which stay by law.
 public struct KeptBook: Sendable {
     public typealias Forgetting = @Sendable (UUID, borrowing Transaction) throws -> Void
 

@@ -72,7 +72,7 @@ public enum EventCatalogue {
             "identity",
             people + [
                 AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
-                CertificateAccountChanged.self, CertificateTermsChanged.self,
+                CertificateAccountChanged.self,
             ]
         ),
         (
