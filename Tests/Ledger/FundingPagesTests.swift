@@ -136,6 +136,18 @@ import Testing
             try await town.hear(contract.changed { $0.undelivered = [half] }, on: "2026-11-10")
             let statement = try await Self.whole("\(ofMasha)/statement", by: mother)
             #expect(statement.contains("Робототехника, октябрь 2026") && statement.contains("+187,65") && !statement.contains("837,88"))
+
+            let director = try await Self.staff(.director, at: town.robots, cabinet)
+            let register = "/ledger/schools/\(town.robots.text)/certificate-register"
+            for (month, paid, owed) in [("2026-09", 36_717, 0), ("2026-10", 18_764, 0), ("2026-11", 0, 37_529)] {
+                let sums = try await director.get("\(register)?month=\(month)", accept: "application/json").body
+                #expect(sums.contains("\"paid\":\(paid),") || sums.contains("\"paid\":\(paid)}"), "\(month)")
+                #expect(sums.contains("\"owed\":\(owed),") || sums.contains("\"owed\":\(owed)}"), "\(month)")
+            }
+            #expect(try await Self.whole(register, by: director).contains("Долг родителей 375,29"))
+            let body = try await Self.staff(.authorisedBody, at: town.municipality, cabinet)
+            let ofPayer = "/ledger/schools/\(town.municipality.text)/certificate-registers/\(town.robots.text)"
+            #expect(try await !Self.whole(ofPayer, by: body).contains("Долг родителей"), "a family's debt is not the payer's business")
         }
     }
 }

@@ -24,6 +24,16 @@ struct MonthlyRegisterPage: Page {
         let advanceText: String
         let due: Money
         let dueText: String
+        /// What its parents have not paid for this month; only for the organisation.
+        let parentsOweText: String?
+    }
+
+    /// The parents' parts of the whole month.
+    struct Parents: Encodable, Sendable, Equatable {
+        let paid: Money
+        let paidText: String
+        let owed: Money
+        let owedText: String
     }
 
     /// What one payer owes for the whole month, over all pages.
@@ -50,6 +60,10 @@ struct MonthlyRegisterPage: Page {
     let paymentDay: Day
     let paymentDayText: String
     let totals: [Total]
+    /// Only for the organisation, and where parents pay.
+    let parents: Parents?
+    /// To the organisation's applications and contracts, for a reader who has them in his menu.
+    let tabs: LinkRow?
     let lines: [Line]
     let pages: Pager?
     let sheetPath: String
@@ -70,6 +84,7 @@ extension MonthlyRegisterPage {
         let thisMonth: Month
         let lines: [MonthlyRegister.Line]
         let names: [UUID: String]
+        let parents: [UUID: ParentsPayment]
 
         var payers: [(name: String, lines: [MonthlyRegister.Line])] {
             Dictionary(grouping: lines, by: \.registerID).map { (names[$0.key] ?? "", $0.value) }.sorted { $0.0 < $1.0 }
@@ -88,6 +103,7 @@ extension MonthlyRegisterPage {
             month = visit.query(FundingReports.month) ?? thisMonth
             lines = try MonthlyRegister(of: organisation, paidBy: reader == .payer ? school : nil, month: month, in: transaction).lines
             names = try FundingReports.names(of: [organisation] + Set(lines.map(\.registerID)), in: transaction)
+            parents = try ParentsPayment.of(reader == .organisation ? lines.map(\.contractID) : [], in: month, transaction)
         }
     }
 
@@ -116,12 +132,16 @@ extension MonthlyRegisterPage {
                 payer: name, contracts: lines.count, sum: sum, sumText: visit.money(sum), advance: advance,
                 advanceText: visit.money(advance), due: sum - advance, dueText: visit.money(sum - advance))
         }
+        let (paid, owed) = (read.parents.values.map(\.paid).total, read.parents.values.map(\.owed).total)
+        parents = read.parents.isEmpty ? nil : Parents(paid: paid, paidText: visit.money(paid), owed: owed, owedText: visit.money(owed))
+        tabs = reader == .organisation && visit.sections.contains("applications") ? Self.tabs(school, visit) : nil
         lines = page.rows.map { line in
-            Line(
+            let debt = read.parents[line.contractID]?.owed ?? .zero
+            return Line(
                 contract: line.contractID, programme: line.programme, from: line.from, fromText: visit.date(line.from),
                 certificate: line.certificate, payer: payers.count > 1 ? read.names[line.registerID] : nil, delivered: line.delivered,
                 sum: line.sum, sumText: visit.plain(line.sum), advance: line.advance, advanceText: visit.plain(line.advance),
-                due: line.due, dueText: visit.plain(line.due))
+                due: line.due, dueText: visit.plain(line.due), parentsOweText: debt > .zero ? visit.money(debt) : nil)
         }
         pages = page.pager
         sheetPath =
@@ -132,6 +152,18 @@ extension MonthlyRegisterPage {
             : Routes.address("/ledger/schools/{school}/certificate-register.xlsx", school, query: ["month": shown.iso])
         backPath =
             reader == .payer ? Routes.address("/ledger/schools/{school}/certificate-money", school, query: ["month": shown.iso]) : nil
+    }
+
+    private static func tabs(_ school: UUID, _ visit: Visit) -> LinkRow {
+        LinkRow(
+            visit.tr("Enrolment"),
+            [
+                .init(visit.tr("Applications"), Routes.address("/journal/schools/{school}/applications", school)),
+                .init(visit.tr("Contracts"), Routes.address("/journal/schools/{school}/study-contracts", school)),
+                .init(
+                    visit.tr("Monthly register"), Routes.address("/ledger/schools/{school}/certificate-register", school), isCurrent: true
+                ),
+            ])
     }
 
     /// All its lines as a file for an office program.
