@@ -241,6 +241,64 @@ import Web
         }
     }
 
+    @Test("CE-7: a family that was never asked is not said to have agreed to less, and the organisation reads who refused")
+    func unasked() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        try await on("2026-09-01") { [self] mother, head in
+            let id = try await confirmed(mother, head)
+            try await ledger.answer(try await ledger.request(id), balance: 333_333, at: try Palace.noon("2026-09-01"))
+            #expect(try await head.get(palace.desk).body.contains("на которую согласилась семья"))
+            // As after an enrolment on the organisation's initiative.
+            try await school.database.execute("update contract_funding set guardian_id = null")
+            #expect(try await head.get(palace.desk).body.contains("Нужно согласие родителей на доплату"))
+            #expect(try await mother.get(card(id)).body.contains("Ребёнка записала организация"))
+            #expect(try await mother.post("\(card(id))/refusal").status == .seeOther)
+            #expect(try await head.get(palace.book).body.contains("По решению семьи"))
+        }
+    }
+
+    @Test("SE-14: with more than thirty contracts a person chooses a group and stays in it, and a program gets them all")
+    func longBook() async throws {
+        try await ledger.open()
+        let second = UUID.v7()
+        try await school.database.transaction { [palace] tx in
+            try tx.execute("update programme set payment = 'paid'")
+            try tx.execute("update programme_group set places = 40")
+            try tx.execute(
+                """
+                insert into programme_group
+                select (jsonb_populate_record(g, jsonb_build_object('id', \(second.text)::text, 'title', 'Вторая'))).*
+                from programme_group g where id = \(palace.group)
+                """)
+            try tx.execute(
+                """
+                insert into study_contract (id, group_id, organisation_id, person_id, certificate, full_name, starts_on, ends_on, made_by,
+                    made_at, payment)
+                select gen_random_uuid(), case when n = 1 then \(second)::uuid else \(palace.group)::uuid end, \(palace.id),
+                    case when n = 1 then \(palace.school.masha)::uuid else gen_random_uuid() end, '',
+                    case when n = 1 then 'Одинокова' else 'Многих' end, '2026-09-01', '2026-12-31', \(palace.head), now(), 'paid'
+                from generate_series(1, 31) n
+                """)
+        }
+        let id = try await school.database.rows("select id from study_contract where group_id = \(second)", as: UUID.self)[0]
+        try await on("2026-11-20") { [self] _, head in
+            let (all, group) = (try await head.get(palace.book), "group=\(second.text)")
+            Palace.isWhole(all)
+            #expect(all.body.contains("\(palace.book)?\(group)") && all.body.contains("Продлить 31") && !all.body.contains("Многих"))
+            let whole = try await head.get(palace.book, accept: "application/json").body
+            #expect(whole.contains("Одинокова") && whole.contains("Многих"))
+            let one = try await head.get("\(palace.book)?\(group)").body
+            #expect(one.contains("Одинокова") && !one.contains("Многих") && !one.contains("Продлить 31"))
+            let (prolongation, ending) = ("\(palace.book)/prolongation?\(group)", "\(palace.book)/\(id.text)/end?\(group)")
+            #expect(one.contains(prolongation) && one.contains(ending))
+            #expect(try await head.post(ending, ["reason": "Переезд"]).location == "\(palace.book)?done=closed&\(group)")
+            let none = "\(palace.book)?prolonged=0&full=0&\(group)"
+            #expect(try await head.post(prolongation, ["contract": id.text]).location == none)
+            #expect(try await head.get(none).body.contains("Новых продлений нет"))
+        }
+    }
+
     @Test("a pupil who leaves his school stops paying with the month")
     func leaver() async throws {
         try await ledger.open()

@@ -133,7 +133,7 @@ extension ApplicationDeskPage {
         let read = try await database.read { try Self.read(school, visit, in: $0) }
         let groups = read.groups
         title = visit.tr("Applications")
-        section = visit.sections.contains("applications") ? "applications" : "groups"
+        section = OrganisationTabs.section(visit)
         name = read.school.name
         let others = read.organisations.map {
             LinkRow.Link($0.name, Routes.address("/journal/schools/{school}/applications", $0.id), isCurrent: $0.id == school)
@@ -184,6 +184,9 @@ extension ApplicationDeskPage {
 /// From an organisation's applications to its contracts and back, and on to its monthly register in Ledger.
 enum OrganisationTabs {
     case applications, contracts
+
+    /// The menu's item under which these pages stand. A school with classes reaches them from its groups.
+    static func section(_ visit: Visit) -> String { visit.sections.contains("applications") ? "applications" : "groups" }
 
     static func row(_ school: UUID, current: OrganisationTabs, _ visit: Visit) -> LinkRow {
         LinkRow(

@@ -34,13 +34,24 @@ struct ContractBookPage: Page {
         let rows: [Row]
     }
 
+    /// A group whose contracts are on a page of their own.
+    struct Choice: Encodable, Sendable, Equatable {
+        let title: String
+        let address: String
+        let places: String
+    }
+
     static let template = "contracts/book"
     let title: String
-    let section = "groups"
+    let section: String
     let name: String
     let tabs: LinkRow
     let done: String?
     let groups: [Group]
+    /// In place of `groups` where there are more contracts than a page shows.
+    let choices: [Choice]
+    /// Back to all groups from the page of one.
+    let allGroups: String?
     let isEmpty: Bool
     let prolongation: String
     /// How many can be prolonged at once.
@@ -58,11 +69,15 @@ extension ContractBookPage {
         let held = Input.whole("held", in: 0...1_000_000)
         /// How many children have all the programmes that the budget pays.
         let over = Input.whole("over", in: 0...1_000_000)
+        /// The only group that is shown.
+        let group = Input.identifier("group")
     }
 
     static let query = Query()
     /// For how many days an ended contract stays on the page.
     private static let remembered = 31
+    /// With more contracts a person chooses a group first. Programs get all of them.
+    private static let mostAtOnce = 30
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
@@ -80,24 +95,29 @@ extension ContractBookPage {
             )
         }
         title = visit.tr("Contracts")
+        section = OrganisationTabs.section(visit)
         name = record.name
         tabs = OrganisationTabs.row(school, current: .contracts, visit)
         done = Self.prolonged(visit) ?? ContractWords.done(visit)
         let wrongOne: UUID? = if errors == nil { nil } else { try? visit.uuid("contract") }
-        var prolongable = 0
+        let chosen = visit.query(Self.query.group).flatMap { groups[$0]?.id }
+        func mayProlong(_ contract: StudyContract) -> Bool {
+            guard !contract.isProlonged, let group = groups[contract.groupID] else { return false }
+            return contract.term.prolonged(groupEnds: group.ends, on: group.today(at: visit.now)) != nil
+        }
         func row(_ contract: StudyContract, _ group: AppliedGroup) -> Row {
             let (term, today) = (contract.term, group.today(at: visit.now))
-            let mayProlong = !contract.isProlonged && term.prolonged(groupEnds: group.ends, on: today) != nil
-            if mayProlong { prolongable += 1 }
             let isWrong = wrongOne == contract.id
             return Row(
                 id: contract.id.text, name: contract.fullName,
                 address: Routes.address("/journal/schools/{school}/study-contracts/{contract}", school, contract.id),
                 certificate: certificates[contract.childID]?.number ?? contract.certificate,
                 days: ContractWords.days(term.starts, term.ends, visit), state: ContractWords.tag(term.state(on: today), visit),
-                reason: contract.reason, note: ContractWords.forOrganisation(contract, on: today, visit), mayProlong: mayProlong,
+                reason: contract.reason, note: ContractWords.forOrganisation(contract, on: today, visit), mayProlong: mayProlong(contract),
                 ending: term.end(on: today) == nil
-                    ? nil : Routes.address("/journal/schools/{school}/study-contracts/{contract}/end", school, contract.id),
+                    ? nil
+                    : Routes.address(
+                        "/journal/schools/{school}/study-contracts/{contract}/end", school, contract.id, query: ["group": chosen]),
                 why: form.ifSent(isWrong).field(
                     DecideApplications.reason, label: visit.tr("Why it ends"),
                     hint: contract.lastDay(ifEndedOn: today).map { visit.tr("The last day of study is %@.", visit.format.date($0)) },
@@ -106,24 +126,37 @@ extension ContractBookPage {
         }
         let byGroup = Dictionary(grouping: contracts, by: \.groupID)
         let inOrder = groups.values.sorted { ($0.programme, $0.title, $0.id.text) < ($1.programme, $1.title, $1.id.text) }
-        self.groups = inOrder.map { group -> Group in
-            let own = (byGroup[group.id] ?? []).sorted { ($0.fullName, $0.term.starts) < ($1.fullName, $1.term.starts) }
-            let count = taken[group.id] ?? 0
-            return Group(
-                id: group.id.text, title: "\(group.programme), \(group.title)",
-                places: visit.tr("%@ of %@ places taken", count, group.places), rows: own.map { row($0, group) })
+        func places(_ group: AppliedGroup) -> String { visit.tr("%@ of %@ places taken", taken[group.id] ?? 0, group.places) }
+        let mustChoose = chosen == nil && errors == nil && !visit.wantsJSON && groups.count > 1 && contracts.count > Self.mostAtOnce
+        choices = (mustChoose ? inOrder : []).map { group in
+            Choice(
+                title: "\(group.programme), \(group.title)",
+                address: Routes.address("/journal/schools/{school}/study-contracts", school, query: ["group": group.id]),
+                places: places(group))
         }
-        isEmpty = self.groups.isEmpty
-        prolongation = Routes.address("/journal/schools/{school}/study-contracts/prolongation", school)
+        let shown = mustChoose ? [] : inOrder.filter { chosen == nil || $0.id == chosen }
+        self.groups = shown.map { group -> Group in
+            let own = (byGroup[group.id] ?? []).sorted { ($0.fullName, $0.term.starts) < ($1.fullName, $1.term.starts) }
+            return Group(
+                id: group.id.text, title: "\(group.programme), \(group.title)", places: places(group), rows: own.map { row($0, group) })
+        }
+        allGroups = chosen == nil ? nil : Routes.address("/journal/schools/{school}/study-contracts", school)
+        isEmpty = groups.isEmpty
+        prolongation = Routes.address("/journal/schools/{school}/study-contracts/prolongation", school, query: ["group": chosen])
+        // That button prolongs the contracts of all groups.
+        let prolongable = chosen == nil ? contracts.filter(mayProlong).count : 0
         many = prolongable > 1 ? visit.trn(prolongable, "Prolong %d contract", "Prolong %d contracts") : nil
     }
 
     /// The message that reports the outcome of prolonging contracts.
     private static func prolonged(_ visit: Visit) -> String? {
         guard let count = visit.query(query.prolonged) else { return nil }
-        let said = visit.trn(
-            count, "%d contract is prolonged. The family can refuse for seven days.",
-            "%d contracts are prolonged. Families can refuse for seven days.")
+        let said =
+            count == 0
+            ? visit.tr("No further contract is prolonged.")
+            : visit.trn(
+                count, "%d contract is prolonged. The family can refuse for seven days.",
+                "%d contracts are prolonged. Families can refuse for seven days.")
         let (full, held, over) = (visit.query(query.full) ?? 0, visit.query(query.held) ?? 0, visit.query(query.over) ?? 0)
         return [
             said, held > 0 ? visit.tr("Where a certificate pays, those days begin when its money is reserved.") : nil,

@@ -35,10 +35,13 @@ enum ContractWords {
         if let failure = contract.failure ?? (term.isUnanswered(on: today) ? .unanswered : nil) { return why(failure, visit) }
         let state = term.state(on: today)
         if state == .waitsForParent, let until = term.consentUntil {
+            guard contract.funding?.guardianID != nil else {
+                return visit.tr("The parents have a part to pay, and must agree to it. They can answer until %@.", visit.format.date(until))
+            }
             return visit.tr("The parents' part is more than the family agreed to. It can answer until %@.", visit.format.date(until))
         }
         let lastDay = term.lastOn.map { visit.tr("The last day of study is %@.", visit.format.date($0)) }
-        let words = [lastDay, contract.reason].compactMap(\.self)
+        let words = [contract.isClosedByFamily ? visit.tr("The family has decided so.") : nil, lastDay, contract.reason].compactMap(\.self)
         return words.isEmpty ? nil : words.joined(separator: " ")
     }
 

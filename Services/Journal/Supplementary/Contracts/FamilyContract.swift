@@ -47,6 +47,11 @@ struct FamilyContract: Sendable {
     func question(_ visit: Visit) -> String? {
         let term = contract.term
         if state == .waitsForParent, let until = term.consentUntil, let split {
+            guard contract.funding?.guardianID != nil else {
+                return visit.tr(
+                    "The organisation has signed the child up. The parents' part is %@. The place is held for a yes until %@.",
+                    visit.format.money(split.parentsPart), visit.format.date(until))
+            }
             return visit.tr(
                 "The parents' part is %@, more than was agreed. The place is held for a yes until %@.",
                 visit.format.money(split.parentsPart), visit.format.date(until))

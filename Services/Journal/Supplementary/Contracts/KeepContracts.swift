@@ -86,10 +86,11 @@ struct KeepContracts {
             return done
         }
         let (held, over) = (done.held > 0 ? done.held : nil, done.over > 0 ? done.over : nil)
+        let group = visit.query(ContractBookPage.query.group)
         return .seeOther(
             Routes.address(
                 "/journal/schools/{school}/study-contracts", school,
-                query: ["prolonged": done.count, "full": done.full, "held": held, "over": over]))
+                query: ["prolonged": done.count, "full": done.full, "held": held, "over": over, "group": group]))
     }
 
     func end(_ visit: Visit) async throws -> Answer {
@@ -105,6 +106,7 @@ struct KeepContracts {
             try EnrolmentStates.tell(in: tx, outbox: outbox)
             return state == .ending ? "ending" : "closed"
         }
-        return .seeOther(Routes.address("/journal/schools/{school}/study-contracts", school, query: ["done": done]))
+        let group = visit.query(ContractBookPage.query.group)
+        return .seeOther(Routes.address("/journal/schools/{school}/study-contracts", school, query: ["done": done, "group": group]))
     }
 }

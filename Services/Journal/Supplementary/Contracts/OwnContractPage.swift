@@ -11,7 +11,7 @@ struct OwnContractPage: Page {
         let title: String
         let certificate: String
         let parents: String
-        /// Whether it is paid, and how much of it was not delivered.
+        /// Whether the certificate has paid it, and how much of it was not delivered.
         let note: String
     }
 
@@ -29,7 +29,7 @@ struct OwnContractPage: Page {
 
     static let template = "contracts/own"
     let title: String
-    let section = "groups"
+    let section: String
     let back: String
     let name: String
     let state: Tag
@@ -69,6 +69,7 @@ extension OwnContractPage {
         let (contract, group, today) = (read.contract, read.group, read.group.today(at: visit.now))
         visit.looks(at: contract.childID)
         title = visit.tr("Contract")
+        section = OrganisationTabs.section(visit)
         back = Routes.address("/journal/schools/{school}/study-contracts", school)
         name = contract.fullName
         state = ContractWords.tag(contract.term.state(on: today), visit)
@@ -84,7 +85,8 @@ extension OwnContractPage {
         months = (answer?.months ?? []).map { month in
             let percent = contract.funding?.undelivered(in: month.month) ?? 0
             let notes = [
-                month.isPaid ? visit.tr("the month is paid") : nil, percent > 0 ? visit.tr("%@ percent not delivered", percent) : nil,
+                month.isPaid ? visit.tr("the certificate has paid") : nil,
+                percent > 0 ? visit.tr("%@ percent not delivered", percent) : nil,
             ]
             return Month(
                 title: visit.format.month(month.month, thisYear: today.year), certificate: visit.format.amount(month.certificate),
