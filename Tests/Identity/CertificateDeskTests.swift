@@ -22,8 +22,13 @@ import Testing
         try await story { keeper, registers, client in
             let (anna, page) = (try await school.id("P1"), try await registers.page("P1"))
             let mother = try await registers.signIn(client, "olga")
-            _ = try await mother.post(
-                "/identity/children/\(anna.text)/certificate/particulars", ["child-document": "IV-МЮ 654321", "passport": "4510 123456"])
+            let (form, given) = (
+                "/identity/children/\(anna.text)/certificate/particulars", ["child-document": "IV-МЮ 654321", "passport": "4510 123456"]
+            )
+            _ = try await mother.post(form, given)
+            let unseen = try await keeper.get(page)
+            #expect(unseen.status == .ok && !unseen.body.contains("654321"), "it was saved where nothing said that he sees it")
+            _ = try await mother.post(form, given.merging(["back": "yes"]) { $1 })
             try await school.hearCertificate(of: "P1", request: "0123456789")
             #expect(try await keeper.get("/identity/certificates").location == registers.desk)
             let desk = try await keeper.get(registers.desk).body

@@ -77,7 +77,14 @@ import Web
             #expect(
                 capped.body.contains("Достигнут лимит") && !capped.body.contains(sum(333_333)) && !capped.body.contains("name=\"agreed-"))
 
-            #expect(try await mother.post(palace.applying, palace.form(["agreed-\(palace.group.text)": "1493.04"])).status == .seeOther)
+            #expect(page.body.contains("name=\"with-data\"") && !unknown.body.contains("name=\"with-data\""))
+            #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
+            let unshown = try await head.get(palace.desk).body
+            #expect(unshown.contains("4702118635") && !unshown.contains("4510 123456"), "no page has shown her what goes with it")
+            try await school.database.execute("delete from study_application")
+
+            let sent = palace.form(["agreed-\(palace.group.text)": "1493.04", "with-data": "yes"])
+            #expect(try await mother.post(palace.applying, sent).status == .seeOther)
             let application = try await filed().text
             let own = try await mother.get("/journal/children/\(school.masha.text)/applications/\(application)")
             Palace.isWhole(own)

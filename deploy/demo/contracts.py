@@ -38,7 +38,7 @@ def apply(demo: Demo) -> str:
     mother = demo.signed_in("guardian")
     for place, (child, number) in enumerate(zip(children, NUMBERS, strict=True)):
         document = {"child-document": f"Свидетельство о рождении I-РЧ № 00000{place + 1}"}
-        demo.send(mother, f"/identity/children/{child.id}/certificate/particulars", PARTICULARS | document)
+        demo.send(mother, f"/identity/children/{child.id}/certificate/particulars", PARTICULARS | document | {"back": "yes"})
         demo.send(mother, f"/journal/children/{child.id}/certificate/request", {"certificate": number})
     child = children[0]
     protection = {"presence": "codeWord", "word": "синяя птица", "born": child.born}
@@ -67,7 +67,7 @@ def enrol(demo: Demo, mother: OpenerDirector, child: Child) -> str:
         " order by p.payment, p.title limit 2")
     for group, programme, payment in groups:
         page = f"/journal/programmes/{programme}/apply"
-        form = {"child": child.id, "group": group, "name": child.name, "born": child.born, "once": "demo"}
+        form = {"child": child.id, "group": group, "name": child.name, "born": child.born, "once": "demo", "with-data": "yes"}
         if payment == "certificate":
             form |= agreed(demo, mother, f"{page}?child={child.id}")
         demo.send(mother, page, form)

@@ -84,6 +84,7 @@ struct CertificateDeskPage: Page {
             spreadsheet: Routes.address("/identity/schools/{school}/certificates.xlsx", register.id))
         if let text {
             let found = try register.search(text, limit: 2 * Self.listLength + 1, in: tx)
+            if found.count == 1 { visit.looks(at: found[0].id) }
             let note =
                 found.isEmpty
                 ? visit.tr("No child of this register fits.") : visit.tr("More children fit. Type more of the name or number.")

@@ -32,12 +32,13 @@ struct CertificateRoutes: Sendable {
             } catch let error as Particulars.TooLong {
                 throw FieldErrors([error.item.rawValue: visit.tr("That is longer than %@ characters.", Particulars.most)])
             }
-            // The form of the family's one page says `back`. It has no address, which is chosen on that page.
+            // The form of the family's one page says `back`. It has no address, which is chosen on that page, and it tells who sees the data.
             let (isOfOnePage, outbox) = (form["back"] != nil, cabinet.outbox)
             try await cabinet.database.transaction { transaction in
                 var values = particulars.values
                 if isOfOnePage { values[.address] = try Particulars.read(guardian: viewer, child: id, in: transaction)[.address] }
                 try ParticularsFacts.save(Particulars(values: values), guardian: viewer, child: id, now: now, in: transaction, outbox)
+                if isOfOnePage { try ParticularsFacts.showToKeeper(guardian: viewer, child: id, in: transaction) }
             }
             if isOfOnePage { return .seeOther(Routes.address("/journal/children/{child}/certificate", id, query: ["saved": "1"])) }
             return .seeOther(Routes.address("/identity/children/{child}/certificate", id, query: ["done": "1"]))

@@ -24,6 +24,11 @@ enum ParticularsFacts {
         try tell(where: "t.guardian_id = \(guardian) and t.child_id = \(child)", in: tx, outbox)
     }
 
+    /// Lets the keeper of the register see the child's document, as it is stored now.
+    static func showToKeeper(guardian: UUID, child: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("update particulars set shown_as_of = changed_at where guardian_id = \(guardian) and child_id = \(child)")
+    }
+
     /// Publishes what Journal lacks of these guardians' particulars, and ends those that it may have no longer.
     @discardableResult
     static func reconcile(guardians: [UUID], in tx: borrowing Transaction, _ outbox: Outbox) throws -> Int {

@@ -37,11 +37,14 @@ struct RegisteredChild: Sendable {
     func isAdult(on day: Day) -> Bool { lastDay.map { $0 < day } ?? false }
 
     /// What those who are granted his certificate have given as his document, each text once.
+    ///
+    /// Only what was last saved on a form that says so: earlier pages promised that nobody else sees it.
     func documents(in tx: borrowing Transaction) throws -> [String] {
         try tx.rows(
             """
             select distinct t.child_document from particulars t
-            where t.child_id = \(id) and t.child_document is not null and \(ParticularsFacts.isGranted) order by 1
+            where t.child_id = \(id) and t.child_document is not null and t.shown_as_of = t.changed_at and \(ParticularsFacts.isGranted)
+            order by 1
             """, as: String.self)
     }
 }

@@ -16,6 +16,8 @@ struct ApplyForms {
     static let inputs = Fields()
     /// The parents' part that the page showed for a group. Without it the family has agreed to none, and is asked later.
     static let agreed = Input.sum("agreed-{row}", in: Money.zero...Money.mostWritten).optional
+    /// Sent by a page that has shown the guardian's data for applications. Without it the organisation reads none of them (ID-39).
+    static let withData = Input.tick("with-data")
     /// Never the child's number: where he has none, it is a request to the keeper of the register (CE-3).
     static let number = GivenChild.inputs.certificate.optional
     let database: Database
@@ -52,7 +54,7 @@ struct ApplyForms {
                 insert into study_application (id, group_id, organisation_id, person_id, certificate, full_name, born_on, by_organisation,
                     filed_by, filed_at, agreed_part, shares_data)
                 values (\(id), \(group.id), \(group.organisationID), \(child.id), \(number ?? ""), \(name), \(born), false,
-                    \(visit.viewer.personID), \(visit.now), \(agreed), true)
+                    \(visit.viewer.personID), \(visit.now), \(agreed), \(reader[Self.withData] == true))
                 on conflict do nothing
                 """)
             if filed > 0, number == nil, let typed {

@@ -18,7 +18,8 @@ enum ContractRoutes {
         let done = ContractWords.outcome
         book.page(apply, .representChild, about: .oneself, inputs: ApplyForms.inputs) { try await ApplyPage(for: $0, database) }
         book.form(
-            apply, .representChild, about: .oneself, inputs: ApplyForms.inputs.and(GivenChild.inputs).and(ApplyForms.agreed),
+            apply, .representChild, about: .oneself,
+            inputs: ApplyForms.inputs.and(GivenChild.inputs).and(ApplyForms.agreed).and(ApplyForms.withData),
             again: { try await ApplyPage(for: $0, database, errors: $1) }
         ) { try await applying.apply($0) }
         book.page("/journal/contracts", .seeContracts, about: .oneself, inputs: ContractsPage.tab.and(done)) {
