@@ -153,6 +153,7 @@ import Web
             }
 
             // The released form saves the protection, and its number is a request.
+            #expect(try await mother.post(page, palace.form(["presence": "forbidden"])).location == "\(page)?done=activated")
             #expect(try await mother.post(page, form).location == "\(page)?done=requested")
             expect(try await mother.get(page), ["№ 0512345678", "4702118635", "value=\"name\" checked"])
         }

@@ -38,7 +38,7 @@ import Web
         #expect(try await mother.post(palace.applying, form).status == .seeOther)
         let application = try await filed()
         for _ in 1...2 {
-            #expect(try await head.post("\(palace.desk)/\(application.text)/confirmation").location == "\(palace.desk)?done=held")
+            #expect(try await head.post("\(palace.desk)/\(application.text)/confirmation").location == "\(palace.desk)?done=confirmed&held=1")
         }
         return .derived(from: application, "contract")
     }

@@ -70,7 +70,7 @@ import Web
             #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=inactive")
             try await palace.activate()
             #expect(try await head.get(palace.desk).body.contains("0512345678"))
-            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=held")
+            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed&held=1")
             try await ledger.reserveAll()
             #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed")
             #expect(try await count("study_contract") == 1)
@@ -187,7 +187,7 @@ import Web
             // An empty word keeps the one that was set.
             #expect(try await mother.post(settings, palace.form(["presence": "codeWord", "word": ""])).status == .seeOther)
             #expect(
-                try await enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=held") == true)
+                try await enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=confirmed&held=1") == true)
             let made = try #require(UUID(uuidString: try await newest("study_contract")))
             #expect(try await ledger.request(made).agreedParentsPart == .zero)
             let origin = try await mother.visit("/journal/children/\(school.masha.text)/contracts/\(try await newest("study_contract"))")
@@ -199,7 +199,7 @@ import Web
             #expect(try await mother.post(settings, palace.form(["presence": "name"])).status == .seeOther)
             #expect(try await enrol().body.contains(refusal))
             #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
-            #expect(try await enrol().location?.hasSuffix("done=held") == true)
+            #expect(try await enrol().location?.hasSuffix("done=confirmed&held=1") == true)
             #expect(try await count("study_application") == 1, "the wish that waited is the one that is confirmed")
         }
     }

@@ -27,8 +27,12 @@ struct DecideApplications {
     let database: Database
     let outbox: Outbox
 
+    /// An application whose place is held is confirmed too, and programs read it so.
     private static func desk(_ school: UUID, _ done: String) -> Answer {
-        .seeOther(Routes.address("/journal/schools/{school}/applications", school, query: ["done": done]))
+        let isHeld = done == ContractWords.Outcome.held.rawValue
+        return .seeOther(
+            Routes.address(
+                "/journal/schools/{school}/applications", school, query: ["done": isHeld ? "confirmed" : done, "held": isHeld ? 1 : nil]))
     }
 
     /// Confirms an application if a place is free: enrols the child, or holds the place and asks Ledger. A repeat changes nothing.

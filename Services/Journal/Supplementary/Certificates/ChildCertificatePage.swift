@@ -7,7 +7,7 @@ import Web
 
 /// The family's one page of a child's certificate: what waits, its state and money, and its settings (SE-01 to SE-07, SE-11, BY-20).
 struct ChildCertificatePage: Page {
-    enum Outcome: String, CaseIterable { case requested, active, protected, address }
+    enum Outcome: String, CaseIterable { case requested, active, activated, protected, address }
 
     struct Choice: Encodable, Sendable, Equatable {
         let id: String
@@ -190,6 +190,7 @@ extension ChildCertificatePage {
         switch outcome {
         case .requested: visit.tr("The request is sent to the keeper of the register.")
         case .active: visit.tr("The certificate with this number is active already.")
+        case .activated: visit.tr("The certificate is activated, the settings are saved.")
         case .protected: visit.tr("The protection is saved.")
         case .address: visit.tr("The convenient address is saved.")
         case nil: visit.isAsked(.saved) ? visit.tr("Saved") : nil

@@ -68,7 +68,7 @@ struct SettleCertificate {
             try chosen.save(child, by: visit.viewer.personID, at: visit.now, in: tx)
             return try request(given.certificate, for: child, visit, in: tx)
         }
-        return Self.page(child, waits ? .requested : .protected)
+        return Self.page(child, waits ? .requested : .activated)
     }
 
     private func request(_ number: String, for child: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> Bool {

@@ -52,7 +52,8 @@ enum ContractRoutes {
             guard let first = own.first else { throw Problem.notFound }
             return .seeOther(Routes.address("/journal/schools/{school}/applications", first.id))
         }
-        book.page(applications, .manageGroups, about: school, inputs: ContractWords.outcome.and(ApplicationDeskPage.page)) {
+        let query = ContractWords.outcome.and(ApplicationDeskPage.page).and(ApplicationDeskPage.isHeld)
+        book.page(applications, .manageGroups, about: school, inputs: query) {
             try await ApplicationDeskPage(for: $0, database)
         }
         book.post("\(applications)/{application}/confirmation", .manageGroups, about: school) { try await deciding.confirm($0) }
