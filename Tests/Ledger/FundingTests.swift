@@ -221,6 +221,20 @@ import Testing
         #expect(try await town.firstDifference() == nil)
     }
 
+    @Test("CE-10: the contracts of an erased child end with the month, though Journal says nothing") func erased() async throws {
+        try await town.open()
+        let (child, other) = (try await town.child(), try await town.child())
+        let contracts = [child, other].map { ContractOfTests(child: $0, organisation: town.robots, agreed: 149_304) }
+        for contract in contracts { try await town.hear(contract, on: "2026-09-01") }
+        try await town.database.transaction { [town] in
+            try WhenChildIsForgotten.react(to: child, in: $0, town.outbox, at: town.noon("2026-10-12"))
+        }
+        try await town.round(on: "2026-12-01")
+        #expect(try await town.answer(to: contracts[0]).months.map(\.certificate.kopecks) == [81_969, 83_788])
+        #expect(try await town.answer(to: contracts[1]).months.count(where: \.isPaid) == 4)
+        #expect(try await town.firstDifference() == nil)
+    }
+
     @Test("CE-9: a month begins by the register's clock, and several copies pay it once") func midnight() async throws {
         let town = TownOfTests(zone: try #require(SchoolZone("Asia/Vladivostok")))
         try await town.open()

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -92,6 +93,22 @@ extension Funding {
 
     static func of(_ contract: UUID, in transaction: borrowing Transaction) throws -> Funding? {
         try read("contract_id = \(contract)", in: transaction).first
+    }
+
+    /// Ends the contracts `f` that Journal has no longer, so that nobody could terminate them, with the month that runs. The next round
+    /// books it. Call it before a certificate is locked.
+    static func endWithMonth(where condition: SQL, in transaction: borrowing Transaction, at now: Date) throws {
+        let running = try transaction.rows(
+            "select contract_id, register_id from funding f where next_on is not null and ends_on is null and \(condition) order by 1",
+            as: UUID.self, UUID.self)
+        for (contract, register) in running {
+            let today = try Directory.zone(of: register, in: transaction).day(of: now)
+            try transaction.execute(
+                """
+                update funding set state = 'ended', ends_on = least(ends_on, \(ContractPrice.lastDay(ofMonth: today))), next_on = \(today)
+                where contract_id = \(contract)
+                """)
+        }
     }
 
     /// A page of all of them in the order of their ids, for republishing.

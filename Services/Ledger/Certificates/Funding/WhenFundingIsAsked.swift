@@ -111,23 +111,12 @@ struct WhenFundingIsAsked {
             """)
     }
 
-    /// Journal has named all its contracts, and has lost those that it left out. Nobody could terminate them any more, so they end with
-    /// the month that runs. The next round books it.
+    /// Journal has named all its contracts, and has lost those that it left out.
     static func endUnnamed(in run: UUID, _ transaction: borrowing Transaction, at now: Date) throws {
-        let lost = try transaction.rows(
-            """
-            select contract_id, register_id from funding f
-            where next_on is not null and ends_on is null and heard_at < \(run.moment ?? now)
-                and not exists (select from republished r where r.run_id = \(run) and r.aggregate_id = f.contract_id)
-            order by contract_id
-            """, as: UUID.self, UUID.self)
-        for (contract, register) in lost {
-            let today = try Directory.zone(of: register, in: transaction).day(of: now)
-            try transaction.execute(
-                """
-                update funding set state = 'ended', ends_on = least(ends_on, \(ContractPrice.lastDay(ofMonth: today))), next_on = \(today)
-                where contract_id = \(contract)
-                """)
-        }
+        try Funding.endWithMonth(
+            where: """
+                heard_at < \(run.moment ?? now)
+                    and not exists (select from republished r where r.run_id = \(run) and r.aggregate_id = f.contract_id)
+                """, in: transaction, at: now)
     }
 }

@@ -17,6 +17,8 @@ enum WhenChildIsForgotten {
                 or exists (select from certificate_account where person_id = \(person))
             """, as: Bool.self)
         guard isKnown == true else { return }
+        // Journal may delete his contracts before it hears that he has left.
+        try Funding.endWithMonth(where: "person_id = \(person)", in: transaction, at: now)
         let stored = try StoredCertificate.locked(person, in: transaction)
         guard !stored.isErased else { return }
         let numbers = stored.number.map { [$0] } ?? []
