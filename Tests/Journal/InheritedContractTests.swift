@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Logging
 import Service
 import Support
 import Testing
@@ -67,8 +68,42 @@ private let before = JournalService.migrations.map { series in
         let request = try await ledger.request(running)
         #expect(request.chargedFrom == nextMonth && request.agreedParentsPart == .zero && request.hours > 200)
         try await ledger.answer(request, .reserved)
-        #expect(try await ledger.round(at: try Palace.noon(nextMonth.iso)) == 1, "on its first paid day it is asked for anyway")
+        #expect(try await ledger.round(at: try Palace.noon(nextMonth.iso)) == 0, "Ledger would decide on nothing, once and for all")
         #expect(try await ledger.published(FundingRequested.self, about: running).count == 1)
-        #expect(try await ledger.request(uncertified).isInherited)
+        #expect(try await ledger.round(at: try Palace.noon((last + 1).iso)) == 0)
+        #expect(try await database.rows("select contract_id from contract_funding", as: UUID.self) == [running], "the other one is over")
+    }
+
+    @Test("what an earlier version stores after the migration goes on too, and is paid from the month in which the nominal is set")
+    func latecomers() async throws {
+        let palace = Palace()
+        let (school, ledger, contract) = (palace.school, LedgerDouble(palace: palace), UUID.v7())
+        try await Migrations.apply(JournalService.migrations, to: school.database)
+        try await palace.open()
+        let made = try Palace.noon("2026-09-10")
+        try await school.database.transaction { tx in
+            try tx.execute(
+                """
+                insert into child_certificate (person_id, number, full_name, born_on, presence, set_by, set_at)
+                values (\(school.masha), '0512345678', 'x', '2013-10-03', 'name', \(school.mother), \(made))
+                """)
+            try tx.execute(
+                """
+                insert into study_contract (id, group_id, organisation_id, person_id, certificate, full_name, starts_on, ends_on, made_by, made_at)
+                values (\(contract), \(palace.group), \(palace.id), \(school.masha), '0512345678', 'x', '2026-09-10', '2026-12-31',
+                    \(palace.head), \(made))
+                """)
+        }
+        let numbers = TypedCertificateRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        for told in [1, 0] { #expect(try await numbers.round(at: made) == told) }
+        #expect(try await ledger.published(CertificateTyped.self, about: school.masha).map(\.wasActivated) == [true])
+        #expect(try await school.database.read { try CertificateCopy.of(school.masha, in: $0) }.activatedNumber == "0512345678")
+
+        #expect(try await ledger.round(at: made) == 0)
+        #expect(try await school.database.rows("select charged_from from contract_funding", as: Day.self).map(\.iso) == ["2026-10-01"])
+        try await palace.activate()
+        try await ledger.setTerms()
+        #expect(try await ledger.round(at: try Palace.noon("2026-11-20")) == 1)
+        #expect(try await ledger.request(contract).chargedFrom?.iso == "2026-11-01")
     }
 }

@@ -56,6 +56,21 @@ enum TypedCertificates {
         return typed.count
     }
 
+    /// Takes over the activations that a copy of the earlier version stored between the migration and its restart.
+    static func takeLatecomers(in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            """
+            with taken as (
+                update child_certificate set taken_number = number where number is distinct from taken_number
+                returning person_id, number, born_on, set_at)
+            insert into typed_certificate as known (person_id, was_activated, number, born_on, typed_at, version, due_at)
+            select person_id, true, number, born_on, set_at, 1, set_at from taken where number is not null
+            on conflict (person_id, was_activated) do update set number = excluded.number, born_on = excluded.born_on,
+                typed_at = excluded.typed_at, due_at = excluded.due_at
+            where known.number <> excluded.number
+            """)
+    }
+
     /// Notes what Ledger's state of a child answers.
     static func answered(by account: CertificateAccountChanged, in transaction: borrowing Transaction) throws {
         let isActive = account.state == .active || account.ended
@@ -103,6 +118,7 @@ struct TypedCertificateRound: RepeatedWork {
 
     /// - Returns: how many were told.
     func round(at now: Date) async throws -> Int {
+        try await database.transaction { try TypedCertificates.takeLatecomers(in: $0) }
         var count = 0
         while true {
             let told = try await database.transaction { [outbox] in

@@ -53,21 +53,54 @@ enum FundingRequests {
     }
 
     /// Ledger decides once about an inherited contract, by the balance that it finds. So the request waits until the certificate has
-    /// a nominal, at most until the first day that is paid for.
+    /// a nominal. Months that end before that are not paid, and a contract that ends before that is never asked for.
     private static func tellInherited(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+        try inheritLatecomers(in: transaction)
+        let today = SchoolZone.moscow.day(of: now)
+        let month = today + (1 - today.day)
         let unasked = try transaction.rows(
             """
-            update contract_funding f set told_at = \(now) from study_contract c
+            update contract_funding f set told_at = \(now), charged_from = greatest(f.charged_from, \(month)) from study_contract c
             where c.id = f.contract_id and f.contract_id = any(array(
-                select contract_id from contract_funding where told_version < version and (told_at is null or told_at <= \(now - patience))
+                select contract_id from contract_funding
+                where told_version < version and told_version = 0 and charged_from is not null
+                    and (told_at is null or told_at <= \(now - patience))
                 order by told_at nulls first limit \(portion) for update skip locked))
-            returning c.id, c.person_id, coalesce(f.charged_from, c.starts_on)
-            """, as: UUID.self, UUID.self, Day.self)
-        let (certificates, today) = (try CertificateCopy.of(unasked.map(\.1), in: transaction), SchoolZone.moscow.day(of: now))
-        let ready = unasked.filter { _, child, first in
-            first <= today || certificates[child].map { $0.account != nil && $0.balance(of: first.year, on: today).nominal != nil } == true
+            returning c.id, c.person_id, f.charged_from, c.ends_on < f.charged_from
+            """, as: UUID.self, UUID.self, Day.self, Bool.self)
+        let over = unasked.filter(\.3).map(\.0)
+        if !over.isEmpty { try transaction.execute("delete from contract_funding where contract_id = any(\(over))") }
+        let certificates = try CertificateCopy.of(unasked.map(\.1), in: transaction)
+        let ready = unasked.filter { _, child, first, isOver in
+            !isOver && certificates[child].map { $0.account != nil && $0.balance(of: first.year, on: today).nominal != nil } == true
         }
         return ready.isEmpty ? 0 : try send("contract_id = any(\(ready.map(\.0)))", now, transaction, outbox)
+    }
+
+    /// Inherits the contracts that a copy of the earlier version made between the migration and its restart, each from the next month.
+    private static func inheritLatecomers(in transaction: borrowing Transaction) throws {
+        let made = try transaction.rows(
+            """
+            update study_contract set is_funding_known = true
+            where id = any(array(select id from study_contract where not is_funding_known limit \(portion) for update skip locked))
+            returning id
+            """, as: UUID.self)
+        guard !made.isEmpty else { return }
+        let contracts = try StudyContract.found("c.id = any(\(made)) and c.payment = 'certificate' and c.closed_on is null", in: transaction)
+        let groups = try AppliedGroup.all(contracts.map(\.groupID), in: transaction)
+        for contract in contracts {
+            guard let group = groups[contract.groupID] else { continue }
+            let (term, confirmed) = (contract.term, group.today(at: contract.madeAt))
+            let first = max(term.starts, ContractPrice.lastDay(ofMonth: confirmed) + 1)
+            guard first <= term.ends else { continue }
+            try transaction.execute(
+                """
+                insert into contract_funding (contract_id, programme, direction, group_starts_on, group_ends_on, confirmed_on, charged_from)
+                values (\(contract.id), \(group.programme), \(group.direction), \(min(group.starts, term.starts)),
+                    \(max(group.ends, term.ends)), \(confirmed), \(first))
+                on conflict do nothing
+                """)
+        }
     }
 
     @discardableResult
