@@ -38,7 +38,8 @@ import Web
         #expect(try await mother.post(palace.applying, form).status == .seeOther)
         let application = try await filed()
         for _ in 1...2 {
-            #expect(try await head.post("\(palace.desk)/\(application.text)/confirmation").location == "\(palace.desk)?done=confirmed&held=1")
+            let answer = try await head.post("\(palace.desk)/\(application.text)/confirmation")
+            #expect(answer.location == "\(palace.desk)?done=confirmed&held=1")
         }
         return .derived(from: application, "contract")
     }
@@ -152,6 +153,8 @@ import Web
                 #expect(seen.body.contains("Достигнут лимит"))
             }
             #expect(try await ledger.published(FundingRequested.self, about: refused).count == 1)
+            try await ledger.answer(try await ledger.request(refused), .reserved, version: 2)
+            #expect(try await ledger.request(refused).isWithdrawn, "what Ledger reserves on second thought goes back")
 
             let withdrawn = try await confirmed(mother, head)
             let first = try await ledger.request(withdrawn)

@@ -21,6 +21,11 @@ enum WhenLedgerAnswers {
             where contract_id = \(contract.id) and answer_version < \(version)
             returning answered_version >= version
             """, as: Bool.self)
+        if isLatest == true, answer.state == .reserved, contract.term.closedAs != nil {
+            // Ledger had refused, and has decided the same request anew after a restore. It has to hear that the contract is closed.
+            try tx.execute("update contract_funding set version = version + 1 where contract_id = \(contract.id)")
+            return try FundingRequests.tell([contract.id], in: tx, outbox: outbox)
+        }
         guard let isLatest, contract.term.closedAs == nil, let wait = contract.term.waitsFor else { return }
         let group = try AppliedGroup.one(contract.groupID, in: tx)
         let today = group.today(at: now)
