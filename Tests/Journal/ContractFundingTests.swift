@@ -39,7 +39,7 @@ import Web
         let application = try await filed()
         for _ in 1...2 {
             let answer = try await head.post("\(palace.desk)/\(application.text)/confirmation")
-            #expect(answer.location == "\(palace.desk)?done=confirmed&held=1")
+            #expect(answer.location == "\(palace.desk)?done=confirmed&detail=held")
         }
         return .derived(from: application, "contract")
     }
@@ -242,7 +242,9 @@ import Web
             #expect(try await ledger.published(EnrolmentChanged.self, about: next).map(\.objectionUntil?.iso) == ["2026-11-30"])
             #expect(try await stays() == ["2026-09-01 2027-05-31"])
 
-            for done in ["ending", "over"] { #expect(try await mother.post("\(card(id))/refusal").location == "\(card(id))?done=\(done)") }
+            for done in ["terminated&detail=ending", "over"] {
+                #expect(try await mother.post("\(card(id))/refusal").location == "\(card(id))?done=\(done)")
+            }
             #expect(try await stays() == ["2026-09-01 2026-11-30"])
             let (ended, prolongation) = (try await ledger.request(id), try await ledger.request(next))
             #expect(ended.endsOn?.iso == "2026-11-30" && !ended.isWithdrawn && prolongation.isWithdrawn)

@@ -70,7 +70,7 @@ import Web
             #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=inactive")
             try await palace.activate()
             #expect(try await head.get(palace.desk).body.contains("0512345678"))
-            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed&held=1")
+            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed&detail=held")
             try await ledger.reserveAll()
             #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed")
             #expect(try await count("study_contract") == 1)
@@ -187,7 +187,8 @@ import Web
             // An empty word keeps the one that was set.
             #expect(try await mother.post(settings, palace.form(["presence": "codeWord", "word": ""])).status == .seeOther)
             #expect(
-                try await enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=confirmed&held=1") == true)
+                try await enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=confirmed&detail=held")
+                    == true)
             let made = try #require(UUID(uuidString: try await newest("study_contract")))
             #expect(try await ledger.request(made).agreedParentsPart == .zero)
             let origin = try await mother.visit("/journal/children/\(school.masha.text)/contracts/\(try await newest("study_contract"))")
@@ -199,7 +200,7 @@ import Web
             #expect(try await mother.post(settings, palace.form(["presence": "name"])).status == .seeOther)
             #expect(try await enrol().body.contains(refusal))
             #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
-            #expect(try await enrol().location?.hasSuffix("done=confirmed&held=1") == true)
+            #expect(try await enrol().location?.hasSuffix("done=confirmed&detail=held") == true)
             #expect(try await count("study_application") == 1, "the wish that waited is the one that is confirmed")
         }
     }
@@ -265,7 +266,9 @@ import Web
         try await school.serve(at: try Palace.noon("2027-03-10")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             #expect(try await mother.get("\(card)/rating").status == .notFound, "study is not over")
-            for done in ["ending", "over"] { #expect(try await mother.post("\(card)/refusal").location == "\(card)?done=\(done)") }
+            for done in ["terminated&detail=ending", "over"] {
+                #expect(try await mother.post("\(card)/refusal").location == "\(card)?done=\(done)")
+            }
             let members = try await school.database.rows("select until_on from study_group_member", as: Day.self)
             #expect(members.map(\.iso) == ["2027-03-31"])
             #expect(try await mother.get("\(card)/rating").status == .notFound, "the month is studied to its end")

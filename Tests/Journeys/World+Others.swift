@@ -360,9 +360,9 @@ extension World {
                 try tx.execute(
                     """
                     insert into study_contract (id, group_id, organisation_id, person_id, certificate, full_name, starts_on, ends_on,
-                        made_by, made_at)
+                        made_by, made_at, is_funding_known)
                     values (\(contract), \(programmeGroup), \(world.school), \(world.child), '0512345678', 'Секретина', current_date,
-                        current_date, \(colleague), now())
+                        current_date, \(colleague), now(), true)
                     """)
             }
             let list = try await bring(at: world.school, in: database)

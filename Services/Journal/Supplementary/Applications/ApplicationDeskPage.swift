@@ -61,8 +61,6 @@ struct ApplicationDeskPage: Page {
 
 extension ApplicationDeskPage {
     static let page = Input.whole("page", in: 1...100_000)
-    /// Beside `done=confirmed`: the child is not enrolled until Ledger has reserved the money.
-    static let isHeld = Input.tick("held")
     /// How many applications a page shows, and how many contracts that wait. Programs get all applications unless they ask for a page.
     private static let pageSize = 30
     /// For how many days a contract that got no money stays on the page.
@@ -142,7 +140,7 @@ extension ApplicationDeskPage {
         }
         organisations = others.count > 1 ? LinkRow(visit.tr("Organisations"), others) : nil
         tabs = OrganisationTabs.row(school, current: .applications, visit)
-        done = visit.isAsked(Self.isHeld) ? ContractWords.text(.held, visit) : ContractWords.done(visit)
+        done = ContractWords.done(visit)
         // The form of one application has nothing to do with the others.
         let rejected: UUID? = if visit.path.hasSuffix("/rejection") { try? visit.uuid("application") } else { nil }
         let known = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { $1 })

@@ -32,7 +32,8 @@ struct DecideApplications {
         let isHeld = done == ContractWords.Outcome.held.rawValue
         return .seeOther(
             Routes.address(
-                "/journal/schools/{school}/applications", school, query: ["done": isHeld ? "confirmed" : done, "held": isHeld ? 1 : nil]))
+                "/journal/schools/{school}/applications", school,
+                query: ["done": isHeld ? "confirmed" : done, "detail": isHeld ? done : nil]))
     }
 
     /// Confirms an application if a place is free: enrols the child, or holds the place and asks Ledger. A repeat changes nothing.

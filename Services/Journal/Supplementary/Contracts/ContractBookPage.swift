@@ -62,6 +62,7 @@ extension ContractBookPage {
     /// What came of the form before.
     struct Query: Inputs {
         let done = ContractWords.outcome
+        let detail = ContractWords.detail
         let prolonged = Input.whole("prolonged", in: 0...1_000_000)
         /// For how many there was no place.
         let full = Input.whole("full", in: 0...1_000_000)

@@ -29,7 +29,9 @@ enum ContractRoutes {
         book.page(application, .seeContracts, about: child, inputs: done) { try await ApplicationPage(for: $0, database) }
         book.post("\(application)/withdrawal", .representChild, about: child) { try await applying.withdraw($0) }
         let contract = "/journal/children/{child}/contracts/{contract}"
-        book.page(contract, .seeContracts, about: child, inputs: done) { try await ContractPage(for: $0, database) }
+        book.page(contract, .seeContracts, about: child, inputs: done.and(ContractWords.detail)) {
+            try await ContractPage(for: $0, database)
+        }
         book.post("\(contract)/refusal", .representChild, about: child) { try await refusing.refuse($0) }
         let agreeing = AgreeToSplit(database: database, outbox: outbox)
         book.post("\(contract)/consent", .representChild, about: child, inputs: AgreeToSplit.part) { try await agreeing.agree($0) }
@@ -52,7 +54,7 @@ enum ContractRoutes {
             guard let first = own.first else { throw Problem.notFound }
             return .seeOther(Routes.address("/journal/schools/{school}/applications", first.id))
         }
-        let query = ContractWords.outcome.and(ApplicationDeskPage.page).and(ApplicationDeskPage.isHeld)
+        let query = ContractWords.outcome.and(ApplicationDeskPage.page).and(ContractWords.detail)
         book.page(applications, .manageGroups, about: school, inputs: query) {
             try await ApplicationDeskPage(for: $0, database)
         }

@@ -68,9 +68,11 @@ enum ContractWords {
     }
 
     static let outcome = Input.choice("done", of: Outcome.allCases)
+    /// Beside `done=confirmed`, `terminated` or `closed`, which programs read: it does not take effect today.
+    static let detail = Input.choice("detail", of: [Outcome.held, .ending])
 
     /// What an address behind a form says when it was done.
-    static func done(_ visit: Visit) -> String? { visit.query(outcome).map { text($0, visit) } }
+    static func done(_ visit: Visit) -> String? { (visit.query(detail) ?? visit.query(outcome)).map { text($0, visit) } }
 
     static func text(_ outcome: Outcome, _ visit: Visit) -> String {
         switch outcome {

@@ -86,7 +86,8 @@ enum FundingRequests {
             returning id
             """, as: UUID.self)
         guard !made.isEmpty else { return }
-        let contracts = try StudyContract.found("c.id = any(\(made)) and c.payment = 'certificate' and c.closed_on is null", in: transaction)
+        let contracts = try StudyContract.found(
+            "c.id = any(\(made)) and c.payment = 'certificate' and c.closed_on is null", in: transaction)
         let groups = try AppliedGroup.all(contracts.map(\.groupID), in: transaction)
         for contract in contracts {
             guard let group = groups[contract.groupID] else { continue }

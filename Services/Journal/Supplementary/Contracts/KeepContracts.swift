@@ -96,17 +96,18 @@ struct KeepContracts {
     func end(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("contract"))
         let reason = try await visit.formReader().read(DecideApplications.reason)
-        let done = try await database.transaction { [outbox] tx -> String in
+        let (done, detail) = try await database.transaction { [outbox] tx -> (String, String?) in
             guard let contract = try StudyContract.found("c.id = \(id) and c.organisation_id = \(school)", in: tx).first else {
                 throw Problem.notFound
             }
             let today = try AppliedGroup.one(contract.groupID, in: tx).today(at: visit.now)
             let closing = CloseContract(contract: contract, by: visit.viewer.personID, isByFamily: false, reason: reason)
-            guard let state = try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
+            guard let state = try closing.run(on: today, at: visit.now, in: tx) else { return ("over", nil) }
             try EnrolmentStates.tell(in: tx, outbox: outbox)
-            return state == .ending ? "ending" : "closed"
+            return ("closed", state == .ending ? "ending" : nil)
         }
         let group = visit.query(ContractBookPage.query.group)
-        return .seeOther(Routes.address("/journal/schools/{school}/study-contracts", school, query: ["done": done, "group": group]))
+        return .seeOther(
+            Routes.address("/journal/schools/{school}/study-contracts", school, query: ["done": done, "detail": detail, "group": group]))
     }
 }

@@ -12,14 +12,15 @@ struct RefuseContract {
 
     func refuse(_ visit: Visit) async throws -> Answer {
         let (child, id) = (try visit.uuid("child"), try visit.uuid("contract"))
-        let done = try await database.transaction { [outbox] tx -> String in
+        let (done, detail) = try await database.transaction { [outbox] tx -> (String, String?) in
             guard let contract = try StudyContract.one(id, of: child, in: tx) else { throw Problem.notFound }
             let today = try AppliedGroup.one(contract.groupID, in: tx).today(at: visit.now)
             let closing = CloseContract(contract: contract, by: visit.viewer.personID, isByFamily: true)
-            guard let state = try closing.run(on: today, at: visit.now, in: tx) else { return "over" }
+            guard let state = try closing.run(on: today, at: visit.now, in: tx) else { return ("over", nil) }
             try EnrolmentStates.tell(in: tx, outbox: outbox)
-            return state == .ending ? "ending" : state == .terminated ? "terminated" : "refused"
+            return (state == .refused ? "refused" : "terminated", state == .ending ? "ending" : nil)
         }
-        return .seeOther(Routes.address("/journal/children/{child}/contracts/{contract}", child, id, query: ["done": done]))
+        return .seeOther(
+            Routes.address("/journal/children/{child}/contracts/{contract}", child, id, query: ["done": done, "detail": detail]))
     }
 }
