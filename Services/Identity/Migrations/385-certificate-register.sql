@@ -40,8 +40,6 @@ alter table particulars
     add column version bigint not null default 0,
     -- `changed_at` of the texts that Journal has been told; null while it has none, or was told that they have ended.
     add column told_as_of timestamptz,
-    -- `changed_at` of the texts that were saved on a form which says that the keeper sees the child's document.
-    add column shown_as_of timestamptz,
     add constraint particulars_id_once unique (id);
 create index particulars_by_child on particulars (child_id);
 create index particulars_untold on particulars (guardian_id) where told_as_of is distinct from changed_at;

@@ -30,11 +30,6 @@ update study_contract c set payment = p.payment, whole_price = p.price
 from programme_group g join programme p on p.id = g.programme_id where g.id = c.group_id;
 alter table study_contract alter column payment set not null, alter column whole_price set not null;
 
--- False for what a copy of the earlier version makes after this migration; a round inherits it as the contracts below are.
-alter table study_contract add column is_funding_known boolean not null default true;
-alter table study_contract alter column is_funding_known set default false;
-create index study_contract_funding_unknown on study_contract (id) where not is_funding_known;
-
 alter table study_application
     -- The parents' part that the family saw when it applied. Null where it saw none.
     add column agreed_part bigint,

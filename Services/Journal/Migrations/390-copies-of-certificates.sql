@@ -59,8 +59,3 @@ alter table child_certificate
     alter column born_on drop not null,
     add constraint child_certificate_has_birthday check (presence = 'forbidden' or born_on is not null);
 drop index child_certificate_number;
-
--- The number as it was taken into typed_certificate. A round takes over what the earlier version activates after this migration.
-alter table child_certificate add column taken_number text;
-update child_certificate set taken_number = number;
-create index child_certificate_to_take on child_certificate (person_id) where number is distinct from taken_number;
