@@ -56,8 +56,15 @@ import Web
     func applying() async throws {
         try await ledger.open()
         try await on("2026-09-01") { [self] mother, head in
+            try await ledger.setTerms(years: [:])
             let unknown = try await mother.get(palace.applying)
             #expect(unknown.body.contains("пока неизвестно") && !unknown.body.contains("name=\"agreed-"))
+            #expect(!unknown.body.contains("вы соглашаетесь"))
+            try await ledger.setTerms(version: 3)
+            let unissued = try await mother.get(palace.applying)
+            for text in [sum(333_333), sum(477_890), "если сертификат выдадут", "value=\"1493.04\"", "вы соглашаетесь"] {
+                #expect(unissued.body.contains(text), "\(text)")
+            }
             try await palace.hear(
                 CertificateAccountChanged(
                     personID: school.masha, version: 1, registerID: school.school, number: "4702118635", state: .issued))
@@ -73,7 +80,8 @@ import Web
             }
             #expect(
                 page.body.contains("name=\"agreed-\(palace.group.text)\" value=\"1493.04\"") && !page.body.contains("name=\"certificate\""))
-            try await ledger.setTerms(isCapReached: true)
+            #expect(!page.body.contains("если сертификат выдадут"))
+            try await ledger.setTerms(isCapReached: true, version: 4)
             let capped = try await mother.get(palace.applying)
             #expect(
                 capped.body.contains("Достигнут лимит") && !capped.body.contains(sum(333_333)) && !capped.body.contains("name=\"agreed-"))

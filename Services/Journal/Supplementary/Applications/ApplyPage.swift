@@ -30,6 +30,8 @@ struct ApplyPage: Page {
     let number: String?
     /// What each group costs, where a certificate pays.
     let quotes: [QuoteBlock]
+    /// Whether a parents' part is shown, to which applying agrees.
+    let agrees: Bool
     /// Says so when the child has all the programmes that the budget pays (SE-02).
     let limit: String?
     /// The data for applications that go with it (ID-39).
@@ -110,6 +112,7 @@ extension ApplyPage {
         ]
         self.asked = number == nil || fields[0].wrong != nil ? fields : Array(fields.dropFirst())
         quotes = open.compactMap { QuoteBlock($0, read.copy, visit) }
+        agrees = quotes.contains { $0.agreed != nil }
         limit = read.isAtLimit ? ContractWords.text(.programmes, visit) : nil
         lines = read.data?.lines(visit) ?? []
         certificateAddress = Routes.address("/journal/children/{child}/certificate", read.child.id)

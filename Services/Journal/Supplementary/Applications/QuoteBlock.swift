@@ -40,16 +40,22 @@ extension QuoteBlock {
     init?(_ group: AppliedGroup, _ certificate: CertificateCopy?, _ visit: Visit) {
         let today = group.today(at: visit.now)
         guard group.isCertified, let term = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: today) else { return nil }
-        let first = Quote(group, term: term, certificate, on: today)
+        func quote(_ term: StudyTerm) -> Quote {
+            let year = term.starts.year
+            return Quote(
+                group, term: term, balance: certificate?.expectedBalance(of: year, on: today),
+                rate: certificate?.rate(of: group.direction, in: year))
+        }
+        let first = quote(term)
         let next = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: term.ends + 1)
         self.group = group.title
         years =
-            [Self.year(first, isNext: false, visit)]
-            + (next.map { [Self.year(Quote(group, term: $0, certificate, on: today), isNext: true, visit)] } ?? [])
+            [Self.year(first, isNext: false, awaitsIssue: certificate?.awaitsIssue == true, visit)]
+            + (next.map { [Self.year(quote($0), isNext: true, visit)] } ?? [])
         agreed = first.split.map { Agreed(name: ApplyForms.agreed.row(group.id.text).name, value: $0.parentsPart.description) }
     }
 
-    private static func year(_ quote: Quote, isNext: Bool, _ visit: Visit) -> Year {
+    private static func year(_ quote: Quote, isNext: Bool, awaitsIssue: Bool = false, _ visit: Visit) -> Year {
         let money = visit.format.money
         var lines = [DataLine(visit.tr("Price"), money(quote.price))]
         var notes = isNext ? [visit.tr("The next financial year has its own contract, if the organisation prolongs this one.")] : []
@@ -60,6 +66,7 @@ extension QuoteBlock {
                 DataLine(visit.tr("The parents pay"), money(split.parentsPart)),
                 DataLine(visit.tr("Remains on the certificate"), money(split.balanceLeft)),
             ]
+            if awaitsIssue { notes.append(visit.tr("These sums hold if the certificate is issued and activated.")) }
             if !isNext, split.parentsPart > .zero {
                 notes.append(visit.tr("The parents' part is taken from the child's account month by month."))
             }

@@ -33,6 +33,15 @@ struct CertificateCopy: Sendable, Equatable {
             ?? CertificateBalance(own: CertificateYear(year: year), terms: terms?.terms(of: year), isValid: activatedNumber != nil, on: day)
     }
 
+    /// Whether the child has no certificate yet and can still get one.
+    var awaitsIssue: Bool { activatedNumber == nil && account.map { $0.state == .notIssued && !$0.ended } != false }
+
+    /// The same as `balance`, but a certificate that awaits its issue counts as issued today: families apply before they have one (SE-01).
+    func expectedBalance(of year: Int, on day: Day) -> CertificateBalance {
+        awaitsIssue
+            ? CertificateBalance(own: CertificateYear(year: year), terms: terms?.terms(of: year), on: day) : balance(of: year, on: day)
+    }
+
     /// The rate per person-hour (CE-4); nil where none is set.
     func rate(of direction: String, in year: Int) -> Money? { terms?.terms(of: year)?.rate(of: direction) }
 
