@@ -65,6 +65,20 @@ import Web
         return try await school.reader(person, client, kids: [school.masha])
     }
 
+    @Test("CE-6: a programme neither prices nor offers a group again while the child's contract with it holds")
+    func enrolled() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        let programme = "/journal/programmes/\(palace.programme.text)"
+        try await on("2026-09-01") { [self] mother, head in
+            expect(try await mother.get(programme), [sum(333_333), "Подать заявку"])
+            _ = try await confirmed(mother, head, agreed: "1493.04")
+            try await ledger.reserveAll(at: try Palace.noon("2026-09-01"))
+            expect(try await mother.get(programme), ["Первая группа", "договор"], without: ["Подать заявку", "Останется на сертификате"])
+        }
+        try await on("2027-01-11") { [self] mother, _ in expect(try await mother.get(programme), ["Подать заявку"]) }
+    }
+
     @Test("SE-01 to SE-07, CE-3, BY-20: from a request to an active certificate whose nominal shrinks, and to the message of the cap")
     func standing() async throws {
         try await palace.open()

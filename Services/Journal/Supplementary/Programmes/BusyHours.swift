@@ -13,6 +13,8 @@ struct BusyHours: Sendable {
         let starts: TimeOfDay
         let ends: TimeOfDay
         let what: String
+        /// Whether the child's contract with the group still holds.
+        var isOfContract = false
     }
 
     private let hours: [Hour]
@@ -23,7 +25,9 @@ struct BusyHours: Sendable {
     static func of(_ child: UUID, for viewer: Viewer, on today: Day, in transaction: borrowing Transaction) throws -> BusyHours {
         var hours = try transaction.records(
             """
-            select t.group_id, t.weekday, t.starts_at, t.ends_at, p.title
+            select t.group_id, t.weekday, t.starts_at, t.ends_at, p.title, exists (
+                select from study_contract c
+                where c.group_id = g.id and c.person_id = \(child) and \(StudyContract.holdsUntil) >= \(today)) as is_of_contract
             from programme_time t join programme_group g on g.id = t.group_id join programme p on p.id = g.programme_id
             where g.ends_on >= \(today) and exists (
                 select from study_group_member m
@@ -33,7 +37,7 @@ struct BusyHours: Sendable {
         ) { row in
             try Hour(
                 group: row["group_id", as: UUID.self], weekday: row["weekday"], starts: row["starts_at"], ends: row["ends_at"],
-                what: row["title"])
+                what: row["title"], isOfContract: row["is_of_contract"])
         }
         if let pupil = try Directory.child(child, in: transaction), let schoolClass = pupil.classID, !pupil.hasLeft {
             let timetable = try SchoolTimetable.of(school: pupil.schoolID, only: schoolClass, in: transaction)
@@ -57,6 +61,9 @@ struct BusyHours: Sendable {
         }
         return BusyHours(hours: hours)
     }
+
+    /// Whether the child is enrolled in a programme's group by a contract that holds.
+    func isEnrolled(in group: UUID) -> Bool { hours.contains { $0.group == group && $0.isOfContract } }
 
     /// What stands in the way of a group: `История (пятница)`. Nil when nothing does.
     func clash(with group: ProgrammeGroup, _ visit: Visit) -> String? {

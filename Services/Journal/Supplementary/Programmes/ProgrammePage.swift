@@ -19,6 +19,8 @@ struct ProgrammePage: Page {
         let clash: String?
         /// Where one applies, also to a full group, for somebody may leave it; nil where nobody can now.
         let apply: String?
+        /// Whether the chosen child has his contract with it. The page then leads there instead of `apply`.
+        let isEnrolled: Bool
         /// What the chosen child's certificate and his parents would pay (CE-6).
         let quote: QuoteBlock?
     }
@@ -97,6 +99,7 @@ extension ProgrammePage {
             }
             let suits = group.isOffered(on: visit.today) && unsuitable == nil
             let applied = AppliedGroup(group, of: programme, at: read.school)
+            let isEnrolled = chosen.seesCertificate && read.busy?.isEnrolled(in: group.id) == true
             return Group(
                 id: group.id, title: group.title, period: ProgrammeWords.period(group, visit),
                 times: ProgrammeWords.times(group.times, visit),
@@ -107,7 +110,7 @@ extension ProgrammePage {
                     ? chosen.id.map {
                         Routes.address("/journal/programmes/{programme}/apply", id, query: ["group": group.id, "child": $0])
                     } : nil,
-                quote: suits ? read.certificate.flatMap { QuoteBlock(applied, $0, visit) } : nil)
+                isEnrolled: isEnrolled, quote: suits && !isEnrolled ? read.certificate.flatMap { QuoteBlock(applied, $0, visit) } : nil)
         }
         hasGroups = !self.groups.isEmpty
         self.mean = read.mean
