@@ -79,6 +79,25 @@ import Web
         try await on("2027-01-11") { [self] mother, _ in expect(try await mother.get(programme), ["Подать заявку"]) }
     }
 
+    @Test("CE-2, SE-01: a brother's number is refused at once, a stranger's goes to the keeper, and contracts name who is not activated")
+    func brother() async throws {
+        try await palace.open()
+        try await palace.activate(school.egor, number: "4702118635")
+        let (father, kids) = (UUID.v7(), [school.masha, school.egor])
+        let grants = kids.map { Guardianship(childID: $0, topics: Topic.allCases, isPrimary: true, until: nil) }
+        let rights = Told(RightsChanged(personID: father, version: 1, roles: [], children: grants, ended: false))
+        try await school.database.transaction { try Directory.apply([rights], in: $0) }
+        try await school.serve(at: try Palace.noon("2026-09-01")) { [self] client in
+            let ofBoth = try await school.reader(father, client, kids: kids)
+            let refused = try await ofBoth.post("\(page)/request", ["certificate": "47 0211 8635"])
+            #expect(refused.status == .unprocessableContent && refused.body.contains("другого вашего ребёнка (Егор)"))
+            expect(try await ofBoth.get(page), ["не выдан"], without: ["ждёт проверки"])
+            expect(try await ofBoth.get("/journal/contracts"), ["Маша. Сертификат не активирован", page], without: ["Егор. Сертификат"])
+            let ofMasha = try await school.reader(school.mother, client, kids: [school.masha])
+            #expect(try await ofMasha.post("\(page)/request", ["certificate": "4702118635"]).location == "\(page)?done=requested")
+        }
+    }
+
     @Test("SE-01 to SE-07, CE-3, BY-20: from a request to an active certificate whose nominal shrinks, and to the message of the cap")
     func standing() async throws {
         try await palace.open()

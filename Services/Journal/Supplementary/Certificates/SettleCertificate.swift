@@ -35,7 +35,10 @@ struct SettleCertificate {
     func request(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let number = try await visit.formReader().read(Self.number)
-        let waits = try await database.transaction { try request(number, for: child, visit, in: $0) }
+        let waits = try await database.transaction { tx in
+            try Self.refuseSiblings(number, for: child, visit, in: tx)
+            return try request(number, for: child, visit, in: tx)
+        }
         return Self.page(child, waits ? .requested : .active)
     }
 
@@ -73,6 +76,19 @@ struct SettleCertificate {
 
     private func request(_ number: String, for child: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> Bool {
         try TypedCertificates.request(number, for: child, on: visit.today, at: visit.now, in: transaction, outbox: outbox)
+    }
+
+    /// Catches a parent who has taken the wrong child's paper. About other families' numbers only the keeper learns anything.
+    private static func refuseSiblings(_ typed: String, for child: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws {
+        let holders = try CertificateCopy.numbered(typed, in: transaction)
+        guard !holders.isEmpty, holders[child] == nil else { return }
+        let children = try Directory.children(of: visit.viewer, .seeContracts, at: visit.now, in: transaction)
+        guard let sibling = children.first(where: { holders[$0.id] != nil }) else { return }
+        throw FieldErrors(
+            number,
+            visit.tr(
+                "This is the number of your other child's certificate (%@). Each child has his own.",
+                sibling.name?.given ?? sibling.pupilCode))
     }
 
     private typealias Choice = (presence: PresenceCheck, word: String)
