@@ -123,6 +123,7 @@ import Testing
             let services = try await Self.whole("/ledger/services", by: mother)
             #expect(services.components(separatedBy: "Робототехника").count == 2 && services.contains("не оплачено 375,29"))
             let page = try await Self.whole("\(ofMasha)/services/\(service)", by: mother)
+            #expect(page.contains("₽ за ноябрь") && !page.contains("в месяц"))
             #expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("\(service)/subscription"))
             #expect(try await mother.get("\(ofEgor)/services/\(service)").status == .notFound)
             #expect(try await mother.post("\(ofEgor)/services/\(service)/subscription", ["id": UUID.v7().text]).status == .notFound)

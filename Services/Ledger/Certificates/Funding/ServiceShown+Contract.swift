@@ -10,6 +10,9 @@ extension ServiceShown {
         let owed = reading.dues.filter { $0.serviceID == service.id && $0.state == .due }.map(\.amount).total
         let coming = service.prices.first { $0.from > today && $0.price > .zero }
         let price = service.price(on: today) ?? .zero
+        // The months of a contract differ, so the sum names its month.
+        let month = (service.prices.last { $0.from <= today } ?? service.prices.first)?.from ?? service.terms.from
+        let priceText = visit.tr("%@ for the month of %@", visit.money(price), visit.format.month(month, thisYear: today.year))
         let isRunning = reading.subscription(to: service.id)?.isAlive(on: today) ?? false
         let state =
             if owed > .zero {
@@ -25,7 +28,7 @@ extension ServiceShown {
             : coming.map { visit.tr("%@ is charged on %@", visit.money($0.price), visit.date($0.from)) }
         self.init(
             id: service.id, title: service.title, about: nil, provider: service.provider, rhythm: service.rhythm.rawValue, price: price,
-            priceText: visit.words(price, service.rhythm), term: visit.term(service.terms, today: today), places: nil, state: state,
+            priceText: priceText, term: visit.term(service.terms, today: today), places: nil, state: state,
             next: next, isWaiting: owed > .zero,
             path: Routes.address("/ledger/children/{child}/services/{service}", reading.account.personID, service.id))
     }
