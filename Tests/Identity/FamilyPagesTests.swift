@@ -86,6 +86,10 @@ import Web
             #expect(try await olga.post(adult, ["topic": "meals", "until": "\(year)-05-31"]).location == "/identity/family?done=changed")
             let changed = try await olga.visit("/identity/family?done=changed")
             #expect(changed.body.contains("Доступ изменён.") && changed.body.contains("до 31\u{a0}мая \(year)"))
+            #expect(try await olga.post(adult, ["topic": "certificate"]).location == "/identity/family?done=changed")
+            let part = "/identity/children/\(anna)/certificate/part"
+            let (ofOlga, ofNina) = (try await olga.get(part).body, try await nina.get(part).body)
+            #expect(ofOlga.contains("<dt>Законный представитель</dt>") && ofNina.contains("<dt>Взрослый</dt><dd>Бабушкина Нина"))
             // The father stands in the school's lists: his access is not the family's to change.
             let father = "/identity/children/\(anna)/adults/\(try await school.id("G2").text)"
             #expect(try await olga.get(father).status == .notFound)

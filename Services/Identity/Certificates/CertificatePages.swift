@@ -39,6 +39,8 @@ struct CertificatePage: Page {
     /// `particulars` and `fields` without the convenient address, which only programs still give here.
     let applicationLines: [Line]
     let applicationFields: [Field]
+    /// False for an adult whom the family has let in.
+    let isRepresentative: Bool
 
     enum CodingKeys: String, CodingKey {
         case title, section, child, accent, name, number, representative, email, hasEmail, consent, consents, particulars, fields, isOpen
@@ -54,6 +56,7 @@ struct CertificatePage: Page {
         let number: String?
         let state: CertificateState?
         let representative: String
+        let isRepresentative: Bool
         let email: String?
         let isEmailConfirmed: Bool
         /// Of the child where the reader answers for him, else his own; none where nothing is asked.
@@ -69,6 +72,7 @@ struct CertificatePage: Page {
         name = read.name
         number = read.number
         representative = read.representative
+        isRepresentative = read.isRepresentative
         email = read.email.map { read.isEmailConfirmed ? $0 : visit.tr("%@ (not confirmed yet)", $0) } ?? visit.tr("No e-mail yet")
         hasEmail = read.email != nil
         consent = read.consent.map { visit.tr($0.text) } ?? visit.tr("The school asks for none")
@@ -104,6 +108,7 @@ struct CertificateSheetPage: Page {
     let birthDate: String?
     let school: String
     let representative: String
+    let isRepresentative: Bool
     let address: String
     let login: String
     let password: String

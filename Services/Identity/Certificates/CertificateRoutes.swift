@@ -71,7 +71,8 @@ struct CertificateRoutes: Sendable {
                 pupil: card.name.full,
                 birthDate: card.birthDate.map { visit.format.date($0, thisYear: 0) },
                 school: [card.className?.description, card.schoolName].compactMap(\.self).joined(separator: ", "),
-                representative: read.representative, address: cabinet.publicAddress, login: printed.login, password: printed.password,
+                representative: read.representative, isRepresentative: read.isRepresentative, address: cabinet.publicAddress,
+                login: printed.login, password: printed.password,
                 date: visit.format.date(visit.today, thisYear: 0))
         ).with(.cacheControl, "no-store")
     }
@@ -97,7 +98,7 @@ struct CertificateRoutes: Sendable {
                 try CertificatePage.Reading(
                     child: id, name: name.full, accent: record.accent.rawValue, number: row["number"],
                     state: row["state", as: String?.self].flatMap(CertificateState.init), representative: row.name().full,
-                    email: row["email"], isEmailConfirmed: row["email_confirmed"], consent: consent?.state,
+                    isRepresentative: answers, email: row["email"], isEmailConfirmed: row["email_confirmed"], consent: consent?.state,
                     consents: answers ? Routes.address("/identity/children/{child}/consents", id) : "/identity/profile/consents",
                     particulars: particulars)
             }
