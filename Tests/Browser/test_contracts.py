@@ -130,6 +130,10 @@ def test_from_the_keepers_activation_to_the_mothers_rating(visitor, demo, guardi
 
     open_contract(mother, ROBOTICS)
     assert value_of(page, "Оплачивает сертификат") == part
+    page.emulate_media(media="print")
+    expect(page.locator(".signatures")).to_be_visible()
+    expect(page.locator("footer a[href^='tel:']:visible")).to_have_count(0)
+    page.emulate_media(media="screen")
     mother.go("/journal/certificate")
     expect(page.get_by_role("region", name="Что он оплачивает")).to_contain_text(ROBOTICS)
     fits(page)
@@ -154,3 +158,12 @@ def test_from_the_keepers_activation_to_the_mothers_rating(visitor, demo, guardi
     expect(scores).to_contain_text("100")
     expect(scores).not_to_contain_text("50")
     expect(page.get_by_role("link", name="Изменить оценку")).to_be_visible()
+
+    # The statement has the same number.
+    mother.go("/journal/certificate")
+    page.locator("summary", has_text="Данные для заявлений и выписка").click()
+    page.locator("summary", has_text="Новая выписка").click()
+    page.get_by_label("Ваш нынешний пароль").fill(PASSWORD)
+    submit(page, "Сформировать новую выписку")
+    expect(page.locator("article.sheet")).to_contain_text(number)
+    fits(page)
