@@ -69,6 +69,24 @@ import Testing
         #expect(try await registers() == alone)
     }
 
+    @Test("CE-1: founding again corrects the zone only where one is given, and never takes another municipality's code")
+    func foundingAgain() async throws {
+        let (town, _) = try await found()
+        let (east, outbox) = (try #require(SchoolZone("Asia/Kamchatka")), school.outbox)
+        func again(_ name: String, head: String, correctsZone: Bool) async throws -> String {
+            let found = FoundSchool(
+                code: "river", name: name, zone: east, curator: PersonName(surname: head, given: "Нина"), gender: .female, now: Date(),
+                isMunicipality: true, correctsZone: correctsZone)
+            _ = try await school.database.transaction { try found.run(in: $0, outbox) }
+            return try await value { try Directory.school(town, in: $0)?.zone.identifier }
+        }
+        await #expect(throws: FoundSchool.OtherMunicipality(name: "Речной район")) {
+            try await again("Горный район", head: "Скалова", correctsZone: true)
+        }
+        #expect(try await again("Речной район", head: "Громова", correctsZone: false) == "Europe/Moscow")
+        #expect(try await again("Речной район", head: "Громова", correctsZone: true) == "Asia/Kamchatka")
+    }
+
     @Test("CE-1: the authorised body enters, invites, appoints and dismisses; the keeper registers and begins at his desk")
     func staff() async throws {
         try await school.story { browser, story in
@@ -90,6 +108,8 @@ import Testing
             _ = try await school.register(school.registration(code: String(code), login: "kedrova", at: Date()))
             let desk = Browser(await browser.sameClient)
             #expect(try await story.signIn(desk, "kedrova").location?.hasSuffix("/identity/certificates") == true)
+            let first = try await desk.get("/identity/profile/confirmation").body
+            #expect(first.contains("оператор системы") && !first.contains("куратор"))
             let profile = try await desk.get("/identity/profile").body
             #expect(profile.contains("/ledger/certificate-money") && profile.contains("action=\"/identity/profile/name\""))
             for absent in ["/notifier/messages", "/notifier/subscription", "/identity/municipal-staff", "/journal/"] {

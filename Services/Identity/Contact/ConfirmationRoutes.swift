@@ -30,6 +30,8 @@ struct OwnAddressPage: Page {
     let next: String
     /// What became of the wish for another letter.
     let notice: String?
+    /// Who works only at a municipality has no curator to give him a new password.
+    let hasCurator: Bool
 }
 
 /// Addresses are confirmed: by the link of the letter without signing in, and the letter once more from the profile.
@@ -83,6 +85,7 @@ struct ConfirmationRoutes: Sendable {
         return OwnAddressPage(
             title: visit.tr("Confirm your data"), login: profile.login ?? "", email: profile.newEmail ?? profile.email,
             waits: profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed), isSent: isSent,
-            next: SignInRoutes.local(visit.query("to")) ?? "/", notice: notice)
+            next: SignInRoutes.local(visit.query("to")) ?? "/", notice: notice,
+            hasCurator: visit.schools.isEmpty || !visit.schools.allSatisfy(\.isMunicipality))
     }
 }

@@ -16,13 +16,15 @@ struct FoundMunicipalityCommand: AsyncParsableCommand {
     @OptionGroup var options: ServiceOptions
     @Option(help: "The municipality's name, as families read it.") var name: String
     @Option(help: "A short word by which commands name it; no school has the same.") var code = "municipality"
-    @Option(help: "The municipality's time zone.") var zone = "Europe/Moscow"
+    @Option(help: "The municipality's time zone; Europe/Moscow for a new one. Given again, it corrects the zone.") var zone: String?
     @Option(help: "Surname, name and patronymic of its first person.") var head: String
     @Option(help: "f or m, where the name does not say it.") var gender: String?
 
     func run() async throws {
-        var found = try FoundSchool(typedCode: code, name: name, zone: zone, person: (option: "--head", name: head), gender: gender)
+        var found = try FoundSchool(
+            typedCode: code, name: name, zone: zone ?? "Europe/Moscow", person: (option: "--head", name: head), gender: gender)
         found.isMunicipality = true
+        found.correctsZone = zone != nil
         try await found.runAndInvite(options)
     }
 }

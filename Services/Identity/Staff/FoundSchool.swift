@@ -18,14 +18,21 @@ struct FoundSchool: Sendable {
     let gender: Gender
     let now: Date
     var isMunicipality = false
+    /// A municipality that is there takes the zone. No list and no page can correct it.
+    var correctsZone = false
 
     /// The code is a municipality's where a school is founded, or the other way round.
     struct CodeTaken: Error {}
 
+    /// The code is another municipality's, whose register the first person of this one must not get.
+    struct OtherMunicipality: Error, Equatable {
+        let name: String
+    }
+
     /// Repeatable: a school that is there stays as it is, and so does its curator.
     ///
     /// - Returns: the school, and who looks after it.
-    /// - Throws: ``CodeTaken``.
+    /// - Throws: ``CodeTaken``, ``OtherMunicipality``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> (school: UUID, curator: UUID) {
         let proposed = UUID.v7(at: now)
         let isNew =
@@ -35,11 +42,15 @@ struct FoundSchool: Sendable {
                 values (\(proposed), \(code), \(name), \(zone.identifier), true, \(isMunicipality))
                 on conflict (code) do nothing
                 """) == 1
-        let found = try transaction.first(
-            "select id from school where code = \(code) and is_municipality = \(isMunicipality)", as: UUID.self)
-        guard let school = found else { throw CodeTaken() }
+        let found = try transaction.rows(
+            "select id, name from school where code = \(code) and is_municipality = \(isMunicipality)", as: UUID.self, String.self)
+        guard let (school, knownName) = found.first else { throw CodeTaken() }
         if isNew { try TouchedPeople(schools: [school]).publish(to: outbox, in: transaction) }
-        if !isNew, isMunicipality { try RetellMunicipality(id: school).run(in: transaction, outbox) }
+        if !isNew, isMunicipality {
+            guard knownName == name else { throw OtherMunicipality(name: knownName) }
+            if correctsZone { try transaction.execute("update school set time_zone = \(zone.identifier) where id = \(school)") }
+            try RetellMunicipality(id: school).run(in: transaction, outbox)
+        }
         if let known = try Namesake.find(curator, kind: "staff", at: school, in: transaction).first(where: { !$0.hasLeft }) {
             return (school, known.id)
         }

@@ -60,6 +60,8 @@ extension FoundSchool {
                 founded = try await parts.database.transaction { try run(in: $0, outbox) }
             } catch is CodeTaken {
                 throw ValidationError("«\(code)» is the code of a \(isMunicipality ? "school" : "municipality"): give another --code.")
+            } catch let other as OtherMunicipality {
+                throw ValidationError("«\(code)» is the code of «\(other.name)»: give another --code, or that --name.")
             }
             var invitations = IssueInvitations(circle: .staff(school: founded.school), issuedBy: nil, now: Date())
             invitations.kinds = [.staff]
