@@ -56,14 +56,15 @@ import Testing
             #expect(sent == [expected])
             let waiting = try await keeper.get(page).body
             #expect(
-                waiting.contains("отправлено, ждёт ответа учёта") && waiting.contains(page + "/answer") && !waiting.contains("Активировать")
+                waiting.contains("выполняется. Пока ничего не изменилось") && waiting.contains(page + "/answer")
+                    && !waiting.contains("Активировать")
             )
 
             try await school.hearCertificate(
                 of: "P1", version: 2, request: "0123456789", answer: CertificateAnswer(commandID: first.commandID, refusal: .numberTaken))
             #expect(try await keeper.get(page + "/answer").body.contains("event: change"))
             #expect(try await keeper.get(page).body.contains("не выполнено. Этот номер принадлежит другому ребёнку."))
-            #expect(try await keeper.get(registers.desk).body.contains("Решения, которые не принял учёт: 1"))
+            #expect(try await keeper.get(registers.desk).body.contains("Решения, которые не удалось выполнить: 1"))
 
             _ = try await keeper.post(page + "/activation", ["checked": "yes"])
             let second = try #require(try await school.take(RegisterCertificate.self).first)
@@ -141,7 +142,7 @@ import Testing
             let sent = try await school.take(RegisterCertificate.self)
             let lacking = [try await school.id("P3"), try await school.id("P4"), try await school.id("P5")]
             #expect(sent.map(\.personID) == lacking && sent.allSatisfy { $0.action == .issue && $0.number == nil && $0.lastDay != nil })
-            #expect(try await keeper.get(registers.desk).body.contains("ждёт ответа учёта: 3"))
+            #expect(try await keeper.get(registers.desk).body.contains("Решений ещё выполняется: 3"))
 
             // A school in a municipality is no register; one in none is its own.
             let member = try await registers.signIn(client, "member")
@@ -211,6 +212,7 @@ import Testing
             for text in ["найдите нужного через поиск", "принадлежит другому ребёнку", "исполнилось 18", "31.02.2013", "теряют): 1."] {
                 #expect(preview.contains(text), "\(text)")
             }
+            #expect(preview.contains("<b>да</b>") && !preview.contains("<b>yes</b>"))
             #expect(try await school.take(RegisterCertificate.self).isEmpty)
             _ = try await keeper.post(address)
             let sent = try await school.take(RegisterCertificate.self)

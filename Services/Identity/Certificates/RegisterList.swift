@@ -11,6 +11,9 @@ import Tables
 ///
 /// A child is looked for only in the reader's register, so a row says nothing about who learns elsewhere.
 struct RegisterList {
+    /// The preview shows a cell as it was understood, so these are the words of the lists themselves.
+    private static let (yes, no) = ("да", "нет")
+
     static let kind = TableKind(
         "certificates",
         [
@@ -29,8 +32,8 @@ struct RegisterList {
             .init(
                 "activated", "активирован", "активен", "статус", "статус сертификата", "состояние",
                 value: .word([
-                    ("yes", ["yes", "да", "1", "истина", "активирован", "активен", "активный", "действует"]),
-                    ("no", ["no", "нет", "0", "ложь", "неактивирован", "неактивен", "неактивный", "выдан"]),
+                    (yes, ["yes", "да", "1", "истина", "активирован", "активен", "активный", "действует"]),
+                    (no, ["no", "нет", "0", "ложь", "неактивирован", "неактивен", "неактивный", "выдан"]),
                 ])),
         ])
 
@@ -143,9 +146,9 @@ struct RegisterList {
         guard let number = written == child.number ? written : number(written) else {
             throw Refused(Sentence("A certificate's number has ten digits."))
         }
-        guard ["", "yes", "no"].contains(row["activated"]) else { throw Refused(Sentence("Under «Activated» write «yes» or «no».")) }
+        guard ["", yes, no].contains(row["activated"]) else { throw Refused(Sentence("Under «Activated» write «yes» or «no».")) }
         return Entry(
-            line: row.line, child: child, number: number, isActivated: row["activated"] == "yes", hadLostZeros: written.count < number.count
+            line: row.line, child: child, number: number, isActivated: row["activated"] == yes, hadLostZeros: written.count < number.count
         )
     }
 
