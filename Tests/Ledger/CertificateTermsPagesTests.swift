@@ -59,6 +59,7 @@ import Testing
             for address in ["/ledger/certificates"] + ["terms", "regulation", "requests"].map({ "\(own)/certificate-\($0)" }) {
                 #expect(try await accountant.get(address).body.contains("Город Озёрск"), "\(address)")
             }
+            #expect(try await !accountant.get("/ledger/certificates").body.contains("action=\"/ledger/certificates\""))
             let entry = ["account": "0270000001", "year": "2026", "number": "0512345678", "nominal": "1"]
             #expect(try await accountant.post("/ledger/certificates", entry).status == .unprocessableContent)
         }
@@ -76,6 +77,7 @@ import Testing
             try await register.print("0700000001", for: school.timur)
             let (accountant, path) = (try await cabinet.accountant(), "/ledger/schools/\(school.school.text)/certificate-requests")
             #expect(try await accountant.get("/ledger/certificates").body.contains("Заявки и расхождения в номерах: 3"))
+            #expect(try await accountant.get("/ledger/certificates").body.contains("action=\"/ledger/certificates\""))
             let page = try await accountant.get(path).body
             for text in ["I44F2EUE1", "попросила активировать № 0512345678", "напечатан № 0700000001", (school.today + 900).iso] {
                 #expect(page.contains(text), "\(text)")

@@ -74,6 +74,14 @@ import Testing
                 (director, "/ledger/schools/\(town.dance.text)/certificate-register.xlsx"),
             ]
             for (reader, path) in closed { #expect(try await reader.get(path).status == .notFound, "\(path)") }
+
+            // Families are told of the cap while a rest is free, and the payer reads why.
+            #expect(!totals.contains("Лимит достигнут"))
+            try await town.cap(700_000, in: 2026)
+            let late = ContractOfTests(child: try await town.child(), organisation: town.robots, agreed: 149_304)
+            try await town.hear(late, on: "2026-09-01")
+            let full = try await Self.whole("\(ofTown)/certificate-money", by: body)
+            #expect(full.contains("Лимит достигнут") && full.contains("не поместился") && full.contains("333,34"))
         }
     }
 

@@ -135,6 +135,8 @@ struct CertificatesPage: Page {
     let programmes: Field
     let chosenOn: Field
     let caps: [Cap]
+    /// Municipalities keep the certificates of all the reader's schools: nothing can be entered here.
+    let isKeptElsewhere: Bool
     let rows: [Row]
     let isEmpty: Bool
 }
@@ -177,7 +179,7 @@ extension CertificatesPage {
                     keptElsewhere: keeper?.text(for: visit),
                     requests: Routes.address("/ledger/schools/{school}/certificate-requests", school.id), waiting: waiting[school.id] ?? 0)
             },
-            rows: rows, isEmpty: rows.isEmpty)
+            isKeptElsewhere: !schools.isEmpty && schools.allSatisfy { $0.1 != nil }, rows: rows, isEmpty: rows.isEmpty)
     }
 }
 

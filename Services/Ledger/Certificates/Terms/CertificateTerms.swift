@@ -16,6 +16,8 @@ struct CertificateTerms: Sendable {
     let rates: [CertificateRate]
     /// Staff has noted that the money of the year is given out, whatever the sums say (SE-05).
     let isNotedAsReached: Bool
+    /// Families are told that the cap is reached, which may be so while a little is left.
+    let isToldAsReached: Bool
     /// What the register had reserved and paid when the lock was taken.
     let used: Money
 
@@ -31,7 +33,7 @@ struct CertificateTerms: Sendable {
         return try CertificateTerms(
             registerID: register, year: year, nominal: terms?.nominal, programmes: terms?.programmes, cap: terms?.cap,
             rates: terms?.rates ?? [], isNotedAsReached: !transaction.reachedCaps(of: [register], year: year).isEmpty,
-            used: used(by: register, year, in: transaction))
+            isToldAsReached: terms?.isCapReached ?? false, used: used(by: register, year, in: transaction))
     }
 
     private static func used(by register: UUID, _ year: Int, in transaction: borrowing Transaction) throws -> Money {

@@ -149,7 +149,10 @@ extension CertificateMoneyPage {
                 "The certificates of this school's pupils are paid by «%@». Here is only what the school itself reserved before.",
                 read.names[municipality] ?? "")
         }
-        return read.terms.isNotedAsReached ? visit.tr("The money of this year is noted as given out: new contracts are refused.") : nil
+        if read.terms.isNotedAsReached { return visit.tr("The money of this year is noted as given out: new contracts are refused.") }
+        guard read.terms.isToldAsReached, read.year >= read.today.year else { return nil }
+        let reached = visit.tr("The cap is reached: families read that certificates cannot pay, until it is raised or a reserve returns.")
+        return read.terms.room == .zero ? reached : reached + " " + visit.tr("The last contract did not fit into what is free.")
     }
 
     private static func rows(_ sums: [(title: String, path: String, reserved: Money, paid: Money)], _ visit: Visit) -> [Row] {
