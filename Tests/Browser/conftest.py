@@ -222,7 +222,9 @@ def second_school(demo):
     write(folder / "school.csv", ["school", "name", "time_zone", "modules"], [["second", name, demo.facts["zone"], "canteen;entrance;wallet"]])
     write(folder / "classes.csv", ["school", "class"], [["second", f"{grade}З"] for grade in range(1, 12)])
     write(folder / "staff.csv", "school staff_number surname given_name patronymic gender role class subject phone email".split(),
-          [["second", "Z001", "Лебедева", "Анна", "Ильинична", "f", "curator", "", "", "", ""]])
+          [["second", "Z001", "Лебедева", "Анна", "Ильинична", "f", "curator", "", "", "", ""],
+           ["second", "Z002", "Счётова", "Вера", "Львовна", "f", "accountant", "", "", "", ""],
+           ["second", "Z003", "Добрая", "Ольга", "Львовна", "f", "socialPedagogue", "", "", "", ""]])
     demo.run("identity", "import-roster", folder, "--wait")
     return types.SimpleNamespace(name=name, curator=give_login(demo, "Z001"))
 

@@ -1,6 +1,6 @@
 """Every page of everybody, on a phone and on a desk: nothing sticks out, everything has a name, the keyboard reaches it."""
 import pytest
-from conftest import DESK, PHONE
+from conftest import DESK, PASSWORD, PHONE, give_login, sign_in
 
 # {child} is the demo mother's elder child, {class} his class, {parent} the mother, {register} the municipality, {palace} its organisation.
 PAGES = {
@@ -113,6 +113,22 @@ def test_pages(visitor, demo, family, who):
         page.evaluate(FROM_THE_TOP)
         wrong += [f"{path} at {other['width']}: {what}" for what in faults(page)]
     assert wrong == []
+
+
+@pytest.mark.parametrize("number", ["Z002", "Z003"], ids=["accountant", "social pedagogue"])
+def test_the_menu_fits_at_a_school_that_keeps_its_own_certificates(visitor, demo, second_school, number):
+    page = visitor(size=DESK).page
+    sign_in(page, give_login(demo, number), PASSWORD)
+    page.goto("/identity/profile")
+    assert page.locator("header a[href='/ledger/certificate-terms']").count() == 1
+    assert faults(page) == []
+
+
+def test_a_municipality_reads_its_tabs_and_is_sent_to_no_school(visitor):
+    page = visitor("registerKeeper", PHONE).go("/notifier/help")
+    assert page.get_by_text("Как активировать сертификат").is_visible()
+    assert page.get_by_role("link", name="Спросить в школе").count() == 0
+    assert page.evaluate("[...document.querySelectorAll('nav a')].filter(a => a.scrollWidth > a.clientWidth).length") == 0
 
 
 def faults(page):
