@@ -157,6 +157,16 @@ import Testing
             let body = try await Self.staff(.authorisedBody, at: town.municipality, cabinet)
             let ofPayer = "/ledger/schools/\(town.municipality.text)/certificate-registers/\(town.robots.text)"
             #expect(try await !Self.whole(ofPayer, by: body).contains("Долг родителей"), "a family's debt is not the payer's business")
+
+            // The first takes what has gone back to the balance, so the parents pay the second alone.
+            try await town.hear(ContractOfTests(child: school.masha, organisation: town.robots, agreed: 482_637), on: "2026-11-10")
+            let second = ContractOfTests(child: school.masha, organisation: town.dance, agreed: 482_637)
+            let answer = try await town.hear(second, on: "2026-11-10")
+            #expect(answer.certificatePart == .zero)
+            let ofDance = try await school.database.read {
+                try ParentsPayment.of(organisation: town.dance, in: Month(of: TownOfTests.day("2026-11-01")), $0)
+            }
+            #expect(ofDance[second.id].map { $0.paid + $0.owed } == answer.months.dropFirst(2).first?.parents && ofDance.count == 1)
         }
     }
 }

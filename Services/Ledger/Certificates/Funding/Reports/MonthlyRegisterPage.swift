@@ -103,7 +103,7 @@ extension MonthlyRegisterPage {
             month = visit.query(FundingReports.month) ?? thisMonth
             lines = try MonthlyRegister(of: organisation, paidBy: reader == .payer ? school : nil, month: month, in: transaction).lines
             names = try FundingReports.names(of: [organisation] + Set(lines.map(\.registerID)), in: transaction)
-            parents = try ParentsPayment.of(reader == .organisation ? lines.map(\.contractID) : [], in: month, transaction)
+            parents = try reader == .organisation ? ParentsPayment.of(organisation: organisation, in: month, transaction) : [:]
         }
     }
 

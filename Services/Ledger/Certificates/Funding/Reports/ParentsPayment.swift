@@ -9,8 +9,12 @@ struct ParentsPayment: Equatable, Sendable {
     /// What the account had no money for.
     let owed: Money
 
-    /// By contract; without those whose parents have nothing to pay for this month.
-    static func of(_ contracts: [UUID], in month: Month, _ transaction: borrowing Transaction) throws -> [UUID: ParentsPayment] {
+    /// By contract; without those whose parents have nothing to pay for this month. One that parents pay alone is among them, though it
+    /// is in no register.
+    static func of(organisation: UUID, in month: Month, _ transaction: borrowing Transaction) throws -> [UUID: ParentsPayment] {
+        let contracts = try transaction.rows(
+            "select contract_id from funding_month where organisation_id = \(organisation) and month = \(month.first) and parents > 0",
+            as: UUID.self)
         guard !contracts.isEmpty else { return [:] }
         let rows = try transaction.rows(
             """
