@@ -240,7 +240,7 @@ import Testing
             let table = try Table(try await TableFile.read(file, name: "register.xlsx"), as: [RegisterList.kind])
             #expect(
                 table.rows.map { [$0["surname"], $0["birth_date"], $0["certificate"], $0["activated"]] } == [
-                    ["Ветров", "2017-09-01", "2222222222", "no"], ["Ветрова", "2013-03-07", "0123456789", "yes"],
+                    ["Ветров", "2017-09-01", "2222222222", "нет"], ["Ветрова", "2013-03-07", "0123456789", "да"],
                 ])
             _ = try await keeper.post(try await bring(file, named: "register.xlsx"))
             #expect(try await school.take(RegisterCertificate.self).isEmpty)
