@@ -37,7 +37,7 @@ extension World {
                 """
                 insert into announcement (id, school_id, written_by, title, body, audiences, asks_confirmation, published_at, last_on)
                 values (\(announcement), \(world.school), \(UUID.v7()), 'Секретина', 'Тайнова', \([Audience(.staff, world.school).key]), false, now(),
-                    current_date + 1)
+                    \(SchoolZone.moscow.day(of: Date()) + 1))
                 """)
             let (news, event) = (UUID.v7(), UUID.v7())
             try await database.execute(

@@ -86,6 +86,8 @@ import Testing
         func isHeld() -> Bool { held.wait(timeout: .now()) == .success }
         let holding = Task {
             try await school.database.transaction { tx in
+                // On a busy machine the relay's process starts later than a service may leave a transaction idle.
+                try tx.script("set local idle_in_transaction_session_timeout = 0")
                 try tx.execute("select from outbox order by seq desc limit 1 for update")
                 held.signal()
                 mayGo.wait()
