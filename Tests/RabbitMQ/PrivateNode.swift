@@ -79,7 +79,8 @@ actor PrivateNode {
     func start() async throws {
         let output = folder.appending(path: "out").path
         do {
-            try await eventually(within: .seconds(90), "the private broker takes connections") {
+            // It boots beside the other tests, which keep every core busy.
+            try await eventually(within: .seconds(240), "the private broker takes connections") {
                 if server == nil || server?.end != nil {
                     server = try ChildProcess("/usr/lib/rabbitmq/bin/rabbitmq-server", [], environment: environment, output: output)
                 }
