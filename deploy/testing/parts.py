@@ -18,6 +18,8 @@ BUILT = ROOT / ".build" / "debug"
 NOTHING = re.compile(r"(?!)")
 #: What services under test say of the faults they are given would bury what a reader looks for: it stays in the log.
 VERDICTS = re.compile(r"^✘ |^↳ |^✔ Suite |^✔ Test run |^error: |Fatal error|unexpected signal")
+#: All but the compiler's progress and what it says at every build.
+BUILD_NEWS = re.compile(r"^(?!\[\d+/\d+\] |warning: ('swift-|prohibited flag)|remark: Incremental compilation|.*/CMakeLists\.txt$)")
 
 
 def side_by_side(run: Run, *lanes: Callable[[], object]) -> None:
@@ -49,7 +51,7 @@ def build(run: Run, modules: list[str] | None) -> None:
         return
     command = ["deploy/swift", "build", *([] if modules is None else ["--build-tests"])]
     # Progress line by line is for somebody who watches.
-    shown = None if sys.stdout.isatty() else re.compile(r"^(?!\[\d+/\d+\] |warning: ('swift-|prohibited flag)|.*/CMakeLists\.txt$)")
+    shown = None if sys.stdout.isatty() else BUILD_NEWS
     run.phase("build", command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown)
 
 
