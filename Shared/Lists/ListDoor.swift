@@ -79,6 +79,17 @@ public struct ListDoor: Sendable {
         let keepsOnlyKnown: Bool
         /// Makes a table of a file that is none, such as a bank's statement; nil for a file that is read as it is.
         let converting: @Sendable (TableFile) throws -> TableFile?
+        /// Makes a table of a ZIP of OneRoster; nil where none is taken.
+        private(set) var unpacking: (@Sendable (OneRoster) throws -> TableFile)?
+
+        /// Takes a ZIP of OneRoster beside tables.
+        ///
+        /// - Parameter table: may throw `FileRefused`.
+        public static func oneRoster(_ table: @escaping @Sendable (OneRoster) throws -> TableFile) -> Reading {
+            var reading = Reading()
+            reading.unpacking = table
+            return reading
+        }
 
         /// - Parameter converting: may throw `FileRefused`.
         public init(

@@ -67,6 +67,9 @@ struct ListForms: Sendable {
     }
 
     private func converted(_ content: Data, _ name: String) async throws -> TableFile {
+        if let unpacking = door.reading.unpacking, let roster = try await OneRoster.read(content, name: name) {
+            return try unpacking(roster)
+        }
         let file = try await TableFile.read(content, name: name)
         return try door.reading.converting(file) ?? file
     }

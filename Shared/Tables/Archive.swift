@@ -1,15 +1,15 @@
 import CZip
-import Foundation
+public import Foundation
 
-/// The parts of an office file, which is a ZIP archive, unpacked piece by piece and never beyond a limit.
-final class Archive {
+/// The parts of a ZIP archive, such as an office file, unpacked piece by piece and never beyond a limit.
+public final class Archive {
     private let archive: OpaquePointer
     /// libzip reads from it as long as the archive is open.
     private let bytes: UnsafeMutableRawPointer
     private var left = TableLimits.unpacked
 
     /// Nil when the bytes are no archive.
-    init?(_ data: Data) {
+    public init?(_ data: Data) {
         let bytes = UnsafeMutableRawPointer.allocate(byteCount: max(1, data.count), alignment: 1)
         data.copyBytes(to: UnsafeMutableRawBufferPointer(start: bytes, count: data.count))
         var error = zip_error_t()
@@ -31,7 +31,26 @@ final class Archive {
         bytes.deallocate()
     }
 
-    func contains(_ name: String) -> Bool { index(of: name) >= 0 }
+    public func contains(_ name: String) -> Bool { index(of: name) >= 0 }
+
+    /// The names of the first ten thousand entries, without folders; `/` parts the folders in a name.
+    public var names: [String] {
+        (0..<UInt64(clamping: min(zip_get_num_entries(archive, 0), 10_000)))
+            .compactMap { zip_get_name(archive, $0, 0).map { String(cString: $0).replacing("\\", with: "/") } }
+            .filter { !$0.hasSuffix("/") }
+    }
+
+    /// A part whole, whatever the case of its name; nil when there is none.
+    ///
+    /// - Throws: ``FileRefused`` when it is damaged, has a password, or unpacks to more than `limit` bytes.
+    public func content(of name: String, limit: Int = TableLimits.bytes) throws(FileRefused) -> Data? {
+        var content = Data()
+        let isThere = try read(name) { (piece: UnsafeRawBufferPointer) throws(FileRefused) in
+            guard content.count + piece.count <= limit else { throw TableLimits.tooLarge }
+            content.append(contentsOf: piece)
+        }
+        return isThere ? content : nil
+    }
 
     /// Some programs for Windows write the names of parts with backslashes.
     private func index(of name: String) -> Int64 {
@@ -61,6 +80,6 @@ final class Archive {
     }
 
     static let locked = FileRefused(Sentence("The file has a password: open it, save it without one, and bring it again."))
-    static let damaged = FileRefused(
+    public static let damaged = FileRefused(
         Sentence("The file is damaged or has a password: open it, save it anew without one, and bring it again."))
 }

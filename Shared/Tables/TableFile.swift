@@ -80,6 +80,13 @@ public struct TableFile: Sendable {
         self.leftOut = leftOut
     }
 
+    /// The same of a ZIP of OneRoster.
+    public init(_ roster: OneRoster, rows: [Sheet.Row], leftOut: CellAccount) {
+        (name, form, text, separators) = (roster.name, .xlsx, nil, [])
+        sheets = [Sheet(name: "", rows: rows)]
+        self.leftOut = leftOut
+    }
+
     /// The bytes of a file or a pipe, of which no more is read than ``TableLimits`` allow.
     ///
     /// - Throws: ``FileRefused``, or why the file cannot be opened.

@@ -1,0 +1,168 @@
+public import Foundation
+
+/// The people and classes of one school from a ZIP of OneRoster 1.2 or 1.1 in bulk. Columns are found by their names.
+public struct OneRoster: Sendable {
+    public struct Row: Sendable {
+        /// In its file.
+        public let line: Int
+        fileprivate let cells: [String]
+        /// By the name of a column in lower case.
+        fileprivate let places: [String: Int]
+
+        /// Empty where the file has no such column.
+        public subscript(_ column: String) -> String { places[column.lowercased()].map { cells[$0] } ?? "" }
+
+        public var id: String { self["sourcedId"] }
+
+        /// The values of a cell. A column whose name is a plural may hold several, with commas between them.
+        public func list(_ column: String) -> [String] {
+            let values = column.hasSuffix("s") ? self[column].split(separator: ",").map { String($0).cell } : [self[column]]
+            return values.filter { !$0.isEmpty }
+        }
+    }
+
+    /// Of the ZIP, as its sender calls it.
+    public let name: String
+    /// Whether roles have a file of their own, as in 1.2; in 1.1 they are a column of the users.
+    public let hasRoles: Bool
+    /// The files and rows that were not read. An importer adds what it does not use itself.
+    public private(set) var account = CellAccount()
+    private var files: [OneRosterFile: [Row]] = [:]
+    private var byID: [OneRosterFile: [String: Row]] = [:]
+    /// Identifiers that two users have.
+    private var repeated: Set<String> = []
+
+    /// The rows of a file but those that are to be deleted; none where it is absent or is not read.
+    public func rows(_ file: OneRosterFile) -> [Row] { files[file] ?? [] }
+
+    /// Nil for a row that is to be deleted: all other references resolve.
+    public func row(_ id: String, of file: OneRosterFile) -> Row? { byID[file]?[id] }
+
+    /// The number in the school's lists under which a user is entered: his `identifier`, else his `sourcedId`.
+    ///
+    /// A number like `0-1001` was made by another installation, and means somebody else in this one.
+    public func number(of user: Row) -> String {
+        let identifier = user["identifier"]
+        return identifier.isEmpty || identifier.hasPrefix("0-") || repeated.contains(identifier) ? user.id : identifier
+    }
+
+    /// Reads on a background thread.
+    ///
+    /// - Returns: nil for a file that is no ZIP of OneRoster.
+    /// - Throws: ``FileRefused``.
+    public static func read(_ data: Data, name: String) async throws -> OneRoster? {
+        try await withCheckedThrowingContinuation { continuation in
+            DispatchQueue.global().async { continuation.resume(with: Result { try OneRoster(data, name: name) }) }
+        }
+    }
+
+    /// Nil for a file that is no ZIP of OneRoster.
+    public init?(_ data: Data, name: String) throws(FileRefused) {
+        guard data.starts(with: [0x50, 0x4B, 3, 4]), let archive = Archive(data) else { return nil }
+        let names = archive.names.filter { !$0.hasPrefix("__MACOSX/") }
+        func paths(of file: String) -> [String] { names.filter { $0.split(separator: "/").last?.lowercased() == file } }
+        guard let path = paths(of: OneRosterFile.manifestName).min(by: { $0.count < $1.count }) else {
+            if paths(of: OneRosterFile.users.name).isEmpty { return nil }
+            throw Self.missing(OneRosterFile.manifestName)
+        }
+        // A ZIP that was unpacked and packed again has its files in a folder.
+        let folder = String(path.dropLast(OneRosterFile.manifestName.count))
+        let said = try Self.rows(of: OneRosterFile.manifestName, in: archive, folder, needing: OneRosterFile.manifestColumns)
+        let manifest = Dictionary(said.map { ($0["propertyName"].lowercased(), $0["value"].lowercased()) }) { first, _ in first }
+        let version = manifest["oneroster.version", default: ""].replacing(",", with: ".")
+        guard ["1.1", "1.2"].contains(where: { version == $0 || version.hasPrefix($0 + ".") }) else {
+            throw FileRefused(Sentence("The manifest names OneRoster «%@». Versions 1.2 and 1.1 are read.", CellAccount.excerpt([version])))
+        }
+        self.name = name
+        hasRoles = version.hasPrefix("1.2")
+        var used: Set<String> = [path.lowercased()]
+        var known: [OneRosterFile: Set<String>] = [:]
+        for file in OneRosterFile.read {
+            let mode = manifest["file.\(file.rawValue.lowercased())"] ?? (archive.contains(folder + file.name) ? "bulk" : "absent")
+            if mode == "delta" {
+                throw FileRefused(Sentence("%@ has only changes (delta). Export the whole school (bulk) and bring that.", file.name))
+            }
+            guard mode != "absent" else {
+                if file == .users || file == .roles && hasRoles { throw Self.missing(file.name) }
+                continue
+            }
+            let rows = try Self.rows(of: file.name, in: archive, folder, needing: ["sourcedId"] + file.needed(hasRoles: hasRoles))
+            known[file] = try Self.identifiers(rows, of: file)
+            try Self.checkReferences(rows, of: file, known)
+            keep(rows, of: file)
+            used.insert((folder + file.name).lowercased())
+        }
+        try checkOneSchool()
+        for other in names where !used.contains(other.lowercased()) { skip(file: other) }
+        var seen: Set<String> = []
+        repeated = Set(rows(.users).map { $0["identifier"] }.filter { !seen.insert($0).inserted })
+    }
+
+    private mutating func keep(_ rows: [Row], of file: OneRosterFile) {
+        var kept: [Row] = []
+        for row in rows {
+            if row["status"].lowercased() == "tobedeleted" {
+                let why = Sentence("It is marked as deleted (tobedeleted).")
+                account.skip(Sentence("%@, row %@", file.name, "\(row.line)"), cells: [row.id], why: why)
+            } else {
+                kept.append(row)
+            }
+        }
+        files[file] = kept
+        byID[file] = Dictionary(kept.map { ($0.id, $0) }) { first, _ in first }
+    }
+
+    private mutating func skip(file: String) {
+        let marks = [OneRosterFile.categories, .lineItems, .results].contains { file.lowercased().hasSuffix($0.name.lowercased()) }
+        let why = marks ? Sentence("Marks and works are not taken from OneRoster.") : Sentence("Only people, classes and groups are taken.")
+        account.skip(Sentence("File of the ZIP"), cells: [file], why: why)
+    }
+
+    /// A district's ZIP would put the pupils of all its schools into one.
+    private func checkOneSchool() throws(FileRefused) {
+        let pupils = rows(hasRoles ? .roles : .users).filter { $0["role"].lowercased() == "student" }
+        let ofPupils = pupils.flatMap { $0.list(hasRoles ? "orgSourcedId" : "orgSourcedIds") }
+        let named = Set(ofPupils + rows(.classes).map { $0["schoolSourcedId"] })
+        let schools = rows(.orgs).filter { named.contains($0.id) && ["school", ""].contains($0["type"].lowercased()) }
+        guard schools.count > 1 else { return }
+        let titles = CellAccount.excerpt(schools.map { $0["name"] }, separator: ", ")
+        throw FileRefused(Sentence("The ZIP has several schools: %@. Export one school and bring that.", titles))
+    }
+
+    private static func missing(_ file: String) -> FileRefused { FileRefused(Sentence("The ZIP of OneRoster has no file %@.", file)) }
+
+    private static func rows(of file: String, in archive: Archive, _ folder: String, needing: [String]) throws(FileRefused) -> [Row] {
+        guard let data = try archive.content(of: folder + file) else { throw missing(file) }
+        let text = SeparatedText(try TextBytes.decode(data).text)
+        let sheet = try text.sheet(by: text.separatorOfHeader)
+        let header = sheet.rows.first?.cells ?? []
+        let places = Dictionary(header.enumerated().map { ($0.element.lowercased(), $0.offset) }) { first, _ in first }
+        if let column = needing.first(where: { places[$0.lowercased()] == nil }) {
+            throw FileRefused(Sentence("%@ has no column %@.", file, column))
+        }
+        if let line = sheet.damage.first?.row ?? sheet.rows.first(where: { $0.cells.count != header.count })?.number {
+            throw FileRefused(Sentence("%@, row %@: the cells do not match the header. Check its commas and quotes.", file, "\(line)"))
+        }
+        return sheet.rows.dropFirst().map { Row(line: $0.number, cells: $0.cells, places: places) }
+    }
+
+    private static func identifiers(_ rows: [Row], of file: OneRosterFile) throws(FileRefused) -> Set<String> {
+        var ids: Set<String> = []
+        for row in rows where row.id.isEmpty || !ids.insert(row.id).inserted {
+            throw FileRefused(Sentence("%@, row %@: sourcedId is empty, or an earlier row has the same.", file.name, "\(row.line)"))
+        }
+        return ids
+    }
+
+    /// References into an absent file are passed over, unless the row means nothing without it.
+    private static func checkReferences(_ rows: [Row], of file: OneRosterFile, _ known: [OneRosterFile: Set<String>]) throws(FileRefused) {
+        for (column, target) in file.references {
+            guard let ids = known[target] ?? (target == .classes ? [] : nil) else { continue }
+            for row in rows {
+                guard let id = row.list(column).first(where: { !ids.contains($0) }) else { continue }
+                let values = [file.name, "\(row.line)", column, CellAccount.excerpt([id]), target.name]
+                throw FileRefused(Sentence("%@, row %@: %@ names «%@», which is not in %@.", all: values))
+            }
+        }
+    }
+}
