@@ -167,7 +167,7 @@ let executables: [Target] = [
         "Access", ["Curl", "Lists", "Tables", .crypto], functions: ["Gates/Lists/note_list_change"],
         manuals: ["Gates/Lists", "RollCall"]),
     .service(
-        "Journal", ["CArgon2", "Files", "Lists", "Paper", "Spreadsheet", "Tables"],
+        "Journal", ["CArgon2", "Files", "Lists", "Paper", "Spreadsheet", "Tables", .crypto],
         functions: [
             "Family/Statistics/stamp_marks", "Supplementary/Contracts/take_place_in_group", "Supplementary/Organisations/keep_school_words",
             "Timetable/stamp_timetable",

@@ -284,6 +284,14 @@ extension Permission {
     /// Who comes to one's class or school by a transfer, and who leaves it.
     public static let seeArrivals = Permission(
         "seeArrivals", ownClass: [.classTeacher], wholeSchool: heads + [.curator, .secretary])
+    /// MV-1 to MV-6: orders, the alphabetical book, and a leaver's papers.
+    public static let keepOrders = Permission("keepOrders", wholeSchool: heads + [.curator, .secretary])
+    /// MV-11: prepare, apply and undo the change of year, and see in counts and sums what each service has left to settle.
+    public static let changeYear = Permission("changeYear", wholeSchool: heads + [.curator])
+    /// AR-7 to AR-9: the stored books of closed years.
+    public static let keepArchive = Permission("keepArchive", wholeSchool: heads)
+    /// EX-3: take the whole school's data away.
+    public static let exportSchool = Permission("exportSchool", wholeSchool: [.director])
     /// ID-31, ID-32: print contracts, enter that they are signed, hand out PINs.
     public static let keepContracts = Permission("keepContracts", wholeSchool: [.curator, .secretary])
     /// MS-09: announce something to a school; whoever has a class, to his class.
@@ -340,6 +348,7 @@ extension Permission {
         chooseCourses,
         seeContracts,
         announceVisitors, seeSchoolToday,
+        keepOrders, changeYear, keepArchive, exportSchool,
         keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
     ]
 

@@ -21,6 +21,7 @@ public enum EventCatalogue {
                 SchoolChanged.self, ClassChanged.self, PersonChanged.self, PupilChanged.self, RightsChanged.self,
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
                 ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
+                PupilOrderChanged.self, YearChangeChanged.self,
             ]),
         Publisher(
             service: "ledger",
@@ -30,20 +31,20 @@ public enum EventCatalogue {
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self,
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
-                CertificateAccountChanged.self, CertificateTermsChanged.self,
+                CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self,
             ]),
         Publisher(
             service: "canteen",
             facts: [
                 SaleCompleted.self, SaleRefused.self, BansChanged.self, MenuPublished.self, DietTransferred.self, TillChanged.self, MealsCancelled.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
-                MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self,
+                MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
             ]),
         Publisher(
             service: "access",
             facts: [
                 CardChanged.self, PassageRecorded.self, DeviceChanged.self, CardsTransferred.self, LoanChanged.self,
-                VisitChanged.self, PassageChanged.self, SilenceChanged.self,
+                VisitChanged.self, PassageChanged.self, SilenceChanged.self, AccessFollowedYear.self,
             ]),
         Publisher(
             service: "journal",
@@ -53,8 +54,9 @@ public enum EventCatalogue {
                 ResultChanged.self, ControlWorkRequestChanged.self, GradebookReminderChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
+                YearResultsChanged.self, JournalFollowedYear.self,
             ]),
-        Publisher(service: "notifier", facts: [DigestSent.self]),
+        Publisher(service: "notifier", facts: [DigestSent.self, NotifierFollowedYear.self]),
     ]
 
     public static let commands: [CommandRoute] = [
@@ -65,6 +67,7 @@ public enum EventCatalogue {
         CommandRoute(
             command: RecordLooks.self, senders: ["identity", "ledger", "canteen", "access", "journal", "notifier"],
             receiver: "identity"),
+        CommandRoute(command: RecordExport.self, senders: ["ledger", "canteen", "access", "journal"], receiver: "identity"),
     ]
 
     /// Which facts each service hears, by service. Everyone hears of people and school days through Directory.
@@ -73,7 +76,8 @@ public enum EventCatalogue {
             "identity",
             people + [
                 AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
-                CertificateAccountChanged.self,
+                CertificateAccountChanged.self, YearResultsChanged.self, LedgerFollowedYear.self, CanteenFollowedYear.self,
+                AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self,
             ]
         ),
         (
@@ -81,6 +85,7 @@ public enum EventCatalogue {
             people.filter { $0 != PersonChanged.self } + [
                 TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
+                YearChangeChanged.self,
             ]
         ),
         (
@@ -91,15 +96,21 @@ public enum EventCatalogue {
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
                 ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self, PassageChanged.self,
+                YearChangeChanged.self,
             ]
         ),
-        ("access", people + [TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self]),
+        (
+            "access",
+            people + [
+                TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self, YearChangeChanged.self,
+            ]
+        ),
         (
             "journal",
             people + [
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
-                CertificateTermsChanged.self,
+                CertificateTermsChanged.self, PupilOrderChanged.self, YearChangeChanged.self,
             ]
         ),
         (
@@ -115,7 +126,7 @@ public enum EventCatalogue {
                 CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self, FundingChanged.self,
                 MealEntitlementEnding.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
-                GradebookReminderChanged.self,
+                GradebookReminderChanged.self, YearChangeChanged.self,
             ]
         ),
     ]

@@ -55,6 +55,7 @@ enum Example {
     static let enrolment = id(84)
     static let visit = id(90)
     static let silence = id(97)
+    static let yearChange = id(190)
 
     /// A Friday.
     static let day = Day(daysSince1970: 20_777)

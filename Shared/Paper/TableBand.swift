@@ -6,7 +6,7 @@ struct TableBand {
     }
 
     private struct SetCell {
-        let x, width: Double
+        let x, width, gap: Double
         let kind: Paper.Column.Kind
         var lines: ArraySlice<String>
     }
@@ -48,11 +48,13 @@ struct TableBand {
     private func height(ofLines count: Int) -> Double { Double(count) * bold.lineHeight + padding }
 
     private func cells(of row: Row, _ lefts: [Double], _ font: Font, _ type: Typesetter) -> [SetCell] {
-        func cell(_ text: String, x: Double, width: Double, _ kind: Paper.Column.Kind) -> SetCell {
-            SetCell(x: x, width: width, kind: kind, lines: type.lines(of: text, font, within: width - 2 * padding)[...])
+        func cell(_ text: String, x: Double, width: Double, gap: Double, _ kind: Paper.Column.Kind) -> SetCell {
+            SetCell(x: x, width: width, gap: gap, kind: kind, lines: type.lines(of: text, font, within: width - 2 * padding)[...])
         }
-        if row.kind == .heading { return [cell(row.texts[0], x: Sheet.side, width: widths.reduce(0, +), .text)] }
-        return columns.indices.map { cell(row.texts[$0], x: lefts[$0], width: widths[$0], columns[$0].kind) }
+        if row.kind == .heading { return [cell(row.texts[0], x: Sheet.side, width: widths.reduce(0, +), gap: 0, .text)] }
+        return columns.indices.map {
+            cell(row.texts[$0], x: lefts[$0], width: widths[$0], gap: TableFit.gap(behind: $0, of: columns), columns[$0].kind)
+        }
     }
 
     private func draw(_ count: Int, linesOf cells: inout [SetCell], _ font: Font, isShaded: Bool, in flow: inout SheetFlow) {
@@ -63,7 +65,7 @@ struct TableBand {
             flow.sheet.drawings.append(.frame(box))
             var y = flow.y + padding / 2
             for line in cell.lines.prefix(count) {
-                let spare = cell.width - 2 * padding - flow.type.width(of: line, font)
+                let spare = max(cell.width - 2 * padding - cell.gap - flow.type.width(of: line, font), 0)
                 let shift = cell.kind == .text ? 0 : cell.kind == .figure ? spare : spare / 2
                 y = flow.sheet.write([line], font, x: cell.x + padding + shift, y: y)
             }

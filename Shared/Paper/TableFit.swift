@@ -4,6 +4,8 @@ import Spreadsheet
 struct TableFit {
     /// Between a cell's frame and its text.
     static let padding: Double = 2.5
+    /// Behind a number that words follow, so that the two do not read as one.
+    private static let gapBeforeWords: Double = 3.5
     /// How far a turned title may reach up before it wraps.
     static let turnedLength: Double = 92
     static let fontSizes: [Double] = [9, 8, 7]
@@ -51,7 +53,12 @@ struct TableFit {
         let widest = max(cells.max() ?? 0, size)
         let isText = column.kind == .text
         let least = min(max(title, ofGroup, min(widest, size * (isText ? 13 : 9))), size * 16)
-        return Need(full: max(least, min(widest, 420)) + 2 * padding, least: least + 2 * padding, isText: isText)
+        let margins = 2 * padding + gap(behind: place, of: columns)
+        return Need(full: max(least, min(widest, 420)) + margins, least: least + margins, isText: isText)
+    }
+
+    static func gap(behind place: Int, of columns: [Paper.Column]) -> Double {
+        columns[place].kind == .figure && place + 1 < columns.count && columns[place + 1].kind == .text ? gapBeforeWords : 0
     }
 
     /// The places of the columns that stand together on a sheet.

@@ -114,6 +114,9 @@ public struct Answer: Sendable {
         bytes(data, type: type).with(.contentDisposition, DownloadName(name).disposition)
     }
 
+    /// A ZIP archive, to be saved as `name` with that ending.
+    public static func zipFile(_ data: Data, name: String) -> Answer { download(data, name: "\(name).zip", type: "application/zip") }
+
     public static let noContent = Answer(status: .noContent, body: .none)
 
     /// The same with a header field.

@@ -14,7 +14,7 @@ extension WebHost {
         case .none: body = .init()
         case .bytes(let data, let type):
             headers[.contentType] = type
-            body = .init(byteBuffer: ByteBuffer(bytes: data))
+            body = Self.body(of: data)
         case .json(let value):
             headers[.contentType] = "application/json; charset=utf-8"
             body = .init(byteBuffer: ByteBuffer(bytes: try Self.encoder.encode(value)))
@@ -37,6 +37,18 @@ extension WebHost {
         if visit.isSignedIn { headers[.zvonokReader] = visit.viewer.personID.text }
         Self.guardHeaders(&headers)
         return Response(status: answer.status, headers: headers, body: body)
+    }
+
+    /// A large file goes out piece by piece: it may be mapped from the disk, and is never copied whole.
+    private static func body(of data: Data) -> ResponseBody {
+        let piece = 1 << 22
+        guard data.count > piece else { return ResponseBody(byteBuffer: ByteBuffer(bytes: data)) }
+        return ResponseBody(contentLength: data.count) { writer in
+            for start in stride(from: data.startIndex, to: data.endIndex, by: piece) {
+                try await writer.write(ByteBuffer(bytes: data[start..<min(start + piece, data.endIndex)]))
+            }
+            try await writer.finish(nil)
+        }
     }
 
     /// The terminal's cabinet has closed: back to the number and the PIN.

@@ -309,7 +309,7 @@ public struct WebHost: Sendable {
         return visit
     }
 
-    private static let nobody = Viewer(
+    static let nobody = Viewer(
         personID: UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)),
         sessionID: UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)), rightsNumber: 0, name: "")
 

@@ -1,0 +1,216 @@
+public import Foundation
+public import Kernel
+
+// A school's change of year (MV-11): Journal tells how the year has ended, Identity says how far the change is, and every service
+// answers when it has followed. One conversation, so it stands in one file.
+
+/// How far a change of year is.
+public enum YearChangeState: String, DescribedEnum {
+    /// The school prepares it; nothing has changed for anybody.
+    case prepared
+    /// It is confirmed and waits for its day.
+    case scheduled
+    /// The pupils are in their new classes.
+    case applied
+    /// It was applied, and the pupils are back. It can be applied again.
+    case undone
+}
+
+/// What a class as a whole becomes. Classes last (YR-1): it is their pupils who move.
+public struct ClassStep: Codable, Sendable, Hashable {
+    /// Nil for a class that is filled with newcomers.
+    public let fromClassID: UUID?
+    /// Nil for a class that finishes school.
+    public let toClassID: UUID?
+
+    public init(fromClassID: UUID?, toClassID: UUID?) {
+        self.fromClassID = fromClassID
+        self.toClassID = toClassID
+    }
+}
+
+/// What the change does with one pupil.
+public struct PupilStep: Codable, Sendable, Hashable {
+    public let personID: UUID
+    /// Nil for a newcomer.
+    public let fromClassID: UUID?
+    /// Nil for a graduate or leaver; the same class for somebody who repeats the year or awaits an examination.
+    public let toClassID: UUID?
+    /// The version of the pupil's state after the change was applied or undone: whoever knows it or a newer one has followed.
+    public let placeVersion: Int64
+
+    public init(personID: UUID, fromClassID: UUID?, toClassID: UUID?, placeVersion: Int64) {
+        self.personID = personID
+        self.fromClassID = fromClassID
+        self.toClassID = toClassID
+        self.placeVersion = placeVersion
+    }
+}
+
+/// A school's change from one year to the next. The steps always point forwards, also when it is undone.
+public struct YearChangeChanged: VersionedEvent {
+    public static let name = "identity.year-change.changed.v1"
+
+    /// One for a school and year.
+    public let changeID: UUID
+    /// Grows with every change of this one; only a higher one applies.
+    public let version: Int64
+    public let schoolID: UUID
+    /// The school year that ends: 2026 for 2026/27.
+    public let year: Int
+    public let state: YearChangeState
+    /// How often it has been applied. A higher number than the one that a service has followed means that it was undone meanwhile.
+    public let timesApplied: Int
+    /// The first day in the new classes, 1 July or later; nil until it is scheduled.
+    public let day: Day?
+    public let classes: [ClassStep]
+    /// Empty until it is applied.
+    public let pupils: [PupilStep]
+    /// True when it exists no more; the other fields then say what was last known.
+    public let ended: Bool
+
+    public init(
+        changeID: UUID, version: Int64, schoolID: UUID, year: Int, state: YearChangeState, timesApplied: Int = 0, day: Day? = nil,
+        classes: [ClassStep] = [], pupils: [PupilStep] = [], ended: Bool = false
+    ) {
+        self.changeID = changeID
+        self.version = version
+        self.schoolID = schoolID
+        self.year = year
+        self.state = state
+        self.timesApplied = timesApplied
+        self.day = day
+        self.classes = classes
+        self.pupils = pupils
+        self.ended = ended
+    }
+
+    public var aggregate: UUID { changeID }
+
+    public static var example: YearChangeChanged {
+        YearChangeChanged(
+            changeID: Example.yearChange, version: 4, schoolID: Example.school, year: 2026, state: .applied, timesApplied: 1,
+            day: Example.lastDay + 80, classes: [ClassStep(fromClassID: Example.schoolClass, toClassID: Example.otherClass)],
+            pupils: [PupilStep(personID: Example.child, fromClassID: Example.schoolClass, toClassID: Example.otherClass, placeVersion: 8)])
+    }
+}
+
+/// A pupil whose year is not simply passed.
+public struct YearStanding: Codable, Sendable, Hashable {
+    public let personID: UUID
+    /// Subjects whose final result is «2» or «н/а» (MV-8).
+    public let debts: [String]
+    /// How many of his year's results are not set.
+    public let missingResults: Int
+
+    public init(personID: UUID, debts: [String] = [], missingResults: Int = 0) {
+        self.personID = personID
+        self.debts = debts
+        self.missingResults = missingResults
+    }
+}
+
+/// What Journal knows of the two years between which a school changes. It is told whenever it differs, until the change can be undone no more.
+public struct YearResultsChanged: VersionedEvent {
+    public static let name = "journal.year-results.changed.v1"
+
+    public let changeID: UUID
+    /// Grows with every change of this one; only a higher one applies.
+    public let version: Int64
+    public let schoolID: UUID
+    /// The last school day of the year that ends; nil without terms.
+    public let lastDay: Day?
+    /// The first school day of the next; nil while its terms are not entered.
+    public let nextFirstDay: Day?
+    /// The grades whose year is not closed.
+    public let openGrades: [Int]
+    /// Whoever is not named has passed.
+    public let standings: [YearStanding]
+    /// Whether the next year has a mark, which ends the undo (MV-12).
+    public let hasNewMarks: Bool
+    /// Whether the old year's books are in the archive.
+    public let isArchived: Bool
+    public let ended: Bool
+
+    public init(
+        changeID: UUID, version: Int64, schoolID: UUID, lastDay: Day? = nil, nextFirstDay: Day? = nil, openGrades: [Int] = [],
+        standings: [YearStanding] = [], hasNewMarks: Bool = false, isArchived: Bool = false, ended: Bool = false
+    ) {
+        self.changeID = changeID
+        self.version = version
+        self.schoolID = schoolID
+        self.lastDay = lastDay
+        self.nextFirstDay = nextFirstDay
+        self.openGrades = openGrades
+        self.standings = standings
+        self.hasNewMarks = hasNewMarks
+        self.isArchived = isArchived
+        self.ended = ended
+    }
+
+    public var aggregate: UUID { changeID }
+
+    public static var example: YearResultsChanged {
+        YearResultsChanged(
+            changeID: Example.yearChange, version: 3, schoolID: Example.school, lastDay: Example.lastDay, nextFirstDay: Example.lastDay + 93,
+            openGrades: [9, 11], standings: [YearStanding(personID: Example.child, debts: ["Алгебра"], missingResults: 1)])
+    }
+}
+
+/// A service's answer that it has followed a change of year, or its undoing.
+public struct YearPart: Codable, Sendable, Equatable {
+    public let changeID: UUID
+    /// Of the change that is answered, with its owner's epoch: an answer to an older one is passed over.
+    public let changeVersion: Int64
+
+    public init(changeID: UUID, changeVersion: Int64) {
+        self.changeID = changeID
+        self.changeVersion = changeVersion
+    }
+}
+
+/// A service's part in a change of year, as an event of its own.
+public protocol YearPartEvent: Event {
+    var part: YearPart { get }
+    init(part: YearPart)
+}
+
+extension YearPartEvent {
+    public var aggregate: UUID { part.changeID }
+    public static var example: Self { Self(part: YearPart(changeID: Example.yearChange, changeVersion: 4)) }
+}
+
+/// Accounts, subsidies and subscriptions.
+public struct LedgerFollowedYear: YearPartEvent {
+    public static let name = "ledger.year-part.changed.v1"
+    public let part: YearPart
+    public init(part: YearPart) { self.part = part }
+}
+
+/// Requests for meals, rations and free meals.
+public struct CanteenFollowedYear: YearPartEvent {
+    public static let name = "canteen.year-part.changed.v1"
+    public let part: YearPart
+    public init(part: YearPart) { self.part = part }
+}
+
+/// Cards and textbooks.
+public struct AccessFollowedYear: YearPartEvent {
+    public static let name = "access.year-part.changed.v1"
+    public let part: YearPart
+    public init(part: YearPart) { self.part = part }
+}
+
+/// Groups, their teachers and plans.
+public struct JournalFollowedYear: YearPartEvent {
+    public static let name = "journal.year-part.changed.v1"
+    public let part: YearPart
+    public init(part: YearPart) { self.part = part }
+}
+
+/// Audiences and letters.
+public struct NotifierFollowedYear: YearPartEvent {
+    public static let name = "notifier.year-part.changed.v1"
+    public let part: YearPart
+    public init(part: YearPart) { self.part = part }
+}
