@@ -31,7 +31,8 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
             DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing,
-            WhenBankDetailsChange.hearing, WhenCertificateChanges.hearing,
+            WhenBankDetailsChange.hearing, WhenCertificateChanges.hearing, WhenSchoolIsExported.hearing,
+            WhenYearIsFollowed.hearing,
         ]
     }
 
@@ -49,8 +50,11 @@ import Web
         EntryRoutes(cabinet: cabinet).add(to: &book)
         ClassAndStaffRoutes(cabinet: cabinet).add(to: &book)
         ListRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
+        YearChangeRoutes(cabinet: cabinet).add(to: &book)
         InvitationRoutes(cabinet: cabinet).add(to: &book)
         TransferRoutes(cabinet: cabinet).add(to: &book)
+        OrderRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
+        SchoolExport.add(to: &book, cabinet)
         KioskRoutes(cabinet: cabinet).add(to: &book)
         TerminalRoutes(cabinet: cabinet).add(to: &book)
         ContractRoutes(cabinet: cabinet).add(to: &book)
@@ -80,7 +84,9 @@ import Web
         .of(RightsChanged.self) { try PeopleFacts.rights(.page(after: $1, limit: $2), in: $0) },
         .of(ContactChanged.self) { try PeopleFacts.contacts(.page(after: $1, limit: $2), in: $0) },
         .of(TransferChanged.self) { try TransferFacts.page(after: $1, limit: $2, in: $0) },
+        .of(PupilOrderChanged.self) { try Orders.page(after: $1, limit: $2, in: $0) },
         .of(ConsentChanged.self) { try ConsentFacts.page(after: $1, limit: $2, in: $0) },
+        .of(YearChangeChanged.self) { try YearChangeFacts.page(after: $1, limit: $2, in: $0) },
         .of(PersonErased.self) { try ErasePerson.facts(after: $1, limit: $2, in: $0) },
         .of(ParticularsChanged.self) { try ParticularsFacts.page(after: $1, limit: $2, in: $0) },
         .of(CertificatePrinted.self) { try TellStoredCertificates.printed(after: $1, limit: $2, in: $0) },
@@ -89,7 +95,9 @@ import Web
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         [
+            DueYearChanges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             Housekeeping(database: parts.database, outbox: parts.outbox, logger: parts.logger), ForgetLists(parts.database, logger: parts.logger),
+            DueOrders(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             TellStoredCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
         ]
     }

@@ -33,11 +33,14 @@ import Web
             for match in file.text.matches(of: /trn\([^,]+, "([^"]+)"/) { #expect(pages.catalogue.hasPlural(String(match.output.1))) }
         }
         // What is said of lines in the school's lists.
-        for file in try Self.files(".swift") where file.path.hasPrefix("Roster/") || file.path.hasPrefix("Certificates/") {
+        let folders = ["Roster/", "Certificates/", "AlphabeticalBook/", "YearChange/"]
+        for file in try Self.files(".swift") where folders.contains(where: file.path.hasPrefix) {
             texts += file.text.matches(of: /(?:\.refused|LineRefused|Sentence|refused)\(\s*"([^"\\]+)"|otherNumber = "([^"]+)"/)
                 .compactMap { ($0.output.1 ?? $0.output.2).map(String.init) }
         }
         texts += RosterKind.allCases.map(\.title) + EntryRefused.allCases.map(\.text)
+        texts += OrderRefused.allCases.map(\.text) + OrderKind.allCases.map(\.title) + LeavingReason.allCases.map(\.title)
+        texts += YearRefused.allCases.map(\.text) + YearDecision.allCases.map(\.title)
         texts += PasswordRefused.allCases.map(\.text)
         texts += AuditAction.allCases.map(\.text) + AppointmentRefused.allCases.map(\.text) + DeletionRefused.allCases.map(\.text)
         texts += ConsentPurpose.allCases.map(\.text) + [ConsentState.open, .given, .outdated, .withdrawn].map(\.text)
@@ -92,12 +95,14 @@ import Web
         #expect(
             StaffSections.of([.curator]) == [
                 "timetable", "substitutions", "groups", "cards", "people", "invitations", "transfers", "arrivals", "devices", "staff", "meals",
-                "consents", "my-books", "visitors", "roll-call", "early-leave",
+                "consents", "my-books", "visitors", "roll-call", "early-leave", "orders", "year-change",
             ])
         #expect(
             StaffSections.of([.director]) == [
                 "gradebook", "timetable", "substitutions", "class", "groups", "gate", "catalogue", "transfers", "arrivals", "staff", "meals",
-                "consents", "my-books", "visitors", "roll-call", "early-leave", "fire", "month", "school", "periods", "reports",
+                "consents", "my-books", "visitors", "roll-call", "early-leave", "fire", "month", "orders", "school", "periods", "reports",
+                "year-change",
+                "export",
             ])
         #expect(
             StaffSections.of([.classTeacher, .subjectTeacher]) == [
@@ -159,7 +164,8 @@ import Web
             "identity.school.changed.v1", "identity.class.changed.v1", "identity.person.changed.v1", "identity.pupil.changed.v1",
             "identity.rights.changed.v1", "identity.contact.changed.v1", "identity.signing-key.changed.v1",
             "identity.transfer.changed.v1", "identity.consent.changed.v1", "identity.person.erased.v1",
-            "identity.particulars.changed.v1", "identity.certificate.printed.v1",
+            "identity.particulars.changed.v1", "identity.certificate.printed.v1", "identity.pupil-order.changed.v1",
+            "identity.year-change.changed.v1",
         ])
     }
 }

@@ -36,6 +36,10 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
     case parentRemoved = "parent-removed"
     case classOpened = "class-opened"
     case classClosed = "class-closed"
+    case yearScheduled = "year-scheduled"
+    case yearWithdrawn = "year-withdrawn"
+    case yearApplied = "year-applied"
+    case yearUndone = "year-undone"
     case accessShared = "access-shared"
     case accessChanged = "access-changed"
     case accessRevoked = "access-revoked"
@@ -45,6 +49,11 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
     case transferConfirmed = "transfer-confirmed"
     case transferRefused = "transfer-refused"
     case transferWithdrawn = "transfer-withdrawn"
+    case orderIssued = "order-issued"
+    case orderCorrected = "order-corrected"
+    case orderCancelled = "order-cancelled"
+    case bookCorrected = "book-corrected"
+    case schoolExported = "school-exported"
     case contractMade = "contract-made"
     case pinGiven = "pin-given"
     case terminalRegistered = "terminal-registered"
@@ -94,6 +103,10 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
         case .parentRemoved: "A parent was removed from a pupil"
         case .classOpened: "A class was opened"
         case .classClosed: "A class was closed"
+        case .yearScheduled: "The change of year was scheduled"
+        case .yearWithdrawn: "The change of year was taken off its day"
+        case .yearApplied: "The change of year was applied"
+        case .yearUndone: "The change of year was undone"
         case .accessShared: "Access to a child was shared"
         case .accessChanged: "Access to a child was changed"
         case .accessRevoked: "Access to a child was revoked"
@@ -103,6 +116,11 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
         case .transferConfirmed: "A transfer was confirmed"
         case .transferRefused: "A transfer was refused"
         case .transferWithdrawn: "A transfer was withdrawn"
+        case .orderIssued: "An order about pupils was written"
+        case .orderCorrected: "An order about pupils was corrected"
+        case .orderCancelled: "An order about pupils was cancelled"
+        case .bookCorrected: "The alphabetical book was corrected"
+        case .schoolExported: "The school's data were exported"
         case .contractMade: "A contract was made"
         case .pinGiven: "A PIN was given"
         case .terminalRegistered: "A terminal was registered"
@@ -133,17 +151,19 @@ enum Audit {
     ///   - school: whose affair it is besides the schools that the person has to do with at this moment.
     ///   - detail: facts by an English word that the catalogue translates: `["role": "cashier", "class": "7 «Б»"]`. Never a name,
     ///     telephone, address, login or secret: the log outlives those whom it is about.
+    ///   - id: of a line that may be reported twice; it is written once.
     static func note(
         _ action: AuditAction, by: UUID?, about: UUID? = nil, school: UUID? = nil, detail: [String: String] = [:], at: Date,
-        in transaction: borrowing Transaction
+        id: UUID? = nil, in transaction: borrowing Transaction
     ) throws {
         var schools = Set([school].compactMap(\.self))
         if let about { schools.formUnion(try SchoolsOf.person(about, in: transaction)) }
         try transaction.execute(
             """
             insert into audit (id, at, action, by_person_id, about_person_id, schools, detail)
-            values (\(UUID.v7(at: at)), \(at), \(action.rawValue), \(by), \(about), \(schools.sorted { $0.text < $1.text }),
+            values (\(id ?? UUID.v7(at: at)), \(at), \(action.rawValue), \(by), \(about), \(schools.sorted { $0.text < $1.text }),
                     \(JSON(detail)))
+            on conflict (id) do nothing
             """)
     }
 }

@@ -43,13 +43,9 @@ struct ClassList: Sendable {
             where r.class_id = \(id) and r.role = \(Role.classTeacher.rawValue) and not r.ended order by p.search_name
             """
         ) { try $0.name() }
-        // The school's line may have stayed with an account that was merged into this one.
         let parents = try tx.records(
             """
-            select g.child_id, g.relation, p.surname, p.given_name, p.patronymic,
-                (select c.roster_line from contact c
-                    where c.person_id = any(p.id || array(select id from person where merged_into = p.id)) and c.roster_line <> ''
-                    order by c.person_id <> p.id, c.person_id limit 1) as roster_line
+            select g.child_id, g.relation, p.surname, p.given_name, p.patronymic, \(RosterContact.listed) as roster_line
             from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
             where u.class_id = \(id) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
                 and coalesce(g.until_on >= \(day), true)
@@ -93,5 +89,16 @@ struct ClassList: Sendable {
             title: visit.tr("List of class %@", className.text), school: school,
             period: visit.tr("School year %@", "\(year)/\(String(year + 1).suffix(2))"), asOf: visit.today,
             parts: [.init(orientation: .landscape, blocks: blocks, signatures: [signature])])
+    }
+}
+
+extension RosterContact {
+    /// What the school's lists say of the person `p`, as a fingerprint. It may have stayed with an account that was merged into his.
+    static var listed: SQL {
+        """
+        (select t.roster_line from contact t
+            where t.person_id = any(p.id || array(select id from person where merged_into = p.id)) and t.roster_line <> ''
+            order by t.person_id <> p.id, t.person_id limit 1)
+        """
     }
 }

@@ -127,7 +127,7 @@ struct DeletionPage: Page {
 extension Visit {
     private static let factNames: Set<String> = [
         "role", "class", "subject", "count", "purpose", "version", "left", "second step", "signs in passwords", "added", "changed", "ended",
-        "lines refused",
+        "lines refused", "order",
     ]
 
     /// A kept value as a person reads it: moments and days in his words, the rest as it is.

@@ -146,9 +146,9 @@ struct PersonalRecord: Sendable {
             columns: [
                 .init("t.requested_at", "Asked for"), .init("t.due_at", "Due"), .init("t.cancelled_at", "Cancelled"), .init("t.done_at", "Done"),
             ], order: "t.requested_at", end: .kept("That and when you were forgotten stays, without a name.")),
-    ] + moved + contracted + shared
+    ] + turned + moved + contracted + shared
 
-    /// Transfers between classes and schools.
+    /// Transfers between classes and schools, orders and the alphabetical book.
     private static let moved: [PersonalRecord] = [
         PersonalRecord(
             table: "transfer", about: ["child_id"], merely: ["asked_by", "decided_by", "asked_again_by"], title: "Transfers",
@@ -156,7 +156,47 @@ struct PersonalRecord: Sendable {
                 .init("(select x.name from school x where x.id = t.from_school_id)", "From school"),
                 .init("(select x.name from school x where x.id = t.to_school_id)", "To school"), .init("t.state", "State"),
                 .init("t.asked_at", "Asked for"), .init("t.decided_at", "Decided"), .init("t.reason", "Reason"), .init("t.moved_on", "Moved"),
-            ], order: "t.asked_at", end: .blanked)
+            ], order: "t.asked_at", end: .blanked),
+        PersonalRecord(
+            table: "order_line", about: ["person_id"], title: "Orders about pupils",
+            columns: [
+                .init(schoolName, "School"), .init("t.kind", "What"), .init("t.effective_on", "Takes effect on"),
+                .init("(select x.grade || ' «' || x.letter || '»' from class x where x.id = coalesce(t.to_class_id, t.from_class_id))", "Class"),
+                .init("o.number", "Number of the order"), .init("o.signed_on", "Date of the order"), .init("t.reason", "Reason"),
+                .init("t.elsewhere", "From or to where"), .init("t.is_conditional", "With academic debts"), .init("t.state", "State"),
+            ], joined: "left join pupil_order o on o.id = t.order_id", order: "t.effective_on", end: .blanked),
+        PersonalRecord(
+            table: "pupil_order", about: [], merely: ["made_by"], title: "Orders about pupils", columns: [],
+            end: .kept("The number and date of an order name nobody.")),
+        PersonalRecord(
+            table: "book_entry", about: ["person_id"], title: "Alphabetical book",
+            columns: [
+                .init(schoolName, "School"), .init("t.letter || '-' || t.number", "Personal file"), .init("t.address", "Home address"),
+            ], end: .blanked),
+    ]
+
+    /// The change of year.
+    private static let turned: [PersonalRecord] = [
+        PersonalRecord(
+            table: "year_change", about: [], merely: ["confirmed_by"], title: "Change of year", columns: [],
+            end: .kept("A change of year is the school's.")),
+        PersonalRecord(
+            table: "year_change_decision", about: ["person_id"], title: "Decisions for the change of year",
+            columns: [.init("t.decision", "Decision"), .init("t.reason", "Reason"), .init("t.elsewhere", "Where to")], end: .deleted),
+        PersonalRecord(
+            table: "year_change_teacher", about: ["person_id"], title: "Class to lead in the new year",
+            columns: [.init("t.grade || t.letter", "Class")], end: .deleted),
+        PersonalRecord(
+            table: "year_change_newcomer", about: ["person_id"], title: "Among the newcomers",
+            columns: [
+                .init("t.surname", "Surname"), .init("t.given_name", "Name"), .init("t.birth_on", "Born"), .init("t.grade || t.letter", "Class"),
+            ], end: .deleted),
+        PersonalRecord(
+            table: "year_change_step", about: ["person_id"], title: "Changes of year",
+            columns: [
+                .init("(select x.grade || x.letter from class x where x.id = t.from_class_id)", "Class before"),
+                .init("(select x.grade || x.letter from class x where x.id = t.to_class_id)", "Class in the new year"),
+            ], end: .deleted),
     ]
 
     /// What families share, who looked, accounts that became one.

@@ -26,6 +26,7 @@ struct ConfirmTransfer: Sendable {
             as: String.self)
         guard let zone = target else { throw TransferRefused.noSuchClass }
         let today = (SchoolZone(zone) ?? .moscow).day(of: now)
+        let movements = try Movements(of: [open.childID], in: transaction)
         try transaction.pipeline([
             """
             update pupil set school_id = \(open.toSchool), class_id = \(open.toClass), version = version + 1
@@ -46,6 +47,7 @@ struct ConfirmTransfer: Sendable {
         ])
         try Audit.note(.transferConfirmed, by: by, about: open.childID, school: open.from.schoolID, at: now, in: transaction)
         try TouchedPeople(people: [open.childID], pupils: [open.childID]).publish(to: outbox, in: transaction)
+        try movements.note(outbox, in: transaction)
         try TransferFacts.publish([id], to: outbox, in: transaction)
     }
 }

@@ -89,6 +89,8 @@ struct PersonPage: Page {
     let relatives: Relatives?
     /// Where a pupil's parents are added and his family is invited.
     let parents: String?
+    /// Of a pupil: his moves and his leaving.
+    var orders: PupilOrders?
     let login: String?
     let lastSeen: String?
     let mustChange: Bool

@@ -72,23 +72,26 @@ struct PeopleRoutes: Sendable {
     func page(_ visit: Visit, refusal: String? = nil) async throws -> PersonPage {
         let id = try visit.uuid("person")
         let viewer = visit.viewer.personID
-        let found = try await cabinet.database.read { transaction -> (PersonCard, Bool, Bool, PersonSafety)? in
+        let found = try await cabinet.database.read { transaction -> (PersonCard, (isCurator: Bool, isShared: Bool), PersonSafety, PupilOrders?)? in
             let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
             guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
             let curates = Set(try SchoolsOf.keeper(viewer, [.curator], in: transaction))
             let safety = try PersonSafety.read(id, for: viewer, in: transaction)
             let isShared = try !SchoolsOf.shared([id], beyond: Array(curates), in: transaction).isEmpty
-            return (card, try !curates.isDisjoint(with: SchoolsOf.person(id, in: transaction)), isShared, safety)
+            let isCurator = try !curates.isDisjoint(with: SchoolsOf.person(id, in: transaction))
+            return (card, (isCurator, isShared), safety, try PupilOrders(of: id, at: mine, visit, in: transaction))
         }
-        guard let (card, isCurator, isShared, safety) = found else { throw Problem.notFound }
+        guard let (card, (isCurator, isShared), safety, orders) = found else { throw Problem.notFound }
         let mayPassword = isCurator && !isShared
         let shared =
             isCurator && isShared && card.login != nil
             ? visit.tr(
                 "Another school knows this person too. A one-time password would open that school's data as well, so neither school gives one. The person gets a new password by e-mail: «Forgotten the password?» on the sign-in page. If no letter comes, ask the operator of the system for a one-time password."
             ) : nil
-        return PersonPage(
+        var page = PersonPage(
             visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? refusal,
             hasPortal: cabinet.snils != nil && mayPassword)
+        page.orders = orders
+        return page
     }
 }

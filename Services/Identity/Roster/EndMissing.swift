@@ -30,7 +30,9 @@ struct EndMissing: Sendable {
                   and p.roster_number <> all(\(roster.pupils.map(\.content.person.number)))
                 """,
                 as: UUID.self)
+            let movements = try Movements(of: missing, in: transaction)
             let left = try PupilsLeave(pupils: missing, source: .roster, now: Date()).run(&touched, outbox, in: transaction)
+            try movements.note(outbox, in: transaction)
             step.report.pupils.ended = left.count
             step.trace.ended = left
         }

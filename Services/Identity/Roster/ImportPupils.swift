@@ -47,8 +47,9 @@ struct ImportPupils: Sendable {
             else { return nil }
             return (id, place.school, place.schoolClass)
         }
-        let numbers = try newNumbers(placed.count, in: transaction)
+        let numbers = try Self.newNumbers(placed.count, in: transaction)
         let firstDays = try PupilDates.ofNewcomers(to: placed.map(\.2), in: transaction)
+        let movements = try Movements(of: placed.map(\.0), in: transaction)
         let moved = try transaction.rows(
             """
             insert into pupil as u (person_id, school_id, class_id, account_number, pupil_code, since_on)
@@ -71,11 +72,12 @@ struct ImportPupils: Sendable {
         touched.pupils = Set(moved + renumbered)
         touched.rights = people.touched
         try touched.publish(to: outbox, in: transaction)
+        try movements.note(outbox, in: transaction)
         return step
     }
 
     /// Account numbers and pupil codes that nobody has; those of children who have theirs are not used.
-    private func newNumbers(_ count: Int, in transaction: borrowing Transaction) throws -> (accounts: [String], codes: [String]) {
+    static func newNumbers(_ count: Int, in transaction: borrowing Transaction) throws -> (accounts: [String], codes: [String]) {
         var generator = SystemRandomNumberGenerator()
         var accounts: Set<String> = []
         var codes: Set<String> = []

@@ -33,6 +33,8 @@ struct Roster: Sendable {
     private(set) var tables: [Table] = []
     /// Whether a column could be read in two ways.
     private(set) var hasDoubts = false
+    /// Whether it is a ZIP of OneRoster, whose groups Journal takes.
+    private(set) var isOneRoster = false
     /// The latest day that it is anywhere, after which nobody was born.
     private let today = SchoolZone.moscow.day(of: Date()) + 1
 
@@ -80,6 +82,14 @@ struct Roster: Sendable {
     /// - Throws: `FileRefused`.
     init(_ file: TableFile, as kinds: [RosterKind], names: ColumnNames = ColumnNames()) throws(FileRefused) {
         try read(file, as: kinds, names)
+    }
+
+    /// Reads a ZIP of OneRoster for a school that knows some of its people already.
+    init(_ zip: OneRoster, known: KnownPeople, today: Day) throws(FileRefused) {
+        let people = OneRosterPeople(zip, known: known, today: today)
+        (pupils, guardians, staff, bad) = (people.pupils, people.guardians, people.staff, people.bad)
+        tables = [try people.table()]
+        isOneRoster = true
     }
 
     private mutating func read(

@@ -57,7 +57,8 @@ struct RosterPerson: Equatable, Sendable {
     /// Whether the list leaves the gender to be told from the name.
     private(set) var isGenderGuessed = false
 
-    init(number: String, name: PersonName, gender: Gender) {
+    init(number: String, name: PersonName, gender: Gender, isGenderGuessed: Bool = false) {
+        self.isGenderGuessed = isGenderGuessed
         self.number = number
         self.name = name
         self.gender = gender

@@ -98,6 +98,7 @@ struct WhoIsMeant: Sendable {
             update person set roster_number = \(MadeNumber.beginning) || nextval('number_made_here') where roster_number = any(\(renumbered))
             """)
         understood.lines = good
+        try LastYearsPlaces(of: good.map(\.content.person.number), in: transaction).refuse(in: &understood)
         return understood
     }
 

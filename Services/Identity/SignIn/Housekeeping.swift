@@ -26,6 +26,7 @@ struct Housekeeping: RepeatedWork {
             try EndRunOutGrants(now: now).run(in: transaction, outbox)
             try WhoLooked.sweep(now: now, in: transaction)
             try Merging.sweep(now: now, in: transaction)
+            try DueYearChanges.sweep(now: now, in: transaction)
             try ListUpload.sweep(now: now, in: transaction)
         }
         return try await CarryOutDeletions(now: now).run(database, outbox)

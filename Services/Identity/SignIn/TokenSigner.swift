@@ -57,9 +57,11 @@ enum StaffSections {
         // Everybody of a school borrows there.
         ("my-books", .searchLibrary),
         ("visitors", .announceVisitors), ("roll-call", .callRoll), ("early-leave", .seeEarlyLeave), ("fire", .switchFireMode),
-        ("municipal-staff", .keepMunicipalStaff), ("month", .seeMealMonth),
+        ("municipal-staff", .keepMunicipalStaff), ("month", .seeMealMonth), ("orders", .keepOrders),
         ("school", .seeSchoolToday), ("periods", .closePeriods), ("reports", .enterLessons), ("portions", .editMenu),
         ("settlement", .topUpAtDesk), ("desk-visitors", .watchGate), ("by-hand", .watchGate), ("wardrobe", .watchGate),
+        ("year-change", .changeYear),
+        ("export", .exportSchool),
     ]
     private static let ofRegisters: [(section: String, permission: Permission)] = [
         ("certificate-desk", .keepCertificates), ("certificate-money", .seeCertificateMoney), ("certificate-terms", .setCertificateTerms),

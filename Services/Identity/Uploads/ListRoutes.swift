@@ -15,7 +15,9 @@ struct ListRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let school = RouteSubject.school(parameter: "school")
-        book.page("/identity/schools/{school}/lists", .managePeople, about: school) { try await newPage($0) }
+        book.page("/identity/schools/{school}/lists", .managePeople, about: school, inputs: UploadInputs.ofNewcomers) {
+            try await newPage($0)
+        }
         book.form(
             "/identity/schools/{school}/lists", .managePeople, about: school, most: 10 << 20, inputs: UploadInputs.file,
             again: { try await newPage($0, errors: $1) }
@@ -60,7 +62,14 @@ struct ListRoutes: Sendable {
         let (school, viewer, now) = (try visit.uuid("school"), visit.viewer.personID, visit.now)
         let names = try await cabinet.database.read { try ColumnNames.of(school, in: $0) }
         let table: TableFile
-        do { table = try await TableFile.read(file.content, name: file.name) } catch let refused as FileRefused {
+        do {
+            if let zip = try await OneRoster.read(file.content, name: file.name) {
+                guard !zip.rows(.users).isEmpty else { throw FileRefused(Sentence("Below the names of the columns there is nothing.")) }
+                let id = try await cabinet.database.transaction { try ListUpload.keep(file, at: school, by: viewer, now: now, in: $0) }
+                return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}", school, id))
+            }
+            table = try await TableFile.read(file.content, name: file.name)
+        } catch let refused as FileRefused {
             throw FieldErrors(input, visit.tr(refused.sentence))
         }
         var roster: Roster?
@@ -73,7 +82,10 @@ struct ListRoutes: Sendable {
         if let roster, !roster.tables.contains(where: { !$0.rows.isEmpty || !$0.damage.isEmpty }) {
             throw FieldErrors(input, visit.tr("Below the names of the columns there is nothing."))
         }
-        let id = try await cabinet.database.transaction { try ListUpload.keep(file, at: school, by: viewer, now: now, in: $0) }
+        let isOfNewcomers = visit.isAsked(UploadInputs.ofNewcomers)
+        let id = try await cabinet.database.transaction {
+            try ListUpload.keep(file, at: school, by: viewer, now: now, isOfNewcomers: isOfNewcomers, in: $0)
+        }
         if roster?.hasDoubts ?? true { return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}/columns", school, id)) }
         return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}", school, id))
     }
@@ -91,16 +103,16 @@ struct ListRoutes: Sendable {
     private func columns(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ColumnsPage {
         let (school, upload) = try await upload(visit)
         let names = try await cabinet.database.read { try ColumnNames.of(school.id, in: $0) }
-        let file = try await upload.file()
+        let file = try await upload.fileWithColumns()
         return try await Self.question(school.id, names, about: file).page(
             visit, about: file, at: Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id),
-            another: Routes.address("/identity/schools/{school}/lists", school.id), section: "people", wrong: errors)
+            another: ListsPage.address(at: school.id, ofNewcomers: upload.isOfNewcomers), section: "people", wrong: errors)
     }
 
     private func name(_ visit: Visit) async throws -> Answer {
         let (school, upload) = try await upload(visit)
         let names = try await cabinet.database.read { try ColumnNames.of(school.id, in: $0) }
-        let file = try await upload.file()
+        let file = try await upload.fileWithColumns()
         try await Self.question(school.id, names, about: file).take(visit, about: file, cabinet.database)
         return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id))
     }
@@ -119,8 +131,9 @@ struct ListRoutes: Sendable {
 
     private func read(_ visit: Visit) async throws -> (school: (id: UUID, name: String), upload: ListUpload, roster: Roster) {
         let (school, upload) = try await upload(visit)
-        let names = try await cabinet.database.read { try ColumnNames.of(school.id, in: $0) }
-        do { return (school, upload, try await upload.roster(names)) } catch let refused as FileRefused {
+        do { return (school, upload, try await upload.roster(of: school.id, today: visit.today, cabinet.database)) } catch let refused
+            as FileRefused
+        {
             throw Problem(.unprocessableContent, "This list cannot be read", detail: visit.tr(refused.sentence))
         }
     }
@@ -131,17 +144,35 @@ struct ListRoutes: Sendable {
             (try LoadingNow.of(upload.id, for: visit, in: tx), try LoadingNow.failure(of: upload.id, in: tx))
         }
         var tried: TriedList?
-        if upload.report == nil, loading == nil {
-            let list = ImportRoster(roster: roster, scope: ImportScope(school: school.id, by: visit.viewer.personID))
-            tried = try await TriedList.run(list, of: school.id, cabinet.database, cabinet.outbox)
-        }
+        if upload.report == nil, loading == nil { tried = try await self.tried(upload, roster, at: school.id, visit) }
         return ListPage(
             visit, school: school, upload, roster, tried: tried, loading: upload.report == nil ? loading : nil,
             alarm: upload.report == nil ? failure : nil, form: try await FormRenderer(for: visit, errors: errors))
     }
 
+    private func tried(_ upload: ListUpload, _ roster: Roster, at school: UUID, _ visit: Visit) async throws -> TriedList {
+        guard upload.isOfNewcomers else {
+            let list = ImportRoster(roster: roster, scope: ImportScope(school: school, by: visit.viewer.personID))
+            return try await TriedList.run(list, of: school, cabinet.database, cabinet.outbox)
+        }
+        let list = ExpectNewcomers(roster: roster, school: school, by: visit.viewer.personID, today: visit.today, now: visit.now)
+        do { return try await list.tried(cabinet.database, cabinet.outbox) } catch let refused as YearRefused {
+            throw Problem(refused, visit)
+        }
+    }
+
+    private func expect(_ upload: ListUpload, _ roster: Roster, at school: UUID, _ visit: Visit) async throws -> Answer {
+        let list = ExpectNewcomers(roster: roster, school: school, by: visit.viewer.personID, today: visit.today, now: visit.now)
+        let outbox = cabinet.outbox
+        do { try await cabinet.database.transaction { try list.take(upload.id, in: $0, outbox) } } catch let refused as YearRefused {
+            throw Problem(refused, visit)
+        }
+        return .seeOther(Routes.address("/identity/schools/{school}/lists/{upload}", school, upload.id))
+    }
+
     private func take(_ visit: Visit) async throws -> Answer {
         let (school, upload, roster) = try await read(visit)
+        if upload.isOfNewcomers { return try await expect(upload, roster, at: school.id, visit) }
         let (reader, inputs) = (try await visit.formReader(), UploadInputs.loading)
         let isComplete = reader[inputs.isComplete] ?? false
         let command = TakeList(
@@ -171,8 +202,7 @@ struct ListRoutes: Sendable {
         if let report = upload.report {
             bad = report.badLines
         } else {
-            let list = ImportRoster(roster: roster, scope: ImportScope(school: school.id, by: visit.viewer.personID))
-            bad = try await TriedList.run(list, of: school.id, cabinet.database, cabinet.outbox).report.badLines
+            bad = try await tried(upload, roster, at: school.id, visit).report.badLines
         }
         let why = Dictionary(grouping: bad, by: \.line).mapValues { $0.map { visit.tr($0) } }
         return Self.file(try RefusedRows.sheet(of: roster.tables, why, fileName: upload.fileName, visit).xlsx(), named: "not-loaded")

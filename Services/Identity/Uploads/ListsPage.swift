@@ -27,13 +27,23 @@ struct ListsPage: Page {
     let file: Field
     let examples: [Example]
     let steps: [Step]
+    /// The page of newcomers, where the list is of those who come with the change of year.
+    let newcomers: String?
+
+    static func address(at school: UUID, ofNewcomers: Bool) -> String {
+        Routes.address("/identity/schools/{school}/lists", school, query: ["newcomers": ofNewcomers ? "yes" : nil])
+    }
 
     init(_ visit: Visit, school: (id: UUID, name: String), errors: FieldErrors) {
-        title = visit.tr("Load lists")
+        let isOfNewcomers = visit.isAsked(UploadInputs.ofNewcomers)
+        newcomers = isOfNewcomers ? Routes.address("/identity/schools/{school}/year-change/newcomers", school.id) : nil
+        title = isOfNewcomers ? visit.tr("Bring a list of newcomers") : visit.tr("Load lists")
         self.school = school.name
-        action = Routes.address("/identity/schools/{school}/lists", school.id)
-        file = FormRenderer(for: visit, typed: nil, errors: errors).field(UploadInputs.file)
-        examples = ExampleList.kinds.map { Example(title: visit.tr($0.title), address: ExampleList.address(of: $0, at: school.id)) }
+        action = Self.address(at: school.id, ofNewcomers: isOfNewcomers)
+        file = FormRenderer(for: visit, typed: nil, errors: errors).field(
+            UploadInputs.file, label: isOfNewcomers ? visit.tr("Children with their classes in the new year, and their parents") : nil)
+        examples = ExampleList.kinds.filter { !isOfNewcomers || $0 != .staff }
+            .map { Example(title: visit.tr($0.title), address: ExampleList.address(of: $0, at: school.id)) }
         let all: [(section: String, title: String, address: String, note: String)] = [
             (
                 "substitutions", visit.tr("Terms and bells"), Routes.address("/journal/schools/{school}/school-year", school.id),
@@ -114,6 +124,11 @@ struct ListPage: Page {
         let why: String
     }
 
+    struct GroupList: Encodable, Sendable {
+        /// Nil for a reader who keeps no groups.
+        let address: String?
+    }
+
     struct Leaving: Encodable, Sendable {
         let label: String
         let explanation: String
@@ -129,12 +144,16 @@ struct ListPage: Page {
     let fileName: String
     let action: String
     let another: String
+    /// The page of newcomers, where the list's people wait for the change of year.
+    let newcomers: String?
     let isDone: Bool
     let alarm: String?
     let loading: LoadingNow?
     let liveAddress: String
     /// Where one says what stands in the columns.
     let columns: String
+    /// Where the groups of a ZIP of OneRoster are loaded; nil for any other list.
+    let groupList: GroupList?
     /// «Учащиеся: 812 строк».
     let kinds: String
     /// What was guessed; ``account`` shows it.
@@ -142,6 +161,8 @@ struct ListPage: Page {
     let account: AccountView
     /// Whose telephone and address the list does not change, and why.
     let skippedContacts: String?
+    /// Said of a list that names last year's classes.
+    let lastYears: String?
     let counts: [Count]
     let groups: [Group]
     let bad: [Line]
@@ -170,11 +191,14 @@ struct ListPage: Page {
         self.school = school.name
         fileName = upload.fileName
         action = Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id)
-        another = Routes.address("/identity/schools/{school}/lists", school.id)
+        another = ListsPage.address(at: school.id, ofNewcomers: upload.isOfNewcomers)
+        newcomers = upload.isOfNewcomers ? Routes.address("/identity/schools/{school}/year-change/newcomers", school.id) : nil
         self.alarm = alarm
         self.loading = loading
         liveAddress = Routes.address("/identity/schools/{school}/lists/{upload}/loading", school.id, upload.id)
         columns = Routes.address("/identity/schools/{school}/lists/{upload}/columns", school.id, upload.id)
+        let groupAddress = visit.sections.contains("groups") ? Routes.address("/journal/schools/{school}/group-lists", school.id) : nil
+        groupList = roster.isOneRoster ? GroupList(address: groupAddress) : nil
         kinds = roster.tables.map { table in
             let title = RosterKind(rawValue: table.kind.name).map { visit.tr($0.title) } ?? table.kind.name
             return "\(title): \(visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows"))"
@@ -203,6 +227,8 @@ struct ListPage: Page {
             ]
         groups = tried.map { visit.groups($0) } ?? []
         let lines = report.badLines
+        let stale = lines.count { $0.why.text == LastYearsPlaces.refusal }
+        lastYears = stale == 0 ? nil : visit.tr("This looks like last year's list. Rows with classes from before the change: %@.", stale)
         bad = roster.described(lines.prefix(Self.shownLines)).map { line, place, subject in
             Line(
                 number: line.line, place: visit.tr(place), subject: subject, column: line.value == nil ? nil : line.column,

@@ -14,8 +14,10 @@ enum UploadInputs {
     }
 
     static let loading = Loading()
+    /// In the query: the list is of those who come with the change of year.
+    static let ofNewcomers = Input.tick("newcomers")
     static let file = Input.file(
-        "file", .tr("A list of pupils, parents, staff or classes"), accept: ".csv,.txt,.xlsx,.xls,.ods,.xml,.htm,.html",
+        "file", .tr("A list of pupils, parents, staff or classes"), accept: ".csv,.txt,.xlsx,.xls,.ods,.xml,.htm,.html,.zip",
         hint: .tr(
             "Excel, LibreOffice or CSV, as the school has it; it may be dropped here. Nothing changes before you have seen what it would do."
         )

@@ -114,7 +114,7 @@ struct ClassAndStaffRoutes: Sendable {
         } catch let refused as AppointmentRefused {
             throw FieldErrors([refused.field == inputs.person.number.name ? inputs.roles.name : refused.field: visit.tr(refused.text)])
         } catch let error as PostgresError where error.constraint == "person_roster_number_once" {
-            throw FieldErrors(.numberTaken, visit)
+            throw FieldErrors(EntryRefused.numberTaken, visit)
         }
     }
 }

@@ -21,7 +21,8 @@ struct ListedClass: Sendable, Equatable {
                     from role_held r join person p on p.id = r.person_id
                     where r.class_id = c.id and r.role = 'classTeacher' and not r.ended and not p.ended), '{}') as teachers,
                 not exists (select from role_held r where r.class_id = c.id and not r.ended)
-                    and not exists (select from transfer t where t.to_class_id = c.id and t.state = 'asked') as is_free
+                    and not exists (select from transfer t where t.to_class_id = c.id and t.state = 'asked')
+                    and not exists (select from order_line l where l.to_class_id = c.id and l.state = 'ahead') as is_free
             from class c where c.school_id = \(school) and not c.ended
             """
         ) { row in

@@ -61,6 +61,10 @@ struct LeaversPage: Page {
         let name: String
         let what: String
         let action: String
+        /// His statement of marks and certificate of study, in Journal.
+        let papers: String
+        /// His page in the alphabetical book.
+        let orders: String
     }
 
     let title: String
@@ -81,7 +85,9 @@ struct LeaversPage: Page {
             return Person(
                 id: leaver.id, name: leaver.name.listed,
                 what: [leaver.className?.description, left].compactMap(\.self).joined(separator: ", "),
-                action: Routes.address("/identity/schools/{school}/leavers/{person}/return", school.id, leaver.id))
+                action: Routes.address("/identity/schools/{school}/leavers/{person}/return", school.id, leaver.id),
+                papers: Routes.address("/journal/schools/{school}/leavers/{pupil}", school.id, leaver.id),
+                orders: Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, leaver.id))
         }
         isEmpty = leavers.isEmpty
         empty = .empty(visit.tr("Nobody has left"), visit.tr("Pupils who leave the school are listed here, and can be taken back."))

@@ -46,7 +46,7 @@ struct CorrectPerson: Sendable {
                 """)
         }
         var touched = TouchedPeople(people: [personID])
-        let dates = PupilDates(of: personID)
+        let (dates, movements) = (PupilDates(of: personID), try Movements(of: [personID], in: transaction))
         let since = try dates.since(in: transaction)
         if let moved = try move(in: transaction) {
             detail["class"] = moved
@@ -64,6 +64,7 @@ struct CorrectPerson: Sendable {
         try transaction.execute("update person set version = version + 1 where id = \(personID)")
         try Audit.note(.personCorrected, by: by, about: personID, detail: detail, at: now, in: transaction)
         try touched.publish(to: outbox, in: transaction)
+        try movements.note(outbox, in: transaction)
         return true
     }
 

@@ -148,7 +148,7 @@ struct EntryRoutes: Sendable {
                 select p.id, p.surname, p.given_name, c.grade, c.letter, p.ended_at,
                     (select max(k.until_on) + 1 from past_class k where k.person_id = p.id and k.class_id = u.class_id) as left_on
                 from pupil u join person p on p.id = u.person_id left join class c on c.id = u.class_id
-                where u.school_id = \(id) and u.ended and p.roster_number is not null
+                where u.school_id = \(id) and u.ended and u.class_id is not null and p.roster_number is not null
                 order by p.ended_at desc nulls last, p.search_name, p.id limit 300
                 """
             ) { row in
@@ -186,7 +186,7 @@ extension Cabinet {
         } catch let refused as EntryRefused {
             throw FieldErrors(refused, visit)
         } catch let error as PostgresError where error.constraint == "person_roster_number_once" {
-            throw FieldErrors(.numberTaken, visit)
+            throw FieldErrors(EntryRefused.numberTaken, visit)
         }
     }
 }

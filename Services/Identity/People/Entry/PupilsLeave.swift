@@ -45,7 +45,7 @@ struct DismissPupil: Sendable {
     /// - Throws: ``EntryRefused``: the day may be before he came.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         var touched = TouchedPeople()
-        let dates = PupilDates(of: personID)
+        let (dates, movements) = (PupilDates(of: personID), try Movements(of: [personID], in: transaction))
         if let earlierDay, let since = try dates.since(in: transaction), earlierDay <= since { throw EntryRefused.leavesBeforeComing }
         // Whose affair it was is known only before.
         let school = try transaction.first("select school_id from pupil where person_id = \(personID) and not ended", as: UUID.self)
@@ -55,6 +55,7 @@ struct DismissPupil: Sendable {
         try transaction.execute("update person set rights_number = rights_number + 1 where id = \(personID)")
         try Audit.note(.personLeft, by: by, about: personID, school: school, at: now, in: transaction)
         try touched.publish(to: outbox, in: transaction)
+        try movements.note(outbox, in: transaction)
     }
 }
 
@@ -74,6 +75,7 @@ struct TakePupilBack: Sendable {
             """, as: Int?.self, String?.self)
         guard let place else { throw EntryRefused.notOfThisSchool }
         guard let grade = place.0, let letter = place.1 else { throw EntryRefused.noSuchClass }
+        let movements = try Movements(of: [personID], in: transaction)
         try transaction.execute("update pupil set ended = false, version = version + 1 where person_id = \(personID)")
         try transaction.execute(
             """
@@ -84,5 +86,6 @@ struct TakePupilBack: Sendable {
             .personReturned, by: by, about: personID, school: schoolID,
             detail: ["class": ClassName(grade: grade, letter: letter).description], at: now, in: transaction)
         try TouchedPeople(people: [personID], pupils: [personID], rights: [personID]).publish(to: outbox, in: transaction)
+        try movements.note(outbox, in: transaction)
     }
 }

@@ -1,0 +1,185 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A school's alphabetical book: one letter of it, or what a search finds.
+struct BookPage: Page {
+    static let template = "orders/book"
+    static let search = Input.line("q", .tr("Name or number of the file"), maximumLength: 100).assisted(type: "search").or("")
+    static let letter = Input.line("letter", maximumLength: 4)
+    private static let limit = 200
+
+    struct Entry: Encodable, Sendable {
+        let file: String
+        let name: String
+        let address: String
+        let who: String
+        let homeAddress: String?
+        let left: String?
+    }
+
+    let title: String
+    let section = "orders"
+    let school: String
+    let back: String
+    let action: String
+    let search: Field
+    let letters: LinkRow
+    let count: String
+    let entries: [Entry]
+    let files: [ProfileSafety.Link]
+    /// Whether the school has not brought a number of its paper book yet.
+    let isProvisional: Bool
+
+    init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
+        let visit = form.visit
+        let school = try SchoolOfOrders(visit, in: tx)
+        (title, self.school, back, action) = (visit.tr("Alphabetical book"), school.name, school.orders, school.book)
+        let known = try tx.rows(
+            """
+            select letter, bool_and(is_provisional) from book_entry where school_id = \(school.id) and person_id is not null
+            group by letter order by letter collate "und-x-icu"
+            """, as: String.self, Bool.self)
+        isProvisional = !known.isEmpty && known.allSatisfy(\.1)
+        let text = visit.query(Self.search) ?? ""
+        let letter = text.isEmpty ? visit.query(Self.letter)?.uppercased() ?? known.first?.0 : nil
+        search = form.field(Self.search, text)
+        letters = LinkRow(
+            visit.tr("Letters of the book"),
+            known.map { one, _ in
+                let address = Routes.address("/identity/schools/{school}/alphabetical-book", school.id, query: ["letter": one])
+                return LinkRow.Link(one, address, isCurrent: one == letter)
+            })
+        let found = try BookEntry.all(of: school.id, where: text.isEmpty ? "b.letter = \(letter)" : Self.condition(text), in: tx)
+        let shown = text.isEmpty ? found : Array(found.prefix(Self.limit))
+        if shown.count < found.count {
+            count = visit.tr("The first %@. Write more to find fewer.", "\(shown.count)")
+        } else {
+            count = found.isEmpty ? visit.tr("Nobody like that stands in the book.") : visit.trn(found.count, "%d pupil", "%d pupils")
+        }
+        entries = shown.map { entry in
+            Entry(
+                file: entry.file.description, name: entry.name.full,
+                address: Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, entry.personID),
+                who: [entry.className?.text, entry.birthDate.map(visit.fullDate)].compactMap(\.self).joined(separator: ", "),
+                homeAddress: entry.address, left: entry.absence(visit))
+        }
+        files = [
+            .init(
+                title: visit.tr("The book as PDF"), address: Routes.address("/identity/schools/{school}/alphabetical-book.pdf", school.id)),
+            .init(
+                title: visit.tr("The book as XLSX"), address: Routes.address("/identity/schools/{school}/alphabetical-book.xlsx", school.id)
+            ),
+            .init(
+                title: visit.tr("Load old numbers and addresses"),
+                address: Routes.address("/identity/schools/{school}/book-lists", school.id)),
+        ]
+    }
+
+    /// A number with or without its letter, or words of a name.
+    private static func condition(_ text: String) -> SQL {
+        if let file = FileNumber(text, surname: "я") {
+            let letters = text.filter(\.isLetter).uppercased()
+            return "b.number = \(file.number) and (\(letters.isEmpty) or b.letter in (\(file.letter), \(letters)))"
+        }
+        let words = text.foldedWords
+        return "(select bool_and(p.search_name like '%' || word || '%') from unnest(\(words)::text[]) as word)"
+    }
+}
+
+/// One pupil in the book, with all his movements at this school and the ways to the next.
+struct BookEntryPage: Page {
+    static let template = "orders/entry"
+
+    let title: String
+    let section = "orders"
+    let file: String
+    let back: String
+    let notice: String?
+    let facts: [PersonPage.Fact]
+    let acts: [ProfileSafety.Link]
+    let lines: [LineRow]
+    let action: String
+    let number: Field
+    let homeAddress: Field
+
+    init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
+        let visit = form.visit
+        let (id, school) = (try visit.uuid("person"), try SchoolOfOrders(visit, in: tx))
+        guard let entry = try BookEntry.all(of: school.id, where: "b.person_id = \(id)", in: tx).first else { throw Problem.notFound }
+        (title, file) = (entry.name.full, visit.tr("Personal file %@", entry.file.description))
+        back = Routes.address("/identity/schools/{school}/alphabetical-book", school.id, query: ["letter": entry.file.letter])
+        notice = visit.isAsked(.saved) ? visit.tr("The entry is saved.") : nil
+        let facts: [(String, String?)] = [
+            (visit.tr("Gender"), entry.gender == .female ? visit.tr("female") : visit.tr("male")),
+            (visit.tr("Born"), entry.birthDate.map(visit.fullDate)), (visit.tr("Class"), entry.className?.text),
+            (visit.tr("Came on"), entry.cameOn.map(visit.fullDate)), (visit.tr("State"), entry.absence(visit)),
+        ]
+        self.facts = facts.compactMap { label, value in value.map { PersonPage.Fact(label: label, value: $0) } }
+        var acts = entry.isPresent ? visit.movements(of: id, at: school.id) : []
+        if entry.leftOn != nil {
+            acts.append(
+                .init(
+                    title: visit.tr("A leaver's papers"),
+                    address: Routes.address("/journal/schools/{school}/leavers/{pupil}", school.id, id)))
+        }
+        if entry.mayReturn {
+            acts.append(.init(title: visit.tr("Admit again"), address: visit.newOrder(.enrolment, about: id, at: school.id)))
+        }
+        self.acts = acts
+        lines = try ListedLine.all(of: school.id, where: "l.person_id = \(id)", in: tx).reversed().map {
+            LineRow($0, visit, namesOrder: true)
+        }
+        action = Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, id)
+        number = form.field(
+            CorrectEntry.inputs.file, entry.file.description, hint: visit.tr("Only to mend a slip: a new surname keeps the number."))
+        homeAddress = form.field(CorrectEntry.inputs.address, entry.address)
+    }
+}
+
+extension BookEntry {
+    /// Nil for somebody who learns at the school.
+    fileprivate func absence(_ visit: Visit) -> String? {
+        guard !isPresent else { return nil }
+        return leftOn.map { visit.tr("away as of %@", visit.fullDate($0)) } ?? visit.tr("admission cancelled")
+    }
+}
+
+extension Visit {
+    /// The form of an order about one pupil.
+    func newOrder(_ kind: OrderKind, about pupil: UUID, at school: UUID) -> String {
+        Routes.address("/identity/schools/{school}/orders/new", school, query: ["kind": kind.rawValue, "pupil": pupil])
+    }
+
+    /// The two things that happen to a pupil in the course of a year.
+    func movements(of pupil: UUID, at school: UUID) -> [ProfileSafety.Link] {
+        [
+            .init(title: tr("Move into another class"), address: newOrder(.otherClass, about: pupil, at: school)),
+            .init(title: tr("Withdraw from the school"), address: newOrder(.leaving, about: pupil, at: school)),
+        ]
+    }
+}
+
+/// What a pupil's own page says of orders: the movements that are still open, and the ways to a new one.
+struct PupilOrders: Encodable, Sendable {
+    let acts: [ProfileSafety.Link]
+    let lines: [LineRow]
+    let entry: ProfileSafety.Link?
+
+    /// Nil for somebody who is no pupil of these schools.
+    init?(of pupil: UUID, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws {
+        let found = try tx.first(
+            """
+            select u.school_id, b.letter || '-' || b.number from pupil u left join book_entry b on b.person_id = u.person_id and b.school_id = u.school_id
+            where u.person_id = \(pupil) and u.school_id = any(\(schools)) and not u.ended
+            """, as: UUID.self, String?.self)
+        guard let (school, file) = found else { return nil }
+        acts = visit.movements(of: pupil, at: school)
+        let open: SQL = "l.person_id = \(pupil) and (l.state = 'ahead' or \(ListedLine.waiting))"
+        lines = try ListedLine.all(of: school, where: open, in: tx).map { LineRow($0, visit, namesOrder: true) }
+        let address = Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school, pupil)
+        entry = file.map { ProfileSafety.Link(title: visit.tr("Personal file %@", $0), address: address) }
+    }
+}

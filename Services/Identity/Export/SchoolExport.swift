@@ -1,0 +1,160 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Paper
+import Postgres
+import Spreadsheet
+import Tables
+import Web
+
+/// Identity's part of a school's data, for its head to take away (EX-3).
+///
+/// The lists of people have the columns that the importer reads. Contacts are those of the school's own lists (ID-11), and adults whom a
+/// family let in are its own business (ID-30).
+struct SchoolExport: Sendable {
+    let school: UUID
+    let visit: Visit
+
+    static func add(to book: inout RouteBook, _ cabinet: Cabinet) {
+        book.get("/identity/schools/{school}/export.zip", .exportSchool, about: .school(parameter: "school")) { visit in
+            let (export, name) = (SchoolExport(school: try visit.uuid("school"), visit: visit), "identity-\(visit.today.iso)")
+            let bytes = try await ZipWriter.zip(try await cabinet.database.read { try export.files(in: $0) })
+            if visit.method != .head {
+                let taken = RecordExport(
+                    exportID: .v7(at: visit.now), schoolID: export.school, takenBy: visit.viewer.personID, service: IdentityService.name,
+                    fileName: name + ".zip", at: visit.now)
+                try await cabinet.database.transaction { try WhenSchoolIsExported.record(taken, in: $0) }
+            }
+            return .zipFile(bytes, name: name)
+        }
+    }
+
+    func files(in tx: borrowing Transaction) throws -> [(String, Data)] {
+        let classes = try ListedClass.of(school, in: tx).map { [$0.name.compact] }
+        let book = try BookEntry.all(of: school, in: tx).map { $0.cells(visit).map(Self.text) }
+        let tables: [(String, CSV)] = [
+            ("classes.csv", CSV(.spreadsheet, columns: ["class"], rows: classes)), ("pupils.csv", try pupils(in: tx)),
+            ("guardians.csv", try guardians(in: tx)), ("staff.csv", try staff(in: tx)), ("orders.csv", try orders(in: tx)),
+            ("alphabetical-book.csv", CSV(.spreadsheet, columns: BookEntry.titles(visit), rows: book)),
+        ]
+        return [("README.txt", Data(Self.readme.utf8))] + tables.map { ($0.0, $0.1.data) }
+    }
+
+    private func pupils(in tx: borrowing Transaction) throws -> CSV {
+        let rows = try tx.records(
+            """
+            select k.grade, k.letter, p.roster_number, p.surname, p.given_name, p.patronymic, p.gender, p.birth_on
+            from pupil u join person p on p.id = u.person_id join class k on k.id = u.class_id
+            where u.school_id = \(school) and not u.ended order by k.grade, k.letter, p.search_name, p.id
+            """
+        ) { row in
+            try [row.className().compact, Self.number(row["roster_number"])] + Self.person(row) + [Self.text(day: row["birth_on"])]
+        }
+        return CSV(.spreadsheet, columns: ["class", "pupil_number"] + Self.personColumns + ["birth_date"], rows: rows)
+    }
+
+    private func guardians(in tx: borrowing Transaction) throws -> CSV {
+        let rows = try tx.records(
+            """
+            select c.roster_number as pupil_number, concat_ws(' ', c.surname, c.given_name, c.patronymic) as pupil_name, k.grade, k.letter,
+                p.roster_number, g.relation, p.surname, p.given_name, p.patronymic, p.gender, \(RosterContact.listed) as roster_line
+            from pupil u join person c on c.id = u.person_id join class k on k.id = u.class_id
+                join guardianship g on g.child_id = c.id join person p on p.id = g.guardian_id
+            where u.school_id = \(school) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
+                and coalesce(g.until_on >= \(visit.today), true)
+            order by k.grade, k.letter, c.search_name, c.id, g.is_primary desc, p.search_name, p.id
+            """
+        ) { row in
+            let child: [String] = try [Self.number(row["pupil_number"]), row["pupil_name"], row.className().compact]
+            let own: [String] = try [Self.number(row["roster_number"]), row["relation", as: String?.self] ?? ""]
+            return try child + own + Self.person(row) + Self.contact(row["roster_line"])
+        }
+        let columns = ["pupil_number", "pupil_name", "class", "guardian_number", "relation"] + Self.personColumns + ["phone", "email"]
+        return CSV(.spreadsheet, columns: columns, rows: rows)
+    }
+
+    private func staff(in tx: borrowing Transaction) throws -> CSV {
+        let rows = try tx.records(
+            """
+            select p.roster_number, p.surname, p.given_name, p.patronymic, p.gender, r.role, k.grade, k.letter, r.subject, p.room,
+                \(RosterContact.listed) as roster_line
+            from role_held r join person p on p.id = r.person_id left join class k on k.id = r.class_id
+            where r.school_id = \(school) and not r.ended and not p.ended order by p.search_name, p.id, r.role, r.subject, k.grade, k.letter
+            """
+        ) { row in
+            let work: [String?] = try [row["role"], row.optionalClassName()?.compact, row["subject"], row["room"]]
+            let number: [String] = try [Self.number(row["roster_number"])]
+            return try number + Self.person(row) + work.map { $0 ?? "" } + Self.contact(row["roster_line"])
+        }
+        let columns = ["staff_number"] + Self.personColumns + ["role", "class", "subject", "room", "phone", "email"]
+        return CSV(.spreadsheet, columns: columns, rows: rows)
+    }
+
+    private func orders(in tx: borrowing Transaction) throws -> CSV {
+        let columns = [
+            visit.tr("Number of the order"), visit.tr("Date of the order"), visit.tr("Kind of order"), visit.tr("Takes effect on"),
+            visit.tr("Personal file"), visit.tr("Pupil"), visit.tr("Born"), visit.tr("From the class"), visit.tr("Into the class"),
+            visit.tr("Reason"), visit.tr("From or to where"), visit.tr("Number of the council's minutes"), visit.tr("Date of the council"),
+            visit.tr("With academic debts"), visit.tr("State"),
+        ]
+        let rows = try ListedLine.all(of: school, where: "true", in: tx).map { listed -> [String] in
+            let line = listed.line
+            let cells: [String?] = [
+                listed.order?.number, Self.text(day: listed.order?.day), visit.tr(line.kind.title), Self.text(day: line.effectiveOn),
+                listed.fileNumber, listed.name.full, Self.text(day: listed.birthDate), listed.from?.compact, listed.to?.compact,
+                line.reason.map { visit.tr($0.title) }, line.elsewhere, line.council?.number, Self.text(day: line.council?.day),
+                line.isConditional ? visit.tr("yes") : nil, visit.tr(line.state.title),
+            ]
+            return cells.map { $0 ?? "" }
+        }
+        return CSV(.spreadsheet, columns: columns, rows: rows)
+    }
+
+    private static let personColumns = ["surname", "given_name", "patronymic", "gender"]
+
+    private static func person(_ row: DatabaseRow) throws -> [String] {
+        let name = try row.name()
+        return [name.surname, name.given, name.patronymic ?? "", try row["gender", as: String.self] == Gender.male.rawValue ? "м" : "ж"]
+    }
+
+    /// A number that was made here would mean somebody else in another installation.
+    private static func number(_ number: String?) -> String { number.flatMap { MadeNumber.isOne($0) ? nil : $0 } ?? "" }
+
+    /// «8 916 …»: a spreadsheet takes a plus for the beginning of a formula.
+    private static func contact(_ line: String?) -> [String] {
+        let contact = RosterContact(fingerprint: line ?? "")
+        return [contact.phone.map { PhoneNumber.spaced($0).replacing("+7", with: "8") } ?? "", contact.email ?? ""]
+    }
+
+    private static func text(day: Day?) -> String { day.map { CellValue.day.shown($0.iso) } ?? "" }
+
+    private static func text(_ cell: Paper.Cell) -> String {
+        switch cell {
+        case .text(let text): text
+        case .day(let day): text(day: day)
+        default: ""
+        }
+    }
+
+    private static let readme = """
+        Люди школы, приказы и алфавитная книга. Файлы CSV в UTF-8, разделитель — точка с запятой.
+
+        classes.csv: class — класс.
+        pupils.csv: нынешние ученики. class — класс, pupil_number — номер в списках школы, surname, given_name, patronymic — ФИО,
+          gender — пол, birth_date — дата рождения.
+        guardians.csv: родители, по строке на ребёнка. pupil_number, pupil_name, class — ребёнок; guardian_number — номер в списках,
+          relation — кем приходится; ФИО и пол; phone, email — телефон и почта.
+        staff.csv: сотрудники, по строке на роль. staff_number — номер в списках; ФИО и пол; role — роль, class — её класс,
+          subject — предмет, room — кабинет; phone, email — телефон и почта.
+        orders.csv: все строки приказов, в том числе отменённые и ждущие номера.
+        alphabetical-book.csv: алфавитная книга, вместе с выбывшими.
+
+        Первые четыре файла читает страница «Загрузить списки», алфавитную книгу — «Загрузить старые номера и адреса».
+        Номер пуст у тех, кому школа его не давала. Телефоны и почта — только из списков школы: то, что люди вписали сами, не выгружается.
+        Логинов, паролей, СНИЛС и ПИН-кодов здесь нет. В файлах персональные данные: храните их так же, как личные дела.
+
+        """
+}

@@ -1,0 +1,94 @@
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import Service
+
+/// Moves pupils as their lines say, from each line's own day. Lines that do not lie ahead any more are passed over.
+struct CarryOutLines: Sendable {
+    let lines: [UUID]
+    let now: Date
+
+    /// - Returns: the lines that are done by this; those that have lapsed are not among them.
+    func run(_ touched: inout TouchedPeople, _ outbox: Outbox, in tx: borrowing Transaction) throws -> [OrderLine] {
+        var histories = try PupilHistories(ofLines: lines, in: tx)
+        let (open, wanted) = (try histories.openClasses(in: tx), Set(lines))
+        for line in histories.lines where wanted.contains(line.id) { histories.changed[line.personID]?.carryOut(line.id, open: open) }
+        try histories.store(now: now, &touched, outbox, in: tx)
+        return histories.changedLines.filter { $0.state == .done }
+    }
+}
+
+/// Cancels lines, and puts their pupils back as if they had never moved.
+struct CancelLines: Sendable {
+    let lines: [UUID]
+    let now: Date
+    /// Only the paper was wrong: the movements stay, and wait for another number.
+    var keepsPlaces: Bool = false
+
+    /// - Returns: the lines whose movement stays, because it was asked for or the pupil has moved again since.
+    func run(_ touched: inout TouchedPeople, _ outbox: Outbox, in tx: borrowing Transaction) throws -> [OrderLine] {
+        var histories = try PupilHistories(ofLines: lines, in: tx)
+        let (open, wanted) = (try histories.openClasses(in: tx), Set(lines))
+        var kept: [OrderLine] = []
+        for pupil in Array(histories.changed.keys) {
+            kept += histories.changed[pupil]?.cancel(wanted, keepingPlace: keepsPlaces, open: open) ?? []
+        }
+        try histories.store(now: now, &touched, outbox, in: tx)
+        // Lines that have lapsed go with the last of their order, so that its number is free again.
+        let lapsed = try OrderLine.all(
+            where: """
+                l.state = 'lapsed' and (l.id = any(\(lines)) or l.order_id = any(array(select order_id from order_line where id = any(\(lines))))
+                    and not exists (select from order_line k where k.order_id = l.order_id and k.state in ('ahead', 'done')))
+                """, in: tx)
+        let cancelled = lapsed.map { line in
+            var line = line
+            line.state = .cancelled
+            return line
+        }
+        try Orders.write(cancelled, outbox, in: tx)
+        return kept
+    }
+}
+
+/// Carries out the orders whose day has come at their school. Those of a change of year are its own business.
+struct DueOrders: RepeatedWork {
+    static let name = "due orders"
+    let database: Database
+    let outbox: Outbox
+    let logger: Logger
+
+    var pause: Duration { .seconds(60) }
+
+    func round() async throws -> Int { try await round(now: Date()) }
+
+    /// - Returns: how many lines were carried out.
+    func round(now: Date) async throws -> Int {
+        let due = try await database.read { tx in
+            try tx.rows(
+                """
+                select array_agg(l.id) from order_line l join school s on s.id = l.school_id
+                where l.state = 'ahead' and l.change_id is null and l.effective_on <= (\(now)::timestamptz at time zone s.time_zone)::date
+                group by l.school_id
+                """, as: [UUID].self)
+        }
+        var count = 0
+        for lines in due {
+            count += try await database.transaction { [outbox] tx -> Int in
+                // A day may have been put off since it was read.
+                _ = try PupilHistories(ofLines: lines, in: tx)
+                let still = try tx.rows(
+                    """
+                    select l.id from order_line l join school s on s.id = l.school_id
+                    where l.id = any(\(lines)) and l.effective_on <= (\(now)::timestamptz at time zone s.time_zone)::date
+                    """, as: UUID.self)
+                var touched = TouchedPeople()
+                let done = try CarryOutLines(lines: still, now: now).run(&touched, outbox, in: tx)
+                try touched.publish(to: outbox, in: tx)
+                return done.count
+            }
+        }
+        return count
+    }
+}

@@ -1,0 +1,121 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The form of a new order: about one pupil, some of a class, or a child who is new to the school.
+struct NewOrderPage: Page {
+    static let template = "orders/new"
+    static let inputs = NewOrderInputs()
+
+    struct Pupil: Encodable, Sendable {
+        let id: UUID
+        let name: String
+        let className: String?
+        let isTicked: Bool
+    }
+
+    let title: String
+    let section = "orders"
+    let school: String
+    let back: String
+    let action: String
+    let kind: String
+    let explanation: String
+    /// The first step, where the pupils' class is not known yet.
+    let classChoice: Field?
+    let from: UUID?
+    let pupils: [Pupil]
+    let tickAll: String?
+    let namesakes: NamesakeQuestion?
+    let refusal: String?
+    /// Of the movement, beginning with those of a new child.
+    let fields: [Field]
+    let isPromotion: Bool
+    let isConditional: Bool
+    /// Of the order and the council's minutes.
+    let papers: [Field]
+    /// The number of an order of another kind, to which the form adds if it is sent again.
+    let joined: String?
+
+    init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
+        let (visit, inputs) = (form.visit, Self.inputs)
+        let school = try SchoolOfOrders(visit, in: tx)
+        let reader = form.reader ?? visit.queryReader
+        let (kind, from, named) = (reader[inputs.kind] ?? .enrolment, reader[inputs.from], reader[inputs.pupils] ?? [])
+        let classes: [(value: UUID?, title: String)] = try ListedClass.of(school.id, in: tx).map { ($0.id, $0.name.text) }
+        (title, self.school, back, self.kind, self.from) = (visit.tr(kind.title), school.name, school.orders, kind.rawValue, from)
+        action = Routes.address("/identity/schools/{school}/orders/new", school.id)
+        joined = inputs.line.paper.asked(in: form)
+        explanation = Self.explanation(kind, visit)
+        let isAll = form.reader == nil && visit.isAsked(WaitingLinesPage.all)
+        let pupils = try tx.records(
+            """
+            select p.id, p.surname, p.given_name, p.patronymic, k.grade, k.letter
+            from pupil u join person p on p.id = u.person_id left join class k on k.id = u.class_id
+            where u.school_id = \(school.id) and (u.person_id = any(\(named)) or u.class_id = \(from) and not u.ended) order by p.search_name, p.id
+            """
+        ) { row in
+            let id: UUID = try row["id"]
+            return try Pupil(
+                id: id, name: row.name().full, className: from == nil ? row.optionalClassName()?.text : nil,
+                isTicked: isAll || named.contains(id))
+        }
+        self.pupils = pupils
+        let isChoosing = kind != .enrolment && pupils.isEmpty
+        let empty = from == nil ? nil : visit.tr("Nobody learns in this class.")
+        classChoice = isChoosing ? form.field(inputs.from, .some(from), among: classes, hint: empty) : nil
+        tickAll = from.flatMap { from in
+            isAll
+                ? nil
+                : Routes.address(
+                    "/identity/schools/{school}/orders/new", school.id, query: ["kind": kind.rawValue, "from": from, "all": "yes"])
+        }
+        let found = try form.name(askedAbout: inputs.namesake).map { try Namesake.find($0, kind: "pupil", at: school.id, in: tx) } ?? []
+        let namesakes = NamesakeQuestion(visit, form.errors[inputs.namesake], found) {
+            Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school.id, $0)
+        }
+        self.namesakes = namesakes
+        let fields = Self.fields(kind, isNewChild: kind == .enrolment && pupils.isEmpty, classes: classes, form)
+        let council = kind.concludesYear ? [form.field(inputs.councilNumber), form.field(inputs.councilDay)] : []
+        let number = form.field(
+            inputs.line.paper.number, hint: visit.tr("Without a number the movement is made all the same, and waits for one."))
+        let papers = [number, form.field(inputs.line.paper.day, visit.today)] + council
+        (self.fields, self.papers) = isChoosing ? ([], []) : (fields, papers)
+        (isPromotion, isConditional) = (kind == .promotion, reader[inputs.isConditional] ?? false)
+        refusal = namesakes == nil ? form.errors.withoutField(among: isChoosing ? [] : fields + papers) : nil
+    }
+
+    private static func fields(_ kind: OrderKind, isNewChild: Bool, classes: [(value: UUID?, title: String)], _ form: FormRenderer)
+        -> [Field]
+    {
+        let visit = form.visit
+        var fields: [Field] = []
+        if isNewChild {
+            let person = PersonFields(form, numberHint: visit.tr("May stay empty: the next list of the school brings it."))
+            fields = [person.surname, person.given, person.patronymic, form.field(inputs.birth), person.gender, person.number]
+        }
+        if !kind.endsStudies { fields.append(form.field(inputs.toClass, among: classes, blank: visit.tr("not chosen"))) }
+        let day = kind.endsStudies ? visit.tr("The first day away.") : visit.tr("The first day in the class.")
+        fields.append(form.field(inputs.line.effective, visit.today, hint: day + " " + visit.tr("It may be past, or still to come.")))
+        if kind == .leaving { fields.append(form.reasonField(inputs.line.reason)) }
+        return fields + [form.elsewhereField(inputs.line.elsewhere, of: kind)].compactMap(\.self)
+    }
+
+    private static func explanation(_ kind: OrderKind, _ visit: Visit) -> String {
+        switch kind {
+        case .enrolment:
+            visit.tr(
+                "The child is in the class from the day of effect, and gets a number in the alphabetical book then. Orders with one number and date are one order."
+            )
+        case .leaving, .graduation:
+            visit.tr(
+                "The pupil signs in no more and stays only in the registers of earlier days. The family goes on reading what was and can take back what is left on the account."
+            )
+        case .otherClass: visit.tr("The pupil keeps account, card and login. Marks of earlier days stay in the former class's journal.")
+        case .promotion, .repeating:
+            visit.tr("For single pupils, as after an autumn examination. The whole school moves on by the change of year.")
+        }
+    }
+}

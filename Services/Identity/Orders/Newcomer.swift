@@ -1,0 +1,36 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// A child whom an order will enrol. Until its day he is stored like a pupil who has left and has no class, and no service is told of him.
+struct Newcomer: Sendable {
+    let schoolID: UUID
+    let name: PersonName
+    let gender: Gender
+    let birthDate: Day
+    /// As the school's lists have it; nil where they do not name him yet: then one is made.
+    let number: String?
+
+    /// - Returns: his identifier.
+    /// - Throws: ``EntryRefused/numberTaken``.
+    func enter(in tx: borrowing Transaction) throws -> UUID {
+        let (id, number) = (UUID.v7(), try number ?? MadeNumber.next(in: tx))
+        // «roster»: a list that names him brings him in.
+        let added = try tx.execute(
+            """
+            insert into person (id, kind, roster_number, surname, given_name, patronymic, gender, birth_on, accent, ended, ended_by)
+            values (\(id), 'pupil', \(number), \(name.surname), \(name.given), \(name.patronymic), \(gender.rawValue), \(birthDate),
+                \(Accents.first(for: number).rawValue), true, 'roster')
+            on conflict (roster_number) do nothing
+            """)
+        guard added == 1 else { throw EntryRefused.numberTaken }
+        let numbers = try ImportPupils.newNumbers(1, in: tx)
+        try tx.execute(
+            """
+            insert into pupil (person_id, school_id, account_number, pupil_code, ended)
+            values (\(id), \(schoolID), \(numbers.accounts.first), \(numbers.codes.first), true)
+            """)
+        return id
+    }
+}

@@ -1,0 +1,63 @@
+import Web
+
+/// Why an order or a change of one was not taken.
+enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
+    case numberTaken
+    case numberOfAnother
+    case numberOfOtherKind
+    case nobodyChosen
+    case notAtSchool
+    case atSchoolAlready
+    case inClassAlready
+    case anotherAhead
+    case noSuchClass
+    case notNextGrade
+    case notSameGrade
+    case beforeLastMovement
+    case tooYoung
+    case reasonNeeded
+    case dayIsFixed
+    case ofYearChange
+    case fileNumberTaken
+
+    /// The field beside which it is said.
+    var field: String {
+        switch self {
+        case .numberTaken, .numberOfAnother, .numberOfOtherKind: "order"
+        case .nobodyChosen, .notAtSchool, .atSchoolAlready, .anotherAhead, .ofYearChange: "pupil"
+        case .inClassAlready, .noSuchClass, .notNextGrade, .notSameGrade: "class"
+        case .beforeLastMovement, .dayIsFixed: "effective"
+        case .tooYoung, .reasonNeeded: "reason"
+        case .fileNumberTaken: "file"
+        }
+    }
+
+    /// English; the catalogue has the Russian.
+    var text: String {
+        switch self {
+        case .numberTaken: "An order of another date has this number. Write its date to add to it, or take another number."
+        case .numberOfAnother: "Another order has this number and date."
+        case .numberOfOtherKind:
+            "An order of another kind has this number and date. Take another number, or send the form again to add to that order."
+        case .nobodyChosen: "Tick at least one pupil."
+        case .notAtSchool: "This pupil does not learn at the school."
+        case .atSchoolAlready: "This pupil learns at the school already."
+        case .inClassAlready: "The pupil is in this class already."
+        case .anotherAhead: "Another order about this pupil waits for its day. Cancel it first."
+        case .noSuchClass: "The school has no such class."
+        case .notNextGrade: "A promotion leads to a higher grade."
+        case .notSameGrade: "The year is repeated in a class of the same grade."
+        case .beforeLastMovement: "The pupil's last movement took effect later. Write a later day."
+        case .tooYoung: "Nobody is expelled before the age of 15."
+        case .reasonNeeded: "Choose the reason."
+        case .dayIsFixed: "The day of this line cannot be changed here any more."
+        case .ofYearChange: "This line belongs to the change of year, and is cancelled there."
+        case .fileNumberTaken: "Another pupil has this number."
+        }
+    }
+}
+
+extension FieldErrors {
+    /// What an order's command refused, beside its field.
+    init(_ refused: OrderRefused, _ visit: Visit) { self.init([refused.field: visit.tr(refused.text)]) }
+}

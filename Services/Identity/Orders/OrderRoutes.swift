@@ -1,0 +1,98 @@
+import Directory
+import Lists
+import Paper
+import Postgres
+import Service
+import Web
+
+/// Orders and the alphabetical book. Every handler looks for an order, a line or a pupil at `{school}` only.
+struct OrderRoutes: Sendable {
+    let cabinet: Cabinet
+    let pages: Pages
+
+    func add(to book: inout RouteBook) {
+        let (database, school, forms) = (cabinet.database, RouteSubject.school(parameter: "school"), OrderForms(cabinet: cabinet))
+        book.get("/identity/orders", .keepOrders, about: .anySchool) { try await OrderSchoolsPage.answer($0, database) }
+        book.page("/identity/schools/{school}/orders", .keepOrders, about: school, inputs: OrdersPage.year) { visit in
+            try await database.read { try OrdersPage(for: visit, in: $0) }
+        }
+
+        let (new, fresh) = ("/identity/schools/{school}/orders/new", NewOrderPage.inputs)
+        book.page(new, .keepOrders, about: school, inputs: fresh.kind.and(fresh.from).and(fresh.pupils).and(WaitingLinesPage.all)) {
+            try await read(NewOrderPage.self, $0)
+        }
+        book.form(new, .keepOrders, about: school, inputs: fresh, again: { try await read(NewOrderPage.self, $0, $1) }) {
+            try await forms.issue($0)
+        }
+
+        let (waiting, numbering) = ("/identity/schools/{school}/waiting-lines", WaitingLinesPage.inputs)
+        book.page(waiting, .keepOrders, about: school, inputs: numbering.kind.and(numbering.lines).and(WaitingLinesPage.all)) {
+            try await read(WaitingLinesPage.self, $0)
+        }
+        book.form(waiting, .keepOrders, about: school, inputs: numbering, again: { try await read(WaitingLinesPage.self, $0, $1) }) {
+            try await forms.number($0)
+        }
+
+        let order = "/identity/schools/{school}/orders/{order}"
+        book.page(order, .keepOrders, about: school, inputs: Input.saved) { try await read(OrderPage.self, $0) }
+        book.form(order, .keepOrders, about: school, inputs: OrderPage.inputs, again: { try await read(OrderPage.self, $0, $1) }) {
+            try await forms.correctOrder($0)
+        }
+        book.form(
+            "/identity/schools/{school}/orders/{order}/cancellation", .keepOrders, about: school,
+            inputs: OrderForms.keepsPlaces.and(OrderForms.released),
+            again: { try await read(OrderPage.self, $0, $1) }
+        ) { try await forms.cancelOrder($0) }
+        book.get("/identity/schools/{school}/orders/{order}/order.pdf", .keepOrders, about: school) { visit in
+            try await database.read { try StoredOrder(visit, in: $0) }.printed(visit).answer(.pdf, visit)
+        }
+
+        let line = "/identity/schools/{school}/order-lines/{line}"
+        book.page(line, .keepOrders, about: school, inputs: Input.saved) { try await read(OrderLinePage.self, $0) }
+        book.form(line, .keepOrders, about: school, inputs: OrderLinePage.inputs, again: { try await read(OrderLinePage.self, $0, $1) }) {
+            try await forms.correctLine($0)
+        }
+        book.form(
+            "/identity/schools/{school}/order-lines/{line}/cancellation", .keepOrders, about: school, inputs: OrderForms.keepsPlaces,
+            again: { try await read(OrderLinePage.self, $0, $1) }
+        ) { try await forms.cancelLine($0) }
+        addBook(to: &book)
+    }
+
+    private func addBook(to book: inout RouteBook) {
+        let (database, school) = (cabinet.database, RouteSubject.school(parameter: "school"))
+        book.page("/identity/schools/{school}/alphabetical-book", .keepOrders, about: school, inputs: BookPage.search.and(BookPage.letter))
+        {
+            try await read(BookPage.self, $0)
+        }
+        book.get("/identity/schools/{school}/alphabetical-book.pdf", .keepOrders, about: school) { visit in
+            try await database.read { try BookEntry.paper(visit, in: $0) }.answer(.pdf, visit)
+        }
+        book.get("/identity/schools/{school}/alphabetical-book.xlsx", .keepOrders, about: school) { visit in
+            try await database.read { try BookEntry.paper(visit, in: $0) }.answer(.xlsx, visit)
+        }
+        let entry = "/identity/schools/{school}/alphabetical-book/{person}"
+        book.page(entry, .keepOrders, about: school, inputs: Input.saved) { try await read(BookEntryPage.self, $0) }
+        book.form(entry, .keepOrders, about: school, inputs: CorrectEntry.inputs, again: { try await read(BookEntryPage.self, $0, $1) }) {
+            try await CorrectEntry.answer($0, OrderForms(cabinet: cabinet))
+        }
+        BookList.door.add(to: &book, database, cabinet.outbox, pages)
+    }
+
+    private func read<Shown: FormPage>(_ page: Shown.Type, _ visit: Visit, _ errors: FieldErrors = FieldErrors()) async throws -> Shown {
+        let form = try await FormRenderer.trimming(for: visit, errors: errors)
+        return try await cabinet.database.read { try Shown(form, in: $0) }
+    }
+}
+
+/// A page of this folder that is read in one transaction, fresh or with a refused form.
+protocol FormPage: Page {
+    init(_ form: FormRenderer, in tx: borrowing Transaction) throws
+}
+
+extension NewOrderPage: FormPage {}
+extension WaitingLinesPage: FormPage {}
+extension OrderPage: FormPage {}
+extension OrderLinePage: FormPage {}
+extension BookPage: FormPage {}
+extension BookEntryPage: FormPage {}

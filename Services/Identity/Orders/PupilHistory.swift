@@ -1,0 +1,116 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// A pupil's place with the lines that explain it. The rules of orders are its methods, and touch no database.
+struct PupilHistory: Sendable, Equatable {
+    var place: PupilPlace
+    /// Of every school; those that are done stand in the order in which they happened.
+    var lines: [OrderLine] = []
+
+    var lastDone: Int? { lines.lastIndex { $0.state == .done } }
+
+    /// Moves the pupil as a line that lies ahead says, or lets it lapse.
+    ///
+    /// - Parameter open: the classes that are not closed.
+    mutating func carryOut(_ id: UUID, open: Set<UUID>) {
+        guard let index = lines.firstIndex(where: { $0.id == id && $0.state == .ahead }) else { return }
+        var line = lines.remove(at: index)
+        // He may leave from any class. A move that was ordered from another one, as before a change of year, would misplace him.
+        let isFromAnyClass = line.kind.endsStudies && line.changeID == nil
+        let isThere = line.kind == .enrolment ? place.hasLeft : place.isIn(isFromAnyClass ? place.classID : line.fromClassID)
+        let hasRoom = line.kind.endsStudies || line.toClassID.map(open.contains) == true
+        if place.schoolID == line.schoolID, !place.isErased, isThere, hasRoom {
+            line.effectiveOn = max(line.effectiveOn, place.lastMovement ?? line.effectiveOn)
+            if line.kind != .enrolment { line.fromClassID = place.classID }
+            place = place.following(line)
+            line.state = .done
+        } else {
+            line.state = .lapsed
+        }
+        lines.append(line)
+    }
+
+    /// Whether the pupil can be put back where he was before a line: it is his last, and nobody else has a say.
+    func canUndo(_ line: OrderLine, open: Set<UUID>) -> Bool {
+        guard let lastDone, lines[lastDone].id == line.id, !line.isTransfer, !place.isErased, place.schoolID == line.schoolID else {
+            return false
+        }
+        let isAsLeft = line.kind.endsStudies ? place.hasLeft : place.isIn(line.toClassID)
+        return isAsLeft && (line.fromClassID.map(open.contains) ?? true)
+    }
+
+    /// Cancels lines, the last one first, and puts the pupil back as far as that can be done.
+    ///
+    /// A movement that stays needs an order still, so a copy of its line waits for a number; but not of a line that only waited itself.
+    ///
+    /// - Returns: the lines whose movement stays.
+    mutating func cancel(_ ids: Set<UUID>, keepingPlace: Bool, open: Set<UUID>) -> [OrderLine] {
+        var kept: [OrderLine] = []
+        for index in lines.indices.reversed() where ids.contains(lines[index].id) && lines[index].isLive {
+            let line = lines[index]
+            if line.state == .done, !keepingPlace, canUndo(line, open: open) {
+                place = place.without(line)
+            } else if line.state == .done || keepingPlace {
+                kept.append(line)
+                if line.orderID != nil || line.changeID != nil {
+                    var copy = line
+                    (copy.id, copy.orderID, copy.changeID) = (.v7(), nil, nil)
+                    lines.insert(copy, at: index + 1)
+                }
+            }
+            lines[index].state = .cancelled
+        }
+        return kept
+    }
+}
+
+/// The histories of some pupils, read to be changed and stored.
+struct PupilHistories: Sendable {
+    private let stored: [UUID: PupilHistory]
+    var changed: [UUID: PupilHistory]
+
+    init(of pupils: [UUID], locking: Bool = true, in tx: borrowing Transaction) throws {
+        let places = try PupilPlace.of(pupils, locking: locking, in: tx)
+        let live = places.isEmpty ? [] : try OrderLine.all(where: "l.person_id = any(\(pupils)) and l.state in ('ahead', 'done')", in: tx)
+        let lines = Dictionary(grouping: live, by: \.personID)
+        stored = Dictionary(places.map { ($0.personID, PupilHistory(place: $0, lines: lines[$0.personID] ?? [])) }) { $1 }
+        changed = stored
+    }
+
+    /// Of the pupils of these lines.
+    init(ofLines lines: [UUID], locking: Bool = true, in tx: borrowing Transaction) throws {
+        let pupils = try tx.rows("select distinct person_id from order_line where id = any(\(lines))", as: UUID.self)
+        try self.init(of: pupils, locking: locking, in: tx)
+    }
+
+    var lines: [OrderLine] { changed.values.flatMap(\.lines) }
+
+    /// The lines that are new or differ from the stored ones.
+    var changedLines: [OrderLine] {
+        changed.flatMap { id, history in history.lines.filter { stored[id]?.lines.contains($0) != true } }
+    }
+
+    /// The classes that are not closed, at the pupils' schools.
+    func openClasses(in tx: borrowing Transaction) throws -> Set<UUID> {
+        let schools = Array(Set(changed.values.map(\.place.schoolID)))
+        return Set(try tx.rows("select id from class where school_id = any(\(schools)) and not ended", as: UUID.self))
+    }
+
+    /// Stores the places and lines that have changed. Callers publish `touched`.
+    func store(now: Date, _ touched: inout TouchedPeople, _ outbox: Outbox, in tx: borrowing Transaction) throws {
+        let moved = changed.values.map(\.place).filter { $0 != stored[$0.personID]?.place }
+        try PupilPlace.store(moved, now: now, &touched, outbox, in: tx)
+        try Self.enterInBook(moved, in: tx)
+        try Orders.write(changedLines, outbox, in: tx)
+    }
+
+    /// Gives those who learn at a school a number in its alphabetical book, unless they have one.
+    static func enterInBook(_ places: [PupilPlace], in tx: borrowing Transaction) throws {
+        let present = places.filter { !$0.hasLeft }
+        guard !present.isEmpty else { return }
+        try tx.execute("select enter_in_book(\(present.map(\.schoolID))::uuid[], \(present.map(\.personID))::uuid[])")
+    }
+}

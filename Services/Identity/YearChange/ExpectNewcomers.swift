@@ -1,0 +1,185 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Tables
+
+/// Pupils and their parents, typed or from a list, are put down for the change of year. A child who is expected already is corrected, and
+/// gets the adults that he lacked.
+struct ExpectNewcomers: Sendable {
+    let roster: Roster
+    let school: UUID
+    let by: UUID
+    let today: Day
+    let now: Date
+
+    /// What became of the lines.
+    struct Outcome: Sendable {
+        var report: ImportRoster.Report
+        var added: [ExpectedPupil] = []
+        var changed: [(was: ExpectedPupil, now: ExpectedPupil)] = []
+    }
+
+    /// - Throws: ``YearRefused/isApplied``.
+    func run(in tx: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
+        let change = try YearChange.edit(at: school, on: today, in: tx, outbox)
+        let before = try ExpectedPupil.all(of: change, in: tx)
+        var expected = before
+        var report = ImportRoster.Report(badLines: roster.bad + linesOfOtherKinds)
+        let meant = WhoIsMeant(scope: ImportScope(school: school, by: by))
+        let pupils = try new(meant.pupils(roster.pupils, in: tx), noting: &report, in: tx)
+        var places: [Int: Int] = [:]
+        for line in pupils { places[line.number] = Self.put(line.content, among: &expected) }
+
+        let (ofRows, ofNames) = (
+            roster.guardians.filter { $0.content.childsRow != nil }, roster.guardians.filter { $0.content.childsRow == nil }
+        )
+        let adults = try meant.guardians(ofRows, beside: pupils, in: tx)
+        report.badLines += adults.bad
+        report.note(adults.guesses)
+        var named = Set(places.values)
+        for line in adults.lines + ofNames {
+            guard let place = line.content.childsRow.flatMap({ places[$0] }) ?? Self.child(of: line.content, among: expected) else {
+                report.badLines.append(line.refused("This child is not among the newcomers, or several of them are called so."))
+                continue
+            }
+            Self.put(line.content, among: &expected[place].adults)
+            named.insert(place)
+        }
+
+        let added = Array(expected.dropFirst(before.count))
+        let changed = zip(before, expected).filter { $0 != $1 }.map { (was: $0, now: $1) }
+        report.pupils = .init(added: added.count, changed: changed.count, unchanged: named.count - added.count - changed.count)
+        report.badLines.sort { $0.line < $1.line }
+        try ExpectedPupil.save(added + changed.map(\.now), of: change, in: tx)
+        try YearOrders.follow(change, now: now, in: tx, outbox)
+        return Outcome(report: report, added: added, changed: changed)
+    }
+
+    private var linesOfOtherKinds: [BadLine] {
+        let places =
+            roster.staff.map { ($0.file, $0.number) } + roster.classes.map { ($0.file, $0.number) }
+            + roster.contacts.map { ($0.file, $0.number) }
+        return places.map { BadLine(file: $0, line: $1, why: Sentence("A list of newcomers has only pupils and their parents.")) }
+    }
+
+    /// The lines that name nobody who is there.
+    private func new(
+        _ understood: WhoIsMeant.Understood<PupilLine>, noting report: inout ImportRoster.Report, in tx: borrowing Transaction
+    ) throws -> [Roster.Line<PupilLine>] {
+        report.badLines += understood.bad
+        let owners = try tx.rows(
+            """
+            select p.roster_number, u.ended, p.birth_on from person p left join pupil u on u.person_id = p.id and u.school_id = \(school)
+            where p.roster_number = any(\(understood.lines.map(\.content.person.number)))
+            """, as: String.self, Bool?.self, Day?.self)
+        let known = Dictionary(owners.map { ($0.0, (hasLeft: $0.1, birthDate: $0.2)) }) { first, _ in first }
+        return understood.lines.filter { line in
+            let owner = known[line.content.person.number]
+            if !(1...12).contains(line.content.className.grade) {
+                report.badLines.append(line.refused(EntryRefused.gradeUnknown.text))
+            } else if let owner, owner.hasLeft == nil || owner.birthDate != line.content.birthDate {
+                report.badLines.append(line.refused(EntryRefused.numberTaken.text))
+            } else if owner?.hasLeft == false {
+                report.badLines.append(line.refused("%@ learns at the school already.", line.content.person.name.full))
+            } else {
+                return true
+            }
+            return false
+        }
+    }
+
+    /// - Returns: the child's place among the others.
+    private static func put(_ line: PupilLine, among expected: inout [ExpectedPupil]) -> Int {
+        let (person, key) = (line.person, line.person.name.listed.foldedLine)
+        let number = MadeNumber.isOne(person.number) ? nil : person.number
+        let known = expected.firstIndex {
+            number != nil && $0.number == number || $0.birthDate == line.birthDate && $0.name.listed.foldedLine == key
+        }
+        guard let known else {
+            expected.append(
+                ExpectedPupil(
+                    number: number, name: person.name, gender: person.gender, birthDate: line.birthDate, className: line.className))
+            return expected.count - 1
+        }
+        var pupil = expected[known]
+        (pupil.number, pupil.name, pupil.gender) = (number ?? pupil.number, person.name, person.gender)
+        (pupil.birthDate, pupil.className) = (line.birthDate, line.className)
+        expected[known] = pupil
+        return known
+    }
+
+    private static func put(_ line: GuardianLine, among adults: inout [ExpectedPupil.Adult]) {
+        let known = adults.firstIndex { $0.name.listed.foldedLine == line.person.name.listed.foldedLine }
+        let (before, number) = (known.map { adults[$0] }, line.person.number)
+        let adult = ExpectedPupil.Adult(
+            number: number.isEmpty || MadeNumber.isOne(number) ? before?.number ?? "" : number, name: line.person.name,
+            gender: line.person.gender, relation: line.relation.isEmpty ? before?.relation ?? "" : line.relation,
+            phone: line.contact.phone ?? before?.phone, email: line.contact.email ?? before?.email)
+        if let known { adults[known] = adult } else { adults.append(adult) }
+    }
+
+    /// The one newcomer whom a list of parents means.
+    private static func child(of line: GuardianLine, among expected: [ExpectedPupil]) -> Int? {
+        let found = expected.indices.filter { place in
+            let pupil = expected[place]
+            func isCalled(_ name: PersonName) -> Bool { pupil.name.listed.foldedLine == name.listed.foldedLine }
+            return switch line.child {
+            case .number(let number, let name): pupil.number == number && name.map(isCalled) ?? true
+            case .name(let name, let className): isCalled(name) && (className ?? pupil.className) == pupil.className
+            case .line: false
+            }
+        }
+        return found.count == 1 ? found.first : nil
+    }
+}
+
+extension ExpectNewcomers {
+    /// The preview of a list: puts it down in a transaction that is rolled back.
+    func tried(_ database: Database, _ outbox: Outbox) async throws -> TriedList {
+        struct Tried: Error { let outcome: Outcome }
+        let outcome: Outcome
+        do {
+            outcome = try await database.transaction { tx -> Outcome in throw Tried(outcome: try run(in: tx, outbox)) }
+        } catch let tried as Tried {
+            outcome = tried.outcome
+        }
+        func people(_ pupil: ExpectedPupil) -> [ListedPerson] {
+            let child = ListedPerson(
+                name: pupil.name, birthDate: pupil.birthDate, className: pupil.className, roles: [], children: [], gender: pupil.gender,
+                contact: RosterContact(), number: pupil.number)
+            return [child]
+                + pupil.adults.map { adult in
+                    ListedPerson(
+                        name: adult.name, birthDate: nil, className: nil, roles: [], children: [pupil.name.listed], gender: adult.gender,
+                        contact: RosterContact(phone: adult.phone, email: adult.email), number: adult.number.isEmpty ? nil : adult.number)
+                }
+        }
+        var added = outcome.added.flatMap(people)
+        var changed: [(was: ListedPerson, now: ListedPerson)] = []
+        for (was, now) in outcome.changed.map({ (people($0.was), people($0.now)) }) {
+            added += now.dropFirst(was.count)
+            for (old, new) in zip(was, now) where old != new { changed.append((old, new)) }
+        }
+        return TriedList(report: outcome.report, classes: [], added: added, changed: changed, missing: [], pupils: 0)
+    }
+
+    /// Puts down a previewed list, at most once.
+    func take(_ upload: UUID, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        let isOpen = try tx.first("select taken_at is null from list_upload where id = \(upload) for update", as: Bool.self)
+        guard isOpen ?? false else {
+            return
+        }
+        let report = try run(in: tx, outbox).report
+        try tx.execute("update list_upload set taken_at = \(now), report = \(JSON(report)) where id = \(upload)")
+    }
+}
+
+extension GuardianLine {
+    /// The row of the same file that enters his child.
+    fileprivate var childsRow: Int? {
+        guard case .line(let row) = child else { return nil }
+        return row
+    }
+}

@@ -1,0 +1,111 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Tables
+
+/// The parents of newcomers come in as the lines of a school's list do: by the importer's rules and with its events.
+enum NewcomersAdults {
+    private struct Link: Hashable {
+        let child: UUID
+        let guardian: UUID
+        let number: String?
+        let name: PersonName
+    }
+
+    /// Called when the children are in their classes.
+    static func enter(of newcomers: [ExpectedPupil], _ change: YearChange, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        guard let by = change.confirmedBy, newcomers.contains(where: { !$0.adults.isEmpty }) else { return }
+        let children = newcomers.compactMap(\.personID)
+        let numbers = Dictionary(
+            try tx.rows(
+                "select id, roster_number from person where id = any(\(children)) and roster_number is not null", as: UUID.self, String.self
+            )
+        ) { first, _ in first }
+        var lines: [Roster.Line<GuardianLine>] = []
+        for (place, pupil) in newcomers.enumerated() {
+            guard let number = pupil.personID.flatMap({ numbers[$0] }) else { continue }
+            lines += pupil.adults.map { adult in
+                let line = GuardianLine(
+                    child: .number(number, nil), person: RosterPerson(number: adult.number, name: adult.name, gender: adult.gender),
+                    relation: adult.relation, contact: RosterContact(phone: adult.phone, email: adult.email))
+                return Roster.Line(content: line, file: "", number: place)
+            }
+        }
+        let before = Set(try links(of: children, in: tx).map { [$0.child, $0.guardian] })
+        let scope = ImportScope(school: change.schoolID, by: by)
+        let meant = try WhoIsMeant(scope: scope).guardians(lines, beside: [], in: tx)
+        let imported = try ImportGuardians(lines: sparingKnownParents(meant.lines, in: tx), scope: scope).run(in: tx, outbox)
+        let refused = meant.bad + imported.report.badLines
+        let after = try links(of: children, in: tx)
+
+        // With the numbers that they have got, the same adults come again after an undo.
+        var entered = newcomers
+        for place in entered.indices {
+            let own = after.filter { $0.child == entered[place].personID }
+            entered[place].refusal = refused.first { $0.line == place }?.why
+            entered[place].adults = entered[place].adults.map { adult in
+                var adult = adult
+                if adult.number.isEmpty {
+                    adult.number = own.first { $0.name.listed.foldedLine == adult.name.listed.foldedLine }?.number ?? ""
+                }
+                return adult
+            }
+        }
+        try ExpectedPupil.save(entered, of: change, in: tx)
+        let granted = after.filter { !before.contains([$0.child, $0.guardian]) }
+        try tx.execute(
+            """
+            update year_change_newcomer n set granted = array(
+                select guardian from unnest(\(granted.map(\.child))::uuid[], \(granted.map(\.guardian))::uuid[]) as t (child, guardian)
+                where t.child = n.person_id)
+            where n.change_id = \(change.id)
+            """)
+    }
+
+    /// After an undo: the children who are without a place again are nobody's here.
+    ///
+    /// - Returns: whose rights have changed.
+    static func takeBack(of change: YearChange, in tx: borrowing Transaction) throws -> Set<UUID> {
+        let ended = try tx.rows(
+            """
+            update guardianship g set ended = true, ended_by = 'roster', is_primary = false
+            from year_change_newcomer n join pupil u on u.person_id = n.person_id and u.ended
+            where n.change_id = \(change.id) and g.child_id = n.person_id and g.guardian_id = any(n.granted) and not g.ended
+            returning g.guardian_id, g.child_id
+            """, as: UUID.self, UUID.self)
+        try tx.execute("update year_change_newcomer set granted = '{}', refusal = null where change_id = \(change.id)")
+        let letIn = try EndGrantsWithGiver(ended: ended.map { ($0.0, $0.1) }).run(in: tx)
+        return Set(try ended.map(\.0) + EndMissing.nameFirst(of: ended.map(\.1), in: tx)).union(letIn)
+    }
+
+    /// The parent of an elder child keeps his name and contacts: what was typed in spring for the younger is older and often less.
+    private static func sparingKnownParents(_ lines: [Roster.Line<GuardianLine>], in tx: borrowing Transaction) throws
+        -> [Roster.Line<GuardianLine>]
+    {
+        let parents = try tx.records(
+            """
+            select p.roster_number, p.surname, p.given_name, p.patronymic, p.gender from person p
+            where p.roster_number = any(\(lines.map(\.content.person.number)))
+                and exists (select from guardianship g where g.guardian_id = p.id and not g.ended)
+            """
+        ) { try RosterPerson(number: $0["roster_number"], name: $0.name(), gender: Gender(rawValue: $0["gender"]) ?? .female) }
+        let known = Dictionary(parents.map { ($0.number, $0) }) { first, _ in first }
+        return lines.map { line in
+            guard let parent = known[line.content.person.number] else { return line }
+            var line = line
+            (line.content.person, line.content.contact) = (parent, RosterContact())
+            return line
+        }
+    }
+
+    private static func links(of children: [UUID], in tx: borrowing Transaction) throws -> [Link] {
+        try tx.records(
+            """
+            select g.child_id, p.id, p.roster_number, p.surname, p.given_name, p.patronymic
+            from guardianship g join person p on p.id = g.guardian_id where g.child_id = any(\(children)) and not g.ended
+            """
+        ) { try Link(child: $0["child_id"], guardian: $0["id"], number: $0["roster_number"], name: $0.name()) }
+    }
+}

@@ -1,0 +1,74 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Step 2: what each class becomes, and who leads next year's classes. One folded form for each grade.
+struct YearClassesPage: Page {
+    static let template = "year-change/classes"
+
+    struct Grade: Encodable, Sendable {
+        let id: String
+        /// `7 → 8`.
+        let heading: String
+        /// `7А → 8А, 7Б → 8Б`.
+        let summary: String
+        let lacksTeacher: Bool
+        let isOpen: Bool
+        let fields: [Field]
+    }
+
+    let title: String
+    let section = "year-change"
+    let head: YearDesk.Head
+    let action: String
+    let calendar: String
+    let calendarAddress: String?
+    let grades: [Grade]
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let (school, today) = (try visit.uuid("school"), visit.today)
+        let (desk, staff) = try await database.read { try (YearDesk(of: school, on: today, in: $0), SchoolTeacher.all(at: school, in: $0)) }
+        let form = try await FormRenderer(for: visit, errors: errors)
+        title = visit.tr("Next year's calendar and classes")
+        head = desk.head(visit)
+        action = Routes.address("/identity/schools/{school}/year-change/classes", school)
+        let results = desk.change.results
+        calendar =
+            results?.nextFirstDay.map { visit.tr("Lessons begin on %@.", visit.format.date($0, thisYear: 0)) }
+            ?? (results == nil
+                ? visit.tr("The new year's terms are entered in the journal.") : visit.tr("The new year's terms are not entered."))
+        calendarAddress =
+            visit.sections.contains("substitutions") ? Routes.address("/journal/schools/{school}/school-year/next", school) : nil
+        let unled = desk.classesWithoutTeacher
+        grades = desk.plan.map { plan in (0...12).compactMap { Self.grade($0, of: plan, staff: staff, unled: unled, form) } } ?? []
+    }
+
+    /// - Parameter grade: of this year; 0 for the first classes of the next.
+    private static func grade(_ grade: Int, of plan: YearPlan, staff: [SchoolTeacher], unled: [ClassName], _ form: FormRenderer) -> Grade? {
+        let (visit, inputs) = (form.visit, YearChangeRoutes.classes)
+        let (present, next) = (plan.movingClasses.filter { $0.name.grade == grade }, plan.nextClasses.filter { $0.grade == grade + 1 })
+        guard !present.isEmpty || !next.isEmpty else { return nil }
+        let destinations = present.map { schoolClass in
+            form.field(
+                inputs.destination.row(schoolClass.id.text), plan.next(of: schoolClass)?.compact ?? "",
+                label: visit.tr("%@ becomes", schoolClass.name),
+                hint: YearPlan.lastOfLevel.contains(grade) ? visit.tr("Empty: the class finishes school.") : nil)
+        }
+        let entries: [(value: UUID?, title: String)] = staff.map { ($0.id, $0.name.full) }
+        let teachers = next.map { name in
+            form.field(
+                inputs.teacher.row(name.compact), plan.teachers(of: name).first, among: entries, blank: visit.tr("nobody yet"),
+                label: visit.tr("Class teacher of %@", name),
+                hint: plan.classes.contains { $0.name == name } ? nil : visit.tr("This class will be opened."))
+        }
+        let names = present.map { inputs.destination.row($0.id.text).name } + next.map { inputs.teacher.row($0.compact).name }
+        let steps = present.map { "\($0.name.compact) → \(plan.next(of: $0)?.compact ?? visit.tr("finishes"))" }
+        return Grade(
+            id: "grade-\(grade)", heading: present.isEmpty ? "→ \(grade + 1)" : next.isEmpty ? "\(grade) →" : "\(grade) → \(grade + 1)",
+            summary: (steps + next.filter { plan.sources(of: $0).isEmpty }.map(\.compact)).joined(separator: ", "),
+            lacksTeacher: next.contains(where: unled.contains), isOpen: names.contains { form.errors[$0] != nil },
+            fields: destinations + teachers)
+    }
+}

@@ -1,0 +1,95 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What every page of a change of year begins with.
+struct YearDesk: Sendable {
+    /// For the partial `year-change/head`.
+    struct Head: Encodable, Sendable {
+        let about: String
+        let back: String
+        let isApplied: Bool
+        let isSaved: Bool
+    }
+
+    let schoolName: String
+    let change: YearChange
+    /// Nil once it is applied: the places are the new year's then.
+    let plan: YearPlan?
+
+    init(of school: UUID, on today: Day, in tx: borrowing Transaction) throws {
+        guard let name = try tx.first("select name from school where id = \(school) and not is_municipality", as: String.self) else {
+            throw Problem.notFound
+        }
+        schoolName = name
+        change = try YearChange.current(at: school, on: today, in: tx)
+        plan = change.state == .applied ? nil : try YearPlan.read(change, in: tx)
+    }
+
+    var school: UUID { change.schoolID }
+
+    /// What it would do, or has done.
+    var tally: YearTally? { plan.map(YearTally.init) ?? change.applied?.tally }
+
+    func head(_ visit: Visit) -> Head {
+        Head(
+            about: "\(schoolName) · \(change.years)", back: Routes.address("/identity/schools/{school}/year-change", school),
+            isApplied: plan == nil,
+            isSaved: visit.isAsked(.saved))
+    }
+
+    /// Next year's classes that get pupils and have no class teacher.
+    var classesWithoutTeacher: [ClassName] {
+        guard let plan, let tally else { return [] }
+        return tally.classes.filter { $0.after > 0 && plan.teachers(of: $0.name).isEmpty }.map(\.name)
+    }
+}
+
+extension YearPlan.Move {
+    /// Whether anything else becomes of him than of his class.
+    func isException(in plan: YearPlan) -> Bool {
+        guard decision == .promoted else { return decision != .graduates }
+        return plan.classes.first { $0.id == pupil.classID }.flatMap(plan.next) != to
+    }
+}
+
+extension Visit {
+    /// `переводится условно · 8 «Б» · долги: Алгебра`.
+    func words(for move: YearPlan.Move) -> String {
+        let isOrdered = move.pupil.ownOrder != nil
+        let decision = isOrdered && move.to != nil ? nil : tr(move.decision.title)
+        let parts: [String?] = [
+            decision, move.to != move.from || isOrdered ? move.to?.description : nil, move.choice.reason.map { tr($0.title) },
+            move.choice.elsewhere,
+            isOrdered ? tr("by a separate order") : nil,
+            move.pupil.debts.isEmpty ? nil : tr("debts: %@", move.pupil.debts.joined(separator: ", ")),
+        ]
+        return parts.compactMap(\.self).joined(separator: " · ")
+    }
+
+    /// The counts that are not zero: `переводятся: 532, условно: 4`.
+    func counts(_ counts: [(label: String, count: Int)]) -> String {
+        counts.filter { $0.count > 0 }.map { "\($0.label): \($0.count)" }.joined(separator: ", ")
+    }
+
+    func going(_ tally: YearTally) -> [(label: String, count: Int)] {
+        [
+            (tr("graduate"), tally.graduates), (tr("leave with a level finished"), tally.finished),
+            (tr("leave for other reasons"), tally.leavers),
+        ]
+    }
+
+    func staying(_ tally: YearTally) -> [(label: String, count: Int)] {
+        [
+            (tr("go on"), tally.promoted), (tr("go on conditionally"), tally.conditional), (tr("repeat the year"), tally.repeating),
+            (tr("await an examination"), tally.awaiting), (tr("are in their new classes already"), tally.placed),
+        ]
+    }
+
+    func coming(_ tally: YearTally) -> [(label: String, count: Int)] {
+        [(tr("first-graders"), tally.firstGraders), (tr("into other grades"), tally.arrivals)]
+    }
+}

@@ -1,0 +1,212 @@
+import Events
+import Foundation
+import Kernel
+
+/// What becomes of a pupil at the change of year.
+enum YearDecision: String, Sendable, CaseIterable {
+    case promoted
+    /// Promoted with academic debts (MV-8).
+    case conditional
+    case repeats
+    /// Stays in his class until an autumn examination is decided by an order of its own (MV-12).
+    case awaits
+    case graduates
+    case leaves
+    /// He has his class for the new year already.
+    case placed
+
+    /// English; the catalogue has the Russian.
+    var title: String {
+        switch self {
+        case .promoted: "goes on"
+        case .conditional: "goes on conditionally"
+        case .repeats: "repeats the year"
+        case .awaits: "awaits an autumn examination"
+        case .graduates: "graduates"
+        case .leaves: "leaves the school"
+        case .placed: "is in next year's class already"
+        }
+    }
+}
+
+/// What a change of year would do with the school as it is: the proposals, with the school's own choices in their place.
+struct YearPlan: Sendable {
+    enum Destination: Sendable, Equatable {
+        case finishes
+        /// The class of this letter in the next grade.
+        case letter(String)
+    }
+
+    struct SchoolClass: Sendable {
+        let id: UUID
+        let name: ClassName
+        var teachers: [UUID] = []
+        var tutors: [UUID] = []
+        /// Opened by this very change, so it says nothing about which grades the school has.
+        var isNew: Bool = false
+        var chosen: Destination?
+    }
+
+    /// A decision that somebody has made about a pupil.
+    struct Choice: Sendable, Equatable {
+        var decision: YearDecision
+        /// Of another class than his classmates'; the decision says the grade.
+        var letter: String?
+        var reason: LeavingReason?
+        var elsewhere: String?
+    }
+
+    struct Pupil: Sendable {
+        let id: UUID
+        let name: PersonName
+        let classID: UUID
+        var birthDate: Day?
+        var debts: [String] = []
+        /// He came, or changed his grade, during the summer.
+        var isPlaced: Bool = false
+        /// An order outside the change that settles his next year.
+        var ownOrder: OwnOrder?
+        var choice: Choice?
+    }
+
+    struct OwnOrder: Sendable {
+        /// Nil for one who leaves.
+        let to: ClassName?
+        var reason: LeavingReason?
+    }
+
+    struct Move: Sendable {
+        let pupil: Pupil
+        let from: ClassName
+        let choice: Choice
+        /// Nil for one who leaves.
+        let to: ClassName?
+
+        var decision: YearDecision { choice.decision }
+    }
+
+    /// The grades with which a level of school ends (MV-9).
+    static let lastOfLevel: Set<Int> = [4, 9, 11, 12]
+
+    let day: Day
+    /// In the order of their names.
+    let classes: [SchoolClass]
+    let newcomers: [ExpectedPupil]
+    /// The classes of children whom orders outside the change bring by its day.
+    let enrolled: [ClassName]
+    /// By next year's class; empty for nobody.
+    let chosenTeachers: [ClassName: [UUID]]
+    private(set) var moves: [Move] = []
+    /// The classes that have a year behind them, with how many of their pupils do.
+    private let sizes: [UUID: Int]
+
+    init(
+        day: Day, classes: [SchoolClass], pupils: [Pupil], newcomers: [ExpectedPupil] = [], enrolled: [ClassName] = [],
+        chosenTeachers: [ClassName: [UUID]] = [:]
+    ) {
+        (self.day, self.newcomers, self.enrolled, self.chosenTeachers) = (day, newcomers, enrolled, chosenTeachers)
+        self.classes = classes.sorted { $0.name < $1.name }
+        sizes = pupils.reduce(into: [:]) { sizes, pupil in if !pupil.isPlaced { sizes[pupil.classID, default: 0] += 1 } }
+        let places = Dictionary(classes.map { ($0.id, (name: $0.name, next: next(of: $0))) }) { first, _ in first }
+        moves = pupils.compactMap { pupil in places[pupil.classID].map { move(pupil, from: $0.name, withClassTo: $0.next) } }
+    }
+
+    // MARK: Classes
+
+    /// The classes whose pupils go on or finish.
+    var movingClasses: [SchoolClass] { classes.filter { sizes[$0.id] != nil } }
+
+    /// Where a class goes as a whole; nil when it finishes school.
+    func next(of schoolClass: SchoolClass) -> ClassName? {
+        guard case .letter(let letter) = schoolClass.chosen ?? proposal(for: schoolClass.name) else { return nil }
+        return ClassName(grade: schoolClass.name.grade + 1, letter: letter)
+    }
+
+    func proposal(for name: ClassName) -> Destination {
+        let above = classes.filter { !$0.isNew && $0.name.grade > name.grade }.map(\.name)
+        if Self.lastOfLevel.contains(name.grade), above.isEmpty { return .finishes }
+        // Fewer go on after grade 9, so the tenth classes that there are take them in.
+        let tenth = name.grade == 9 ? above.filter { $0.grade == 10 }.map(\.letter) : []
+        return .letter(tenth.contains(name.letter) ? name.letter : tenth.first ?? name.letter)
+    }
+
+    /// The classes of the new year: those that get pupils, and the first grade's, which wait for theirs.
+    var nextClasses: [ClassName] {
+        let waiting = classes.filter { $0.name.grade == 1 && !$0.isNew }.map(\.name)
+        return Set(neededClasses + waiting).sorted()
+    }
+
+    /// The classes that have to be open on the day.
+    var neededClasses: [ClassName] {
+        let led = chosenTeachers.filter { $0.key.grade == 1 && !$0.value.isEmpty }.keys.filter { name in
+            classes.contains { $0.name == name }
+        }
+        return Set(movingClasses.compactMap(next) + moves.compactMap(\.to) + arriving.map(\.className) + enrolled + led).sorted()
+    }
+
+    /// The newcomers who are not at the school yet.
+    var arriving: [ExpectedPupil] { newcomers.filter { !$0.isPresent } }
+
+    /// A class that has no year behind it keeps its own. Otherwise they come with the largest of the classes that make it.
+    func proposedTeachers(of name: ClassName) -> [UUID] {
+        if let own = standing(name)?.teachers, !own.isEmpty { return own }
+        return sources(of: name).filter { !$0.teachers.isEmpty }.max { sizes[$0.id] ?? 0 < sizes[$1.id] ?? 0 }?.teachers ?? []
+    }
+
+    func teachers(of name: ClassName) -> [UUID] { chosenTeachers[name] ?? proposedTeachers(of: name) }
+
+    func tutors(of name: ClassName) -> [UUID] { (standing(name)?.tutors ?? []) + sources(of: name).flatMap(\.tutors) }
+
+    func sources(of name: ClassName) -> [SchoolClass] {
+        movingClasses.filter { $0.name.grade + 1 == name.grade && next(of: $0) == name }
+    }
+
+    private func standing(_ name: ClassName) -> SchoolClass? { classes.first { $0.name == name && sizes[$0.id] == nil } }
+
+    // MARK: Pupils
+
+    /// Why a choice cannot stand; nil when it can.
+    func refusal(of choice: Choice, about pupil: Pupil, in grade: Int, withClassTo next: ClassName?) -> YearRefused? {
+        let (endsLevel, hasDebts) = (grade == 4 || grade == 9 || next == nil, !pupil.debts.isEmpty)
+        switch choice.decision {
+        case .promoted, .conditional:
+            if grade >= 12 { return .notNextGrade }
+            if endsLevel, hasDebts || choice.decision == .conditional { return .levelUnfinished }
+            if next == nil, choice.letter == nil { return .needsClass }
+            return hasDebts && choice.decision == .promoted ? .hasDebts : nil
+        case .graduates:
+            return next != nil ? .classGoesOn : hasDebts ? .levelUnfinished : nil
+        case .leaves:
+            guard let reason = choice.reason else { return .needsReason }
+            if reason == .finished { return !Self.lastOfLevel.contains(grade) ? .cannotFinish : hasDebts ? .levelUnfinished : nil }
+            guard reason == .expulsion, let born = pupil.birthDate else { return nil }
+            return (born.year + 15, born.month, born.day) > (day.year, day.month, day.day) ? .tooYoungToExpel : nil
+        case .repeats, .awaits, .placed:
+            return nil
+        }
+    }
+
+    private func move(_ pupil: Pupil, from: ClassName, withClassTo next: ClassName?) -> Move {
+        if let order = pupil.ownOrder {
+            return Move(
+                pupil: pupil, from: from, choice: Choice(decision: order.to == nil ? .leaves : .placed, reason: order.reason), to: order.to)
+        }
+        // A choice that a new debt has overtaken gives way to the proposal, and keeps the class that it named.
+        let kept = pupil.choice.flatMap { refusal(of: $0, about: pupil, in: from.grade, withClassTo: next) == nil ? $0 : nil }
+        let choice = kept ?? Choice(decision: proposal(for: pupil, in: from.grade, withClassTo: next), letter: pupil.choice?.letter)
+        let to: ClassName? =
+            switch choice.decision {
+            case .promoted, .conditional: choice.letter.map { ClassName(grade: from.grade + 1, letter: $0) } ?? next
+            case .repeats: ClassName(grade: from.grade, letter: choice.letter ?? from.letter)
+            case .awaits, .placed: from
+            case .graduates, .leaves: nil
+            }
+        return Move(pupil: pupil, from: from, choice: choice, to: to)
+    }
+
+    private func proposal(for pupil: Pupil, in grade: Int, withClassTo next: ClassName?) -> YearDecision {
+        if pupil.isPlaced { return .placed }
+        if pupil.debts.isEmpty { return next == nil ? .graduates : .promoted }
+        return next == nil || grade == 4 || grade == 9 ? .awaits : .conditional
+    }
+}

@@ -1,0 +1,96 @@
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Support
+import Tables
+import Testing
+
+@testable import Identity
+
+@Suite("People from another system's OneRoster") struct OneRosterListTests {
+    private static let files = [
+        "manifest.csv": "propertyName,value\noneroster.version,1.1\n",
+        "classes.csv": "sourcedId,title,classType\nh,8 «В»,homeroom\nm,Алгебра 6А,scheduled\n",
+        "users.csv": """
+        sourcedId,role,givenName,familyName,middleName,identifier,agentSourcedIds,grades,email,phone,password
+        p1,student,Саша,Цой,,Z1,"a1,a3,t1",08,,,тайна123
+        p2,student,Ян,Лосев,Ильич,Z2,,06,,,
+        p3,student,Вера,Котова,,Z3,,05,,,
+        p4,student,Lee,Kim,,Z4,,05,,,
+        p5,student,Лев,Зуев,,Z5,,KG,,,
+        p6,student,Ада,Зуева,,Z6,,05,,,
+        a1,parent,Инна,Цой,Марковна,,,,inna@example.org,вечером,
+        a2,guardian,Илья,Лосев,,,p2,,,89160000077,
+        a3,relative,Олег,Цой,Ильич,,,,,,
+        t1,teacher,Нина,Орлова,,Z7,,,,,
+        t2,administrator,Пётр,Лугов,,Z8,,,,,
+        """,
+        "demographics.csv": """
+        sourcedId,birthDate,sex
+        p1,2012-03-02,male
+        p2,2014-01-05,
+        p3,2015-06-07,female
+        p4,2015-06-07,other
+        p5,2020-01-01,
+        """,
+        "enrollments.csv": "sourcedId,classSourcedId,userSourcedId,role,primary\n1,h,p1,student,\n2,h,t1,teacher,true\n3,m,p2,student,\n",
+        "results.csv": "sourcedId\n",
+    ]
+
+    private static func zip() async throws -> Data { try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) }) }
+
+    @Test("EX-6: a class comes from the homeroom, the groups' titles or the grade; only parents get a child; each refusal names its cause")
+    func reading() async throws {
+        let content = try await Self.zip()
+        let zip = try #require(try OneRoster(content, name: "school.zip"))
+        let roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
+        #expect(roster.pupils.map { "\($0.content.person.number) \($0.content.className.compact)" } == ["Z1 8В", "Z2 6А", "Z3 5"])
+        #expect(roster.guardians.map(\.content.person.number) == ["a1", "a2"])
+        let children: [GuardianLine.Child] = [.line(2), .line(3)]
+        #expect(roster.guardians.map(\.content.child) == children)
+        #expect(
+            roster.guardians.map(\.content.contact) == [RosterContact(email: "inna@example.org"), RosterContact(phone: "+79160000077")])
+        #expect(
+            roster.staff.map { "\($0.content.role.rawValue) \($0.content.className?.compact ?? "")" } == [
+                "subjectTeacher ", "classTeacher 8В",
+            ])
+        #expect(roster.described(roster.bad).map(\.subject) == ["Kim Lee", "Зуев Лев", "Зуева Ада"])
+        for (line, cause) in Swift.zip(roster.bad, ["sex", "class", "date of birth"]) { #expect(line.reason.contains(cause)) }
+        let said = roster.tables.flatMap(\.account.lines).joined(separator: "\n")
+        for words in ["«relative»", "«administrator»", "вечером", "results.csv", "grade 5", "titles of his groups"] {
+            #expect(said.contains(words), "\(words)")
+        }
+        #expect(!said.contains("тайна123"))
+    }
+
+    @Test("EX-3: the lists' page shows a ZIP first, loads it once, and leads on to the groups", .database(School.migrations))
+    func page() async throws {
+        let school = School(database: TestDatabase.current.database)
+        try await TwoSchools(school: school).open()
+        try await school.give("S1", login: "savina")
+        let id = try #require(try await school.database.rows("select id from school where code <> 'other'", as: UUID.self).first)
+        let (lists, zip) = ("/identity/schools/\(id.text)/lists", try await Self.zip())
+        try await school.withPages { client in
+            let curator = Browser(client)
+            _ = try await curator.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
+            func count() async throws -> [Int] {
+                try await school.database.rows("select count(*) from person where roster_number ~ '^(Z.|a.)$'", as: Int.self)
+            }
+            let preview = try #require(try await curator.post(lists, [:], file: "file", named: "school.zip", zip).location)
+            let shown = try await curator.get(preview).body
+            #expect(shown.contains("Цой Саша") && shown.contains("demographics.csv") && !shown.contains("The ZIP"))
+            #expect(try await count() == [0])
+            #expect(try await curator.get(preview + "/columns").status == .notFound)
+            #expect(try await curator.get(preview + "/refused").status == .ok)
+            #expect(try await curator.post(preview).status == .seeOther)
+            #expect(try await count() == [6])
+            #expect(try await curator.get(preview).body.contains("/journal/schools/\(id.text)/group-lists"))
+            let again = try #require(try await curator.post(lists, [:], file: "file", named: "school.zip", zip).location)
+            let counts = try await curator.get(again + ".json", accept: "application/json").body
+            let values = counts.matches(of: /"value":(\d+)/).prefix(3).map { String($0.output.1) }
+            #expect(values == ["0", "0", "6"], "new, changed, as before")
+        }
+    }
+}

@@ -1,0 +1,61 @@
+import Events
+import Foundation
+import Kernel
+import Testing
+
+@testable import Identity
+
+@Suite("What a change of year proposes") struct YearPlanTests {
+    /// One pupil in each class, and one class teacher.
+    private func plan(_ names: [String], debts: [String] = [], choice: YearPlan.Choice? = nil) throws -> YearPlan {
+        let classes = try names.map { YearPlan.SchoolClass(id: .v7(), name: try #require(ClassName($0)), teachers: [.v7()]) }
+        let pupils = classes.map { schoolClass in
+            YearPlan.Pupil(
+                id: .v7(), name: PersonName(surname: "Лосев", given: "Иван"), classID: schoolClass.id, birthDate: Day("2012-09-02"),
+                debts: debts,
+                choice: choice)
+        }
+        return YearPlan(day: try #require(Day("2027-09-01")), classes: classes, pupils: pupils)
+    }
+
+    @Test(
+        "YR-1: classes go one grade up, ninth classes join the tenth that there is, and the last grade of a school finishes",
+        arguments: [
+            (["3А", "7Б"], ["4А", "8Б"]), (["9А", "9Б", "10А", "11А"], ["10А", "10А", "11А", "-"]), (["8А", "9А"], ["9А", "-"]),
+            (["9А", "9Б", "10А", "10Б"], ["10А", "10Б", "11А", "11Б"]), (["1А", "4А"], ["2А", "-"]), (["11А", "12А"], ["12А", "-"]),
+        ])
+    func classes(_ names: [String], _ next: [String]) throws {
+        #expect(try plan(names).moves.map { $0.to?.compact ?? "-" } == next)
+    }
+
+    @Test("MV-9: a debt makes a promotion conditional, but nobody enters grade 5 or 10 or graduates with one, whatever was chosen before")
+    func debts() throws {
+        let names = ["4А", "7А", "9А", "10А", "11А"]
+        for choice in [nil, YearPlan.Choice(decision: .promoted), YearPlan.Choice(decision: .leaves, reason: .finished)] {
+            let moves = try plan(names, debts: ["Алгебра"], choice: choice).moves
+            #expect(moves.map(\.decision) == [.awaits, .conditional, .awaits, .conditional, .awaits])
+            #expect(moves.map(\.to?.compact) == ["4А", "8А", "9А", "11А", "11А"])
+        }
+    }
+
+    @Test("MV-4: a leaver needs a reason, and nobody is expelled before fifteen") func reasons() throws {
+        for (reason, leaves) in [(nil, false), (LeavingReason.expulsion, false), (.finished, false), (.familysWish, true)] {
+            let move = try plan(["8А"], choice: YearPlan.Choice(decision: .leaves, reason: reason)).moves.first
+            #expect((move?.decision == .leaves) == leaves)
+        }
+    }
+
+    @Test("A class teacher goes on with his class; a joined class has one, a first class none") func teachers() throws {
+        let plan = try plan(["1А", "9А", "9Б", "10А"])
+        #expect(plan.nextClasses.map(\.compact) == ["1А", "2А", "10А", "11А"])
+        #expect(plan.nextClasses.map(plan.teachers) == [[], plan.classes[0].teachers, plan.classes[1].teachers, plan.classes[3].teachers])
+    }
+
+    @Test("The summer's change is the current one until 31 October") func years() {
+        #expect(
+            ["2026-12-27", "2027-06-30", "2027-10-31", "2027-11-01"].compactMap { Day($0) }.map(YearChange.year) == [
+                2026, 2026, 2026, 2027,
+            ])
+        #expect(YearChange(schoolID: .v7(), year: 2099).years == "2099/00 → 2100/01")
+    }
+}
