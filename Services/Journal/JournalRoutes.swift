@@ -89,11 +89,16 @@ struct JournalRoutes {
             try await RegisterPage(for: $0, database)
         }
         TimetableRoutes.add(to: &book, database, outbox)
+        NewYearRoutes.add(to: &book, database, outbox)
         SubstitutionRoutes.add(to: &book, database, outbox)
         for door in ListDoor.ofYear { door.add(to: &book, database, outbox, pages) }
+        ListDoor.groups.add(to: &book, database, outbox, pages)
+        ExportRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         ResultRoutes.add(to: &book, database, outbox, reports: JournalReports.all)
         ReportRoutes(kinds: JournalReports.all, database: database).add(to: &book)
         PaperRoutes.add(to: &book, database)
+        LeaverRoutes(database: database).add(to: &book)
+        ArchiveRoutes.add(to: &book, database, outbox, pages)
         AbsenceRoutes.add(to: &book, database, outbox, pages)
         AttendanceRoutes.add(to: &book, database, outbox)
         SchoolTodayRoutes.add(to: &book, database)

@@ -24,7 +24,7 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] { [
         DirectoryParts.hearing(queue: "journal.directory", placed: placed), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
-        WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing,
+        WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing, WhenOrderChanges.hearing, WhenYearChanges.hearing,
     ] }
 
     private static func placed(_ placed: DirectoryParts.Placed, in tx: borrowing Transaction, _ outbox: Outbox) throws {
@@ -58,10 +58,14 @@ import Web
             HourlyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             DiscrepancyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             TypedCertificateRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            ArchiveRound(database: parts.database, pages: parts.pages, logger: parts.logger),
             StandingRound(database: parts.database, logger: parts.logger),
             PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReminderRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            TellYearResults(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            CloseOldYears(database: parts.database, logger: parts.logger),
             CourseRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            ExportRound(database: parts.database, logger: parts.logger),
             ContractRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetLists(parts.database, logger: parts.logger),
         ]

@@ -13,6 +13,7 @@ enum JournalStates {
         .of(CourseSignUpChanged.self) { tx, after, limit in try SignUpStates.page(after: after, limit: limit, in: tx) },
         .of(SchoolHoursChanged.self) { tx, after, limit in try TellSchoolHours.page(after: after, limit: limit, in: tx) },
         .of(SchoolDaysChanged.self) { tx, after, limit in try PublishSchoolDays.page(after: after, limit: limit, in: tx) },
+        .of(YearResultsChanged.self) { tx, after, limit in try TellYearResults.page(after: after, limit: limit, in: tx) },
         .of(CertificateTyped.self) { tx, after, limit in try TypedCertificates.page(after: after, limit: limit, in: tx) },
         .of(AveragesChanged.self) { tx, after, limit in try PublishAverages.page(after: after, limit: limit, in: tx) },
         .of(ClassDayChanged.self) { tx, after, limit in

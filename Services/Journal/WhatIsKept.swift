@@ -12,7 +12,10 @@ enum WhatIsKept {
 
     private static let copiedFromLesson = ["lesson_day", "lesson_subject"]
 
-    static let book = KeptBook(tables, traces: ForgetTeacher.run)
+    static let book = KeptBook(tables) { person, tx in
+        try ForgetTeacher.run(person, in: tx)
+        try WhenOrderChanges.noteErased(person, in: tx)
+    }
 
     private static let tables: [KeptTable] = [
         // What was written about a mark may name somebody.
@@ -51,17 +54,26 @@ enum WhatIsKept {
         KeptTable("discrepancy", about: ["person_id"], .deleted),
         KeptTable("calendar_link", about: ["person_id", "child_id"], hides: ["secret_hash", "session_id"], owner: "person_id", .deleted),
         KeptTable("pupil_birthday", about: ["person_id"], .blanked("born_on = null")),
+        KeptTable("pupil_order", about: ["person_id"], .blanked("reason = null, elsewhere = null, file_number = null")),
+        KeptTable("erased_pupil", about: ["person_id"], .kept("It keeps a late order from telling of him again.")),
+        KeptTable("study_certificate", about: ["person_id"], .kept("Its number is never given twice.")),
         KeptTable("past_place", about: ["person_id"], .kept(classJournal)),
-        KeptTable("study_group_member", about: ["person_id"], .kept(classJournal)),
-        KeptTable("study_group_teacher", about: ["person_id"], .kept(classJournal)),
+        KeptTable("study_group_member", about: ["person_id"], hides: ["taken_with_change"], .kept(classJournal)),
+        KeptTable("study_group_teacher", about: ["person_id"], hides: ["ended_by_change", "taken_with_change"], .kept(classJournal)),
         // Why a mark is not the proposed one is between teacher and deputy head.
         KeptTable("result", about: ["person_id"], signed: ["set_by"], hides: ["reason"], .blanked("reason = null")),
         KeptTable("result_change", about: ["person_id"], signed: ["changed_by"], hides: ["reason"], .blanked("reason = null")),
         KeptTable("debt_attempt", about: ["person_id"], merely: ["set_by"], .kept(classJournal)),
+        // Illness is another topic than marks; the last day stands on the family's page.
+        KeptTable("debt_term", about: ["person_id"], hides: ["ill_days"], .deleted),
         KeptTable("mark_change", about: ["person_id"], signed: ["changed_by"], .blanked("reason = null")),
         KeptTable("closed_period", about: [], signed: ["closed_by"], .kept(classJournal)),
         // It names pupils and teachers by their identifiers alone, and says of a pupil what `result_change` and `attendance` say.
         KeptTable("report_copy", about: [], merely: ["closed_by"], .kept(classJournal)),
+        // The stored books themselves keep their names until a head destroys them (AR-7).
+        KeptTable("archive_year", about: [], signed: ["asked_by"], .kept(classJournal)),
+        KeptTable("archive_terms", about: [], signed: ["set_by"], .kept(classJournal)),
+        KeptTable("archive_removal", about: [], signed: ["removed_by"], .kept(classJournal)),
         KeptTable("period_opening", about: [], signed: ["opened_by"], .kept(classJournal)),
         KeptTable("gradebook_reminder", about: ["teacher_id"], merely: ["reminded_by"], hides: ["checks_at"], .deleted),
         KeptTable("control_work", about: [], signed: ["planned_by"], .kept(classJournal)),
@@ -96,6 +108,7 @@ enum WhatIsKept {
         KeptTable("certificate_account", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("application_data", about: ["guardian_id", "child_id"], isForGuardians: true, owner: "guardian_id", .deleted),
         ListTables.kept,
+        KeptTable("school_export", about: [], merely: ["asked_by"], .kept("An export of a school is deleted after three days.")),
         KeptTable("pupil_average", about: ["person_id"], .deleted),
         KeptTable("stale_average", about: ["person_id"], .deleted),
     ]

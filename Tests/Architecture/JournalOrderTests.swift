@@ -5,10 +5,11 @@ import Testing
 @Suite("Journal's folders point one way") struct JournalOrderTests {
     /// From the lowest to the highest; the files beside the folders stand above all of them.
     static let order = [
-        "PageParts", "Groups", "People", "Timetable", "Lessons", "Substitutions", "Plans", "Results", "Gradebook", "Papers", "Clubs",
-        "Family",
+        "PageParts", "Groups", "People", "Timetable", "Lessons", "Substitutions", "Plans", "Results", "Gradebook", "Papers", "Archive",
+        "Clubs", "Family",
         "Portfolio",
-        "MyClass", "SchoolToday", "Quizzes", "Courses", "Supplementary", "GroupPages", "Moves", "Lists",
+        "MyClass", "SchoolToday", "Quizzes", "Courses", "Supplementary", "GroupPages", "NewYear", "Moves", "Lists",
+        "Exchange",
     ]
     private static let root = "Services/Journal/"
 

@@ -40,7 +40,7 @@ struct GradebookForm {
             return .page(try await GradebookPage(for: visit, database, at: place, typed: form, errors: typed.errors), .unprocessableContent)
         }
         let outcome = try await database.transaction { [outbox] tx -> Outcome in
-            let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: tx)
+            let timetable = try learners.timetable(in: tx)
             let (day, number) = place
             let there = timetable.plan(of: learners.classID, on: day).filter { $0.number == number && learners.allow($0) }
             guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : Self.notHeld }

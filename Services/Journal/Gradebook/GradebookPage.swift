@@ -144,7 +144,8 @@ extension GradebookPage {
         let wanted = visit.queryReader.soughtName(Self.query.subject) ?? reader?[inputs.subject]
         let read = try await database.read(keepingPlans: true) { tx -> Reading in
             var learners = try Learners(visit, in: tx)
-            let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: tx)
+            let timetable = try learners.timetable(in: tx)
+            guard day == visit.today || timetable.calendar.notBeforeHorizon(day) == day else { throw Learners.ofEarlierYear }
             guard
                 let (key, slot) = timetable.lesson(
                     of: learners.classID, near: learners.only?.held.day ?? day, number: learners.only?.held.number ?? asked,

@@ -76,7 +76,7 @@ extension OwnLessons {
         // Whoever has no group yet may have taken over a lesson.
         let roles = try Directory.roles(of: viewer.personID, in: tx).filter { Permission.enterLessons.roles[$0.role] != nil }
         for school in powers.schools(for: .enterLessons).union(roles.map(\.schoolID)).sorted() {
-            let timetable = try SchoolTimetable.of(school: school, in: tx)
+            let timetable = try SchoolTimetable.of(school: school, in: tx).seen { powers.schools(for: .closePeriods).contains(school) }
             var known: Set<UUID> = []
             let classes = try Directory.classes(ofSchool: school, in: tx)
             let periods = Dictionary(

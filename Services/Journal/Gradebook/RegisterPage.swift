@@ -129,13 +129,14 @@ extension RegisterPage {
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let learners = try Learners(visit, in: tx)
             let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
-            let plan = try ClassPlan(learners.home, today: visit.today, in: tx)
-            let taught = (learners.part.map { plan.subjects(of: $0) } ?? plan.subjects).filter(may.allows(subject:))
+            let plan = try ClassPlan(learners.home, learners.timetable(in: tx), today: visit.today)
+            let periods = plan.periods
+            let period = periods.period(visit.query(query.period)) ?? periods.period(on: visit.today)
+            let then = plan.during(period.year)
+            let taught = (learners.part.map { then.subjects(of: $0) } ?? then.subjects).filter(may.allows(subject:))
             let asked = visit.queryReader.soughtName(query.subject)
             guard let subject = asked ?? taught.first, may.allows(subject: subject) else { throw Problem.notFound }
-            let periods = plan.periods
-            (self.learners, self.plan, self.subject) = (learners, plan, subject)
-            period = periods.period(visit.query(query.period)) ?? periods.period(on: visit.today)
+            (self.learners, self.plan, self.subject, self.period) = (learners, plan, subject, period)
         }
     }
 
@@ -161,8 +162,9 @@ extension RegisterPage {
             self.subject = subject
             periods = chosen.plan.periods
             self.period = period
+            let first = chosen.plan.timetable.calendar.notBeforeHorizon(period.starts)
             lessons = try WrittenLesson.held(
-                learners.classID, group: learners.part, subject: subject, from: period.starts, to: period.ends, in: tx)
+                learners.classID, group: learners.part, subject: subject, from: first, to: period.ends, in: tx)
             cells = try LessonCells.of(lessons.map(\.id), in: tx)
             let (roll, end) = (learners.roll, period.countingDay(today: visit.today))
             lastDay = max(end, lessons.map(\.day).max() ?? end)

@@ -50,7 +50,7 @@ struct RollCall {
         let address = try await database.transaction { [outbox] tx -> String in
             let learners = try Learners(visit, in: tx)
             let (day, number) = try learners.place(visit)
-            let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: tx)
+            let timetable = try learners.timetable(in: tx)
             guard let slot = timetable.slots(of: learners.classID, on: day).first(where: { $0.number == number && learners.allow($0) })
             else { throw Problem.notFound }
             let key = slot.key(in: learners.classID, on: day)

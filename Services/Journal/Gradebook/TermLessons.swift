@@ -39,7 +39,8 @@ extension TermLessons {
     ) throws {
         let term = StudyPeriods(timetable.calendar, grade: learners.home.name.grade, today: visit.today).period(on: open.day)
         let written = try WrittenLesson.held(
-            open.classID, group: open.groupID, subject: subject, from: term.starts, to: term.ends, in: transaction)
+            open.classID, group: open.groupID, subject: subject, from: timetable.calendar.notBeforeHorizon(term.starts), to: term.ends,
+            in: transaction)
         var lessons = written.map { Lesson(id: $0.id, day: $0.day, number: $0.number, written: $0) }
         let known = Set(written.map(\.id))
         let last = min(term.ends, visit.today)

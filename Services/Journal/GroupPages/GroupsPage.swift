@@ -33,6 +33,8 @@ struct GroupsPage: Page {
         let address: String
         /// Where the school writes what it teaches beyond the curriculum.
         let programmes: String
+        /// Where groups are loaded from a file.
+        let lists: String
         /// The form's token: sending the form twice creates one group.
         let formID: String
         /// The school's name, where the reader has several.
@@ -51,6 +53,8 @@ struct GroupsPage: Page {
     let isEmpty: Bool
     let foundings: [Founding]
     let hasFoundings: Bool
+    /// Where groups and teachers are proposed, in the autumn of a change of year.
+    let newYears: [String]
 }
 
 extension GroupsPage {
@@ -68,14 +72,17 @@ extension GroupsPage {
                 .sorted { (order[$0.id] ?? 0, $0.title, $0.id) < (order[$1.id] ?? 0, $1.title, $1.id) }
             var sizes: [UUID: Int] = [:]
             var troubles: [UUID: Int] = [:]
+            var turned: [UUID] = []
             for school in schools {
-                let begin = try SchoolCalendar.of(school: school.id, in: tx).firstDay(ofYearWith: today)
+                let calendar = try SchoolCalendar.of(school: school.id, in: tx)
+                let begin = calendar.firstDay(ofYearWith: today)
+                if calendar.lastTurn?.year == today.year { turned.append(school.id) }
                 let placed = try SchoolDivisions(school.id, on: max(today, begin), in: tx)
                 sizes.merge(placed.sizes) { $1 }
                 troubles.merge(placed.troubles) { $1 }
             }
             return Reading(
-                schools: schools, groups: groups, classes: classes, sizes: sizes, troubles: troubles,
+                schools: schools, groups: groups, classes: classes, sizes: sizes, troubles: troubles, turned: turned,
                 managed: Set(try Directory.schools(of: viewer, .manageGroups, in: tx).map(\.id)))
         }
         title = visit.tr("Groups")
@@ -103,12 +110,14 @@ extension GroupsPage {
             part("clubs", visit.tr("Clubs and courses"), [.club, .course, .supplementary]),
         ].compactMap(\.self)
         isEmpty = parts.isEmpty
+        newYears = read.turned.filter(read.managed.contains).map { Routes.address("/journal/schools/{school}/new-year", $0) }
         foundings = read.schools.filter { read.managed.contains($0.id) }.map { school in
             let (inputs, form) = (GroupInputs.founding, sent.ifSent(school.id == sentTo))
             let chosen = Set(form.reader?[inputs.classes] ?? [])
             return Founding(
                 address: Routes.address("/journal/schools/{school}/groups", school.id),
                 programmes: Routes.address("/journal/schools/{school}/programmes", school.id),
+                lists: Routes.address("/journal/schools/{school}/group-lists", school.id),
                 formID: form.text(inputs.token, UUID.v7(at: visit.now)),
                 school: read.managed.count > 1 ? school.name : nil,
                 kind: form.field(inputs.kind, id: "kind-\(school.id.text)"), name: form.field(inputs.title, id: "title-\(school.id.text)"),
@@ -126,6 +135,8 @@ extension GroupsPage {
         let classes: [ClassRecord]
         let sizes: [UUID: Int]
         let troubles: [UUID: Int]
+        /// The schools that have changed their year since this July.
+        let turned: [UUID]
         let managed: Set<UUID>
     }
 }

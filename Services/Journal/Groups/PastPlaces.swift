@@ -34,6 +34,8 @@ struct PastPlaces: Sendable, Equatable {
     }
 
     /// By Identity's dates, which the school may correct, and by transfers from before Directory kept past classes.
+    ///
+    /// Who has left the school is nowhere after that: his own identifier stands for the class, which has no lessons.
     static func of(_ person: UUID, present: Place, in transaction: borrowing Transaction) throws -> PastPlaces {
         let transfers = try transaction.records(
             "select school_id, class_id, until_on from past_place where person_id = \(person) order by until_on, transfer_id"
@@ -41,7 +43,10 @@ struct PastPlaces: Sendable, Equatable {
         let lists = try Directory.pastClasses(of: person, in: transaction).map {
             (place: Place(schoolID: $0.schoolID, classID: $0.classID), until: $0.until)
         }
-        return PastPlaces(transfers.filter { one in !lists.contains { $0.place == one.place } } + lists, present: present)
+        let hasLeft = try !lists.isEmpty && Directory.child(person, in: transaction)?.hasLeft == true
+        return PastPlaces(
+            transfers.filter { one in !lists.contains { $0.place == one.place } } + lists,
+            present: hasLeft ? Place(schoolID: present.schoolID, classID: person) : present)
     }
 
     static func == (one: PastPlaces, other: PastPlaces) -> Bool {

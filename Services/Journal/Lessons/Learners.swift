@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Postgres
 import Web
@@ -40,6 +41,13 @@ struct Learners: Sendable {
         roll = try Roll(of: group, today: visit.today, in: transaction)
         pupils = try Directory.childrenBySurname(Array(roll.pupils(from: visit.today, to: visit.today)), in: transaction)
         may = try MayWrite(visit.viewer, id, on: visit.today, in: transaction)
+    }
+
+    static let ofEarlierYear = Problem(.notFound, "The class had other pupils then: the deputy head opens the journals of past years")
+
+    /// Their class's timetable, as far back as the reader may look.
+    func timetable(in transaction: borrowing Transaction) throws -> SchoolTimetable {
+        try SchoolTimetable.of(school: school, only: classID, in: transaction).seen { may.isHead }
     }
 
     /// The same class or group with other pupils listed.

@@ -19,6 +19,9 @@ struct MayWrite: Sendable {
         self.init(try Directory.groupPowers(of: viewer, on: day, in: transaction), schoolClass)
     }
 
+    /// Whether he also opens what was written about the pupils that the class had in earlier years.
+    var isHead: Bool { powers.may(.closePeriods, schoolClass) }
+
     func allows(subject: String) -> Bool { powers.may(.enterLessons, schoolClass, teaching: subject) }
 
     func allows(_ slot: SchoolTimetable.Slot) -> Bool { allows(subject: slot.subject) }

@@ -57,13 +57,15 @@ extension MissedPage {
         let (record, roll, pupils, missed, from, mayReason, sight) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
-            let from: Day =
+            let begin: Day =
                 switch span {
                 case .month: today - (today.day - 1)
                 // Between terms the one that has just ended.
                 case .term: timetable.calendar.terms(of: record.name.grade).last { $0.starts <= today }?.starts ?? today.monday
                 case .year: timetable.calendar.firstDay(ofYearBegunBy: today)
                 }
+            // Before the change of year the class had other pupils.
+            let from = min(max(begin, timetable.calendar.lastTurn ?? begin), max(begin, today))
             let roll = try Roll(ofClass: schoolClass, in: tx)
             let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: from, to: today)), in: tx)
             let lastDays: [UUID: Day] = pupils.reduce(into: [:]) { $0[$1.id] = roll.lastDay(of: $1.id) }

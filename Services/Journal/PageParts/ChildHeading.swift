@@ -10,10 +10,11 @@ struct ChildHeading: Sendable {
     let className: String
     let accent: String
 
-    init(_ child: ChildRecord) {
+    /// - Parameter then: his class in the year that the page shows, where it is known.
+    init(_ child: ChildRecord, then: ClassName? = nil) {
         name = child.name?.given ?? child.pupilCode
         fullName = child.name?.full ?? child.pupilCode
-        className = child.className?.description ?? ""
+        className = (then ?? child.className)?.description ?? ""
         accent = child.accent.rawValue
     }
 }

@@ -21,6 +21,8 @@ struct ClassPapersPage: Page {
     let gaps: [BookGaps]
     let gapCount: Int
     let book: String
+    /// Says which edition the book is; nil unless its year is in the archive.
+    let stored: String?
     let reportCards: String
     let classList: String
     let reports: String
@@ -28,9 +30,9 @@ struct ClassPapersPage: Page {
 
 extension ClassPapersPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (shown, gaps) = try await database.read { tx in
+        let (shown, gaps, volume) = try await database.read { tx in
             let shown = try ClassPeriod(visit, in: tx)
-            return (shown, try BookGaps.all(of: shown, visit, in: tx))
+            return (shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx))
         }
         let (id, key) = (shown.record.id, shown.period.key)
         func address(_ key: String) -> String { Routes.address("/journal/classes/{class}/papers", id, query: ["period": key]) }
@@ -51,6 +53,7 @@ extension ClassPapersPage {
         self.gaps = gaps
         gapCount = gaps.flatMap(\.gaps).reduce(0) { $0 + $1.count }
         book = Routes.address("/journal/classes/{class}/book.pdf", id, query: ["period": key])
+        stored = volume.map { visit.tr("The book comes from the archive: %@. A correction makes a new edition.", $0.editionWords(visit)) }
         reportCards = Routes.address("/journal/classes/{class}/report-cards.pdf", id, query: ["period": key])
         classList = Routes.address("/identity/classes/{class}/list", id)
         reports = Routes.address("/journal/classes/{class}/reports", id, query: ["year": shown.period.year, "part": shown.period.part.key])

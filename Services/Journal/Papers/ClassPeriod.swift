@@ -29,13 +29,19 @@ struct ClassPeriod: Sendable {
     /// The class that the request's path names.
     init(_ visit: Visit, in tx: borrowing Transaction) throws {
         guard let record = try Directory.schoolClass(try visit.uuid("class"), in: tx) else { throw Problem.notFound }
-        self.init(try ClassPlan(record, today: visit.today, in: tx), key: visit.query(PeriodSwitch.input), today: visit.today)
+        let timetable = try SchoolTimetable.of(school: record.schoolID, only: record.id, in: tx).seen {
+            try Directory.decide(visit.viewer, .closePeriods, about: .schoolClass(record.id), on: visit.today, in: tx) == .allowed
+        }
+        let key: String = visit.query(PeriodSwitch.input) ?? ""
+        if let year = Int(key.prefix(4)), timetable.calendar.hides(year: year) { throw Learners.ofEarlierYear }
+        self.init(ClassPlan(record, timetable, today: visit.today), key: visit.query(PeriodSwitch.input), today: visit.today)
     }
 
     /// The same as reports have it. They know who of a past year's roll was in another grade then.
     func scope(_ visit: Visit, in tx: borrowing Transaction) throws -> ReportScope {
         try ReportScope(
-            ReportAddress(school: record.schoolID, level: .schoolClass(record.id), year: period.year, part: period.part), visit, in: tx)
+            ReportAddress(school: record.schoolID, level: .schoolClass(record.id), year: period.year, part: period.part),
+            isAllowed: true, visit, in: tx)
     }
 
     /// The results that are set when a term ends: its own, and after the last one those of the year.

@@ -13,11 +13,13 @@ struct PaperHead: Sendable {
     let classTeacher: Paper.Signature
     let director: Paper.Signature
 
+    /// - Parameter isIssuedToday: whether today's staff signs, also about a past year.
     init(
-        school id: UUID, schoolClass: UUID?, _ shown: StudyPeriods.Period, of parts: ResultParts, _ visit: Visit,
-        in tx: borrowing Transaction
+        school id: UUID, schoolClass: UUID?, _ shown: StudyPeriods.Period, of parts: ResultParts, isIssuedToday: Bool = false,
+        _ visit: Visit, in tx: borrowing Transaction
     ) throws {
-        let signers = try ReportSigners(school: id, isNamed: visit.today <= parts.year.ends, visit, in: tx)
+        let isNamed = isIssuedToday || StudyPeriods.year(of: visit.today) <= parts.year.year
+        let signers = try ReportSigners(school: id, isNamed: isNamed, visit, in: tx)
         let (teacher, head) = (schoolClass.flatMap { signers.only(.classTeacher, of: $0) }, signers.only(.director))
         let names = TeacherNames(try Directory.people([teacher, head].compactMap(\.self), in: tx)).byID
         let goesOn = shown.isYear ? visit.tr("the year is not over") : visit.tr("the period is not over")

@@ -11,7 +11,13 @@ enum PaperRoutes {
             try await ClassPapersPage(for: $0, database)
         }
         book.get("/journal/classes/{class}/book.pdf", .seeMarks, about: schoolClass, inputs: period) { visit in
-            try await database.read { try ClassBook.whole(visit, in: $0) }.answer(.pdf, visit)
+            let found = try await database.read { tx -> (stored: Answer?, computed: Paper?) in
+                let shown = try ClassPeriod(visit, in: tx)
+                if let volume = try StoredVolume.newestBook(of: shown, in: tx) { return (try volume.answer(visit, in: tx), nil) }
+                return (nil, try ClassBook.whole(shown, visit, in: tx))
+            }
+            guard let answer = try await found.computed?.answer(.pdf, visit) ?? found.stored else { throw Problem.notFound }
+            return answer
         }
         book.get("/journal/classes/{class}/report-cards.pdf", .seeMarks, about: schoolClass, inputs: period) { visit in
             try await database.read { try ReportCards.ofClass(visit, in: $0) }.answer(visit)

@@ -33,7 +33,7 @@ struct ReportCards {
         let pupils = try Directory.childrenBySurname(try shown.scope(visit, in: tx).classes.flatMap(\.pupils), in: tx)
         let cards = ReportCards(
             className: shown.record.name, parts: shown.parts, period: shown.period, head: try PaperHead(shown, visit, in: tx),
-            subjects: shown.period.ends < visit.today ? [] : shown.plan.subjects, visit: visit)
+            subjects: shown.periods.goesOn(shown.period, today: visit.today) ? shown.plan.subjects : [], visit: visit)
         let sheets = try cards.sheets(of: pupils, school: shown.record.schoolID, withAbsences: true, in: tx)
         let nobody = Paper.Part(blocks: [.text(visit.tr("The class had no pupils in this period."))])
         return Printed(
@@ -51,7 +51,7 @@ struct ReportCards {
         let (school, home) = (stay?.schoolID ?? child.schoolID, stay?.classID ?? child.classID)
         let className = try home.flatMap { $0 == child.classID ? nil : try Directory.schoolClass($0, in: tx)?.name } ?? shown.className
         var subjects: [String] = []
-        if period.ends >= visit.today, let home {
+        if shown.periods.goesOn(period, today: visit.today), let home {
             subjects = ClassPlan.subjects(of: home, try SchoolTimetable.of(school: school, only: home, in: tx), today: visit.today)
         }
         let parts = ResultParts(shown.periods, year: period.year, grade: className?.grade ?? 0)
@@ -90,12 +90,6 @@ struct ReportCards {
         return .text(visit.tr("The average is weighted.") + (listsMarks ? " " + signs : ""))
     }
 
-    /// The attempts at one work, with its weight where that is not 1.
-    private func text(_ attempts: [WorkMark]) -> String {
-        let weight = attempts.first.flatMap { $0.tenths == 10 ? nil : "×" + visit.language.text(tenths: $0.tenths) }
-        return attempts.map(\.value).joined(separator: "→") + (weight ?? "")
-    }
-
     private func table(_ all: [WorkMark], _ set: [SubjectResult], _ rules: AssessmentRules) -> Paper.Table {
         let shown = parts.all.filter { period.isYear || $0 <= period.part }
         let (marks, results) = (Dictionary(grouping: all, by: \.subject), set.filter { shown.contains($0.part) })
@@ -105,12 +99,22 @@ struct ReportCards {
         columns += [.init(visit.tr("Average"), .mark)] + shown.map { Paper.Column(parts.columnTitle($0, visit), .mark) }
         let rows = names.map { name in
             let own = marks[name] ?? []
-            let listed = WorkMark.attempts(own).map(text).joined(separator: "  ")
+            let listed = WorkMark.listed(own, visit.language)
             var cells: [Paper.Cell] = [.text(name)] + (listsMarks ? [.text(listed)] : [])
             cells.append(.average(Average(own, by: rules).hundredths))
             cells += shown.map { part in Paper.Cell.mark(results.first { $0.subject == name && $0.part == part }?.value) }
             return Paper.Row(cells)
         }
         return Paper.Table(columns: columns, rows: rows)
+    }
+}
+
+extension WorkMark {
+    /// Marks as paper lists them: the attempts at one work together, with its weight where that is not 1.
+    static func listed(_ marks: [WorkMark], _ language: Language) -> String {
+        attempts(marks).map { attempts in
+            let weight = attempts.first.flatMap { $0.tenths == 10 ? nil : "×" + language.text(tenths: $0.tenths) }
+            return attempts.map(\.value).joined(separator: "→") + (weight ?? "")
+        }.joined(separator: "  ")
     }
 }

@@ -132,7 +132,7 @@ struct PlanYear: Sendable {
             values (\(book.classID), \(year), \(book.subject), \(book.id), \(school), \(use?.plan), \(use?.joined.sorted() ?? []),
                 \(JSON(use?.places ?? [])))
             on conflict (class_id, year, subject, group_id) do update
-                set plan_id = excluded.plan_id, joined = excluded.joined, places = excluded.places
+                set plan_id = excluded.plan_id, joined = excluded.joined, places = excluded.places, taken_with_change = null
             """)
     }
 }

@@ -23,6 +23,12 @@ struct ClassPlan: Sendable {
 
     var periods: StudyPeriods { StudyPeriods(timetable.calendar, grade: record.name.grade, today: today) }
 
+    /// The same with the subjects of a year that the school has left behind; any other year has today's.
+    func during(_ year: Int) -> ClassPlan {
+        guard timetable.calendar.turns[year] != nil, let then = Day(year: year, month: 9, day: 1) else { return self }
+        return ClassPlan(record, timetable, today: then)
+    }
+
     /// What the class learns as a whole or in its groups, in the alphabet.
     var subjects: [String] { Self.subjects(of: record.id, timetable, today: today) }
 

@@ -90,7 +90,9 @@ struct PublishAverages: RepeatedWork {
         let (calendar, rules) = try (SchoolCalendar.of(school: school, in: tx), AssessmentRules.of(school: school, in: tx))
         let periods = pupils.map { pupil in
             let all = StudyPeriods(calendar, grade: pupil.className?.grade, today: today)
-            return Set([all.period(on: today - Self.days), all.period(on: today)]).sorted { $0.starts < $1.starts }
+            // A year that the school has left behind was spent in another grade, perhaps with other periods.
+            return Set([all.period(on: today - Self.days), all.period(on: today)]).filter { calendar.turns[$0.year] == nil }
+                .sorted { $0.starts < $1.starts }
         }
         guard let from = periods.joined().map(\.starts).min(), let to = periods.joined().map(\.ends).max() else { return [] }
         let ids = pupils.map(\.id)

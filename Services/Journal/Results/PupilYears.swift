@@ -38,7 +38,8 @@ struct PupilYears: Sendable {
         for year in past.sorted() {
             let stay = Self.stay(in: year, among: stays)
             let name = stay.flatMap { names[$0.classID] }
-            let yearsBack = max(0, (stay.map { Self.firstKnownYear(of: $0, today: today) } ?? year) - year)
+            let known = stay.map { Self.firstKnownYear(of: $0, calendars[$0.schoolID] ?? calendar, today: today) }
+            let yearsBack = max(0, (known ?? year) - year)
             let grade = graded[year] ?? name.map { max(1, $0.grade - yearsBack) }
             if name?.grade == grade { classes[year] = name }
             let cuts = [stay.flatMap { calendars[$0.schoolID] } ?? calendar, calendar].map { calendar in
@@ -47,6 +48,11 @@ struct PupilYears: Sendable {
             all += cuts.first { !$0.isEmpty } ?? []
         }
         all += now.all.filter { !past.contains($0.year) }
+        // Who has left has no years after that: his family opens his last one.
+        if child.hasLeft, let last = stays.last?.until {
+            let later = Set(all.filter { $0.isYear && $0.firstDay > last }.map(\.year))
+            all.removeAll { later.contains($0.year) }
+        }
         periods = all.isEmpty ? now : StudyPeriods(joining: all)
         self.classes = classes
     }
@@ -60,8 +66,13 @@ struct PupilYears: Sendable {
         return stays.first { ($0.until ?? may) >= may } ?? stays.last
     }
 
-    /// The earliest school year in which he certainly was in that class. A stay that ends in July or August belongs to the year before.
-    private static func firstKnownYear(of stay: ClassStay, today: Day) -> Int {
-        StudyPeriods.year(of: stay.from ?? stay.until.map { $0 - 62 } ?? today)
+    /// The earliest school year in which he certainly was in that class. July and August belong to the year before, and so does the
+    /// autumn until the school has changed its year.
+    private static func firstKnownYear(of stay: ClassStay, _ calendar: SchoolCalendar, today: Day) -> Int {
+        if let from = stay.from { return StudyPeriods.year(of: from) }
+        let last = stay.until ?? today
+        let before = StudyPeriods.year(of: last) - 1
+        if let turn = calendar.turns[before] { return turn <= last ? before + 1 : before }
+        return calendar.awaitedTurns.contains(before) ? before : StudyPeriods.year(of: last - 62)
     }
 }

@@ -17,6 +17,8 @@ struct ResultHead: Sendable {
     /// The tabs that the reader may open.
     let parts: LinkRow
     private let powers: Powers
+    /// Whether the reader is the pupil or of his family.
+    private let isFamily: Bool
 
     /// Reads the head for the child that the request's path names.
     init(_ tab: ResultTab, for visit: Visit, in tx: borrowing Transaction) throws {
@@ -30,7 +32,8 @@ struct ResultHead: Sendable {
         let key = shown.period.key
         self.shown = shown
         self.powers = powers
-        heading = ChildHeading(shown.child)
+        isFamily = viewer.isPupil || children.contains { $0.id == child }
+        heading = ChildHeading(shown.child, then: hasPeriod ? shown.className : nil)
         period = shown.period.title(visit)
         periods = PeriodSwitch.pager(shown.periods, shown.period, visit) { tab.address(of: child, period: $0) }
         siblings = ChildSwitch.row(children, current: child, visit) { tab.address(of: $0, period: hasPeriod ? key : nil) }
@@ -45,6 +48,15 @@ struct ResultHead: Sendable {
 
     /// Whether the reader has a permission about this child.
     func may(_ permission: Permission) -> Bool { powers.may(permission, shown.child.id) }
+
+    /// For the family of a pupil who has left a school or has an order to: the address of his papers.
+    func leavingPapers(isOrdered: Bool = false, in tx: borrowing Transaction) throws -> String? {
+        let child = shown.child
+        guard isFamily else { return nil }
+        let stays = try Directory.stays(ofPupils: [child.id], in: tx)
+        let hasLeft = stays.contains { child.hasLeft || $0.schoolID != child.schoolID }
+        return isOrdered || hasLeft ? Routes.address("/journal/children/{child}/leaving", child.id) : nil
+    }
 
     static func title(_ tab: ResultTab, seesRemarks: Bool, _ visit: Visit) -> String {
         tab == .words && seesRemarks ? visit.tr("Remarks and comments") : visit.tr(tab.name)

@@ -51,18 +51,20 @@ struct StudyPeriods: Sendable, Equatable {
             // Years without terms belong to no period.
             let last =
                 next.map { min($0 - 1, end + SchoolCalendar.Term.longest) } ?? max(Day(year: year + 1, month: 8, day: 31) ?? end, end)
+            // A year that was changed after its first day begins for the classes with their new pupils.
+            func begin(_ first: Day, _ last: Day) -> Day { calendar.turns[year - 1].map { $0 <= last ? max($0, first) : first } ?? first }
             periods += parts.enumerated().map { place, part -> Period in
                 Period(
-                    year: year, number: place + 1, name: part.name, firstDay: part.starts, lastDay: part.ends,
+                    year: year, number: place + 1, name: part.name, firstDay: begin(part.starts, part.ends), lastDay: part.ends,
                     starts: place == 0 ? first : part.starts,
                     ends: max(part.starts, place + 1 < parts.count ? parts[place + 1].starts - 1 : last))
             }
             periods.append(
                 Period(
-                    year: year, number: 0, name: "", firstDay: parts[0].starts, lastDay: parts[parts.count - 1].ends, starts: first,
-                    ends: last))
+                    year: year, number: 0, name: "", firstDay: begin(parts[0].starts, end), lastDay: end, starts: first, ends: last))
         }
-        all = periods.isEmpty ? [Self.bareYear(with: today)] : periods
+        periods.removeAll { calendar.notBeforeHorizon($0.lastDay) != $0.lastDay }
+        all = periods.isEmpty ? [Self.bareYear(with: today, calendar)] : periods
     }
 
     /// Periods that were chosen year by year; not empty.
@@ -72,11 +74,12 @@ struct StudyPeriods: Sendable, Equatable {
     static func year(of day: Day) -> Int { day.month >= 7 ? day.year : day.year - 1 }
 
     /// A school that has named no terms has years all the same.
-    private static func bareYear(with today: Day) -> Period {
+    private static func bareYear(with today: Day, _ calendar: SchoolCalendar) -> Period {
         let year = year(of: today)
         let starts = Day(year: year, month: 9, day: 1) ?? today
         let ends = Day(year: year + 1, month: 8, day: 31) ?? today
-        return Period(year: year, number: 0, name: "", firstDay: starts, lastDay: ends, starts: starts, ends: ends)
+        return Period(
+            year: year, number: 0, name: "", firstDay: calendar.notBeforeHorizon(starts), lastDay: ends, starts: starts, ends: ends)
     }
 
     /// The one that a day belongs to; in the holidays the last that has been, before the first that one.
@@ -87,6 +90,13 @@ struct StudyPeriods: Sendable, Equatable {
 
     /// By its key, as an address names it.
     func period(_ key: String?) -> Period? { key.flatMap { key in all.first { $0.key == key } } }
+
+    /// Whether marks may still come in a period, so that a card lists the subjects that have none yet. Not in the summer after it,
+    /// when the class's subjects become those of the next year.
+    func goesOn(_ period: Period, today: Day) -> Bool {
+        let may = Day(year: period.year + 1, month: 5, day: 1) ?? period.ends
+        return today <= period.ends && today <= max(may, year(of: period).lastDay)
+    }
 
     /// The year that a period belongs to.
     func year(of period: Period) -> Period { all.first { $0.year == period.year && $0.isYear } ?? period }

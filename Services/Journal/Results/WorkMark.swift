@@ -61,14 +61,26 @@ struct WorkMark: Sendable, Equatable {
     static func of(
         _ pupils: [ChildRecord], subject: String? = nil, from: Day, to: Day, today: Day? = nil, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
-        try read(pupils.map(\.id), pupils, subject, days: (from, to), today: today, in: transaction)
+        try read(pupils.map(\.id), schools(of: pupils), subject, days: (from, to), today: today, in: transaction)
     }
 
     /// The same for a caller who has not read the pupils.
     static func of(
         _ people: [UUID], subject: String? = nil, from: Day, to: Day, today: Day? = nil, in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
-        try read(people, Directory.children(people, in: transaction), subject, days: (from, to), today: today, in: transaction)
+        let schools = schools(of: try Directory.children(people, in: transaction))
+        return try read(people, schools, subject, days: (from, to), today: today, in: transaction)
+    }
+
+    /// The marks that one school has given a pupil, wherever he is today; without the homework journal.
+    static func given(at school: UUID, to pupil: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [WorkMark] {
+        try read([pupil], [pupil: school], nil, days: (from, to), today: nil, in: transaction).filter {
+            !$0.isFromElsewhere && !$0.isHomework
+        }
+    }
+
+    private static func schools(of pupils: [ChildRecord]) -> [UUID: UUID] {
+        Dictionary(pupils.map { ($0.id, $0.schoolID) }, uniquingKeysWith: { first, _ in first })
     }
 
     /// Whether another attempt counts in place of a mark: to be asked where `mark` and `assessment_rule` are joined.
@@ -103,11 +115,10 @@ struct WorkMark: Sendable, Equatable {
     ///
     /// After its day a mark that must come counts as the lowest one where the school says so (MK-4).
     private static func read(
-        _ people: [UUID], _ pupils: [ChildRecord], _ subject: String?, days: (from: Day, to: Day), today: Day?,
+        _ people: [UUID], _ schools: [UUID: UUID], _ subject: String?, days: (from: Day, to: Day), today: Day?,
         in transaction: borrowing Transaction
     ) throws -> [WorkMark] {
         let (from, to) = days
-        let schools = Dictionary(pupils.map { ($0.id, $0.schoolID) }, uniquingKeysWith: { first, _ in first })
         let givenMarks = PupilEntries.marks(in: "mark", where: "not ended", of: people, subject: subject, from: from, to: to)
         let owedMarks = PupilEntries.marks(
             in: "owed_mark", where: "\(today)::date is not null", of: people, subject: subject, from: from, to: to)

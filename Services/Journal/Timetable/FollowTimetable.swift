@@ -31,6 +31,15 @@ struct FollowTimetable {
                         and t.until_on is null)
                 on conflict do nothing returning group_id
                 """, as: UUID.self))
+        // Who was taken from the proposals of a new year teaches until the timetable names the subject's teachers.
+        try transaction.execute(
+            """
+            update study_group_teacher t set by_timetable = true
+            where \(isOfSchool) and t.taken_with_change is not null and not t.by_timetable and t.until_on is null and exists (
+                select from timetable_line s join study_group g on g.id = s.group_id
+                where s.school_id = \(school) and s.subject = t.subject and s.teacher_ids <> '{}' and \(holds)
+                    and (s.group_id = t.group_id or t.group_id = any(g.class_ids)))
+            """)
         let gone: SQL = """
             t.by_timetable and t.until_on is null and \(isOfSchool) and not exists (
                 select from timetable_line s

@@ -44,7 +44,7 @@ struct SchoolTimetable: Sendable, Equatable {
     }
 
     let school: UUID
-    let calendar: SchoolCalendar
+    private(set) var calendar: SchoolCalendar
     /// The bells of every day in the first shift; when a lesson is, ``bell(_:of:on:)`` says.
     let bells: [Int: Bell]
     let ringing: SchoolBells
@@ -86,6 +86,17 @@ struct SchoolTimetable: Sendable, Equatable {
         self.changes = byDay
     }
 
+    /// As one of the staff may read it (YR-3). Before the last change of year a class had other pupils, whose lessons and periods only
+    /// the heads still open.
+    ///
+    /// - Parameter isHead: asked only in a school that has changed its year.
+    func seen(byHead isHead: () throws -> Bool) rethrows -> SchoolTimetable {
+        guard let turn = calendar.lastTurn, try !isHead() else { return self }
+        var seen = self
+        seen.calendar.horizon = turn
+        return seen
+    }
+
     /// What a class has on a day, holidays, moved days and this day's changes considered: all its groups' lessons. What one pupil has of
     /// them, `OwnGroups` says.
     func slots(of schoolClass: UUID, on day: Day) -> [Slot] {
@@ -95,6 +106,7 @@ struct SchoolTimetable: Sendable, Equatable {
 
     /// The same with the lessons that are cancelled or held at another hour.
     func plan(of schoolClass: UUID, on day: Day) -> [Slot] {
+        guard calendar.notBeforeHorizon(day) == day else { return [] }
         let usual = usual(of: schoolClass, on: day)
         guard let changes = changes[day], !changes.isEmpty else { return usual }
         let byLesson = Dictionary(changes.map { ($0.lesson, $0) }, uniquingKeysWith: { first, _ in first })

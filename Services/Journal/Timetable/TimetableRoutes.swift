@@ -28,6 +28,11 @@ enum TimetableRoutes {
         book.form(year + "/terms", .manageTimetable, about: school, inputs: SchoolYearForms.term, again: again) {
             try await forms.terms($0)
         }
+        book.page(year + "/next", .manageTimetable, about: school, inputs: Input.saved) { try await NextTermsPage(for: $0, database) }
+        book.form(
+            year + "/next", .manageTimetable, about: school, inputs: SchoolYearForms.term,
+            again: { try await NextTermsPage(for: $0, database, errors: $1) }
+        ) { try await forms.nextTerms($0) }
         book.form(year + "/days", .manageTimetable, about: school, inputs: SchoolYearForms.unusualDay, again: again) {
             try await forms.addDay($0)
         }

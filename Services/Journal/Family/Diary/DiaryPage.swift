@@ -156,7 +156,7 @@ extension DiaryPage {
         let half = (days.count + 1) / 2
         title = visit.tr("Diary")
         name = read.child.name?.given ?? read.child.pupilCode
-        className = read.child.className?.description ?? ""
+        className = read.className?.description ?? ""
         accent = read.child.accent.rawValue
         func address(_ child: UUID, _ week: Day?) -> String {
             Routes.address("/journal/children/{child}/diary", child, query: ["week": week])

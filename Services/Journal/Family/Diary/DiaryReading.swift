@@ -13,6 +13,8 @@ struct DiaryReading: Sendable {
     let clubs: DiaryClubs
     /// None for a pupil without a class.
     let places: PastPlaces?
+    /// His class in that week.
+    let className: ClassName?
     /// By class.
     let timetables: [UUID: SchoolTimetable]
     private(set) var remarks: [Remark] = []
@@ -41,6 +43,8 @@ struct DiaryReading: Sendable {
         // Old weeks of a pupil who has moved are those of his old class.
         places = try child.classID.map { try PastPlaces.of(id, present: .init(schoolID: child.schoolID, classID: $0), in: tx) }
         let homes = places?.places(from: monday, to: sunday) ?? []
+        let former = homes.last.flatMap { $0.classID == child.classID || $0.classID == id ? nil : $0.classID }
+        className = try former.flatMap { try Directory.schoolClass($0, in: tx)?.name } ?? child.className
         let stays = try OwnStays(of: id, in: tx)
         let snapshots = try TimetableSnapshot.of(
             schools: stays.schoolsOfClubs(from: monday, to: sunday).union(homes.map(\.schoolID)), in: tx)

@@ -138,6 +138,8 @@ struct DueHomework: Sendable {
                 tasks[next.day, default: []].append((Place(number: next.number, group: lesson.groupID), task))
             }
         }
+        // What the class was given before the change of year was given to other pupils.
+        for (day, due) in tasks { tasks[day] = due.filter { !timetable.calendar.hasTurned(after: $0.task.given, by: day) } }
         return DueHomework(tasks: tasks)
     }
 

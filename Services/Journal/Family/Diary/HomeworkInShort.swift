@@ -24,7 +24,7 @@ struct HomeworkInShort: Encodable, Sendable {
         guard let child = try Directory.child(try visit.uuid("child"), in: tx) else { throw Problem.notFound }
         let timetable = try SchoolTimetable.of(school: child.schoolID, only: child.classID, in: tx)
         guard let schoolClass = child.classID, let day = visit.query(Self.day) ?? timetable.schoolDay(of: schoolClass, after: visit.today),
-            day >= visit.today
+            day >= visit.today, !child.hasLeft
         else {
             // Earlier days may be those of another class, and are the diary's.
             tasks = []

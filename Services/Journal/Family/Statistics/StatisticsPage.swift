@@ -47,7 +47,9 @@ extension StatisticsPage {
             let powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: today, in: tx)
             guard let record = try Directory.child(child, in: tx), let grade = record.className?.grade else { throw Problem.notFound }
             let calendar = try SchoolCalendar.of(school: record.schoolID, in: tx)
-            let from = calendar.terms(of: grade).last { $0.starts <= today }?.starts ?? today.monday
+            let begin = calendar.terms(of: grade).last { $0.starts <= today }?.starts ?? today.monday
+            // Last year's term was spent in another grade.
+            let from = min(today, calendar.turns[StudyPeriods.year(of: begin)] ?? begin)
             let parallel = try Directory.classes(ofSchool: record.schoolID, in: tx).filter { $0.name.grade == grade }.map(\.id)
             let weeks = try recent.weeks(of: parallel, school: record.schoolID, from: from, to: today, at: visit.now, in: tx)
             let year = calendar.firstDay(ofYearBegunBy: today)

@@ -15,7 +15,7 @@ struct TaughtLesson: Sendable {
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
         let learners = try Learners(visit, in: transaction)
         let (day, number) = try learners.place(visit)
-        let timetable = try SchoolTimetable.of(school: learners.school, only: learners.classID, in: transaction)
+        let timetable = try learners.timetable(in: transaction)
         guard let found = timetable.lesson(of: learners.classID, near: day, number: number, where: { learners.allow($0) }) else {
             throw Problem.notFound
         }

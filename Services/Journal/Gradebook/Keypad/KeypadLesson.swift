@@ -27,7 +27,7 @@ struct KeypadLesson: Sendable {
     init(_ visit: Visit, isWriting: Bool, in tx: borrowing Transaction) throws {
         let all = try Learners(visit, in: tx)
         let (day, number) = try all.place(visit)
-        let timetable = try SchoolTimetable.of(school: all.school, only: all.classID, in: tx)
+        let timetable = try all.timetable(in: tx)
         let there = timetable.plan(of: all.classID, on: day).filter { $0.number == number && all.allow($0) }
         guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : GradebookForm.notHeld }
         let key = slot.key(in: all.classID, on: day)

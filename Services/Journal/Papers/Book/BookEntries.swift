@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -24,6 +25,7 @@ struct BookEntries: Sendable {
     /// Oldest first, by pupil: in the class, and in those that it learns together with.
     private let stays: [UUID: [ClassStay]]
     private let onlyClass: UUID?
+    private let orders: PupilOrders
 
     /// - Parameter own: the pupils of the class, for its book; nil where a group of several classes has all its pupils.
     init(_ subjects: [TaughtSubject], _ shown: ClassPeriod, only own: Set<UUID>?, in tx: borrowing Transaction) throws {
@@ -55,6 +57,8 @@ struct BookEntries: Sendable {
         (self.cells, self.stays, self.classRoll) = (cells, stays, classRoll)
         (groupRolls, onlyClass) = (rolls, withOtherClasses ? nil : schoolClass)
         pupils = try Directory.childrenBySurname(people, in: tx)
+        let moved = people.filter { (stays[$0] ?? []).contains { $0.from != nil || $0.until != nil } }
+        orders = try PupilOrders(of: moved, school: shown.record.schoolID, in: tx)
         releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
         results = Dictionary(grouping: try SubjectResult.of(people, years: [period.year], in: tx), by: \.personID)
         extraHomework = try tx.rows(
@@ -75,6 +79,18 @@ struct BookEntries: Sendable {
     /// Whether a pupil is no longer in the class, which takes an order; a change of group takes none.
     func hasLeft(_ pupil: UUID, by day: Day) -> Bool {
         !(stays[pupil] ?? []).contains { $0.classID == onlyClass ?? $0.classID && day <= $0.until ?? day }
+    }
+
+    /// The order behind each of a pupil's comings and goings that ``Roll/words(about:from:to:_:)`` names; nil for one without a number.
+    func orders(of pupil: UUID, from first: Day, to last: Day) -> [(isArrival: Bool, paper: SignedPaper?)] {
+        var found: [(isArrival: Bool, paper: SignedPaper?)] = []
+        for stay in stays[pupil] ?? [] where stay.classID == onlyClass ?? stay.classID {
+            for (day, isArrival) in [(stay.from, true), (stay.until.map { $0 + 1 }, false)] {
+                guard let day, isArrival ? first < day : first <= day, day <= last else { continue }
+                found.append((isArrival, orders.behind(pupil, isArrival: isArrival, stay.classID, on: day)?.paper))
+            }
+        }
+        return found
     }
 
     /// In whose book an entry of a common lesson stands: in that of the pupil's class on that day, or else of the one that he had left.

@@ -7,9 +7,8 @@ import Web
 
 /// The class journal on paper (AR-2 to AR-6): all of it as one book, or the spreads of one gradebook.
 enum ClassBook {
-    /// Of the class that the request's path names.
-    static func whole(_ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
-        let shown = try ClassPeriod(visit, in: tx)
+    /// The caller has checked that the reader may see the class and its year.
+    static func whole(_ shown: ClassPeriod, _ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         let subjects = try TaughtSubject.all(of: shown, in: tx)
         let stays = try shown.scope(visit, in: tx).stays
         let entries = try BookEntries(subjects, shown, only: Set(stays.byPupil.keys), in: tx)

@@ -52,11 +52,14 @@ struct PupilSheets {
         let rows = entries.pupils.enumerated().map { index, pupil in
             let sex = pupil.gender.map { $0 == .female ? visit.tr("f.") : visit.tr("m.") }
             let moves = entries.classRoll.words(about: pupil, from: first, to: last, visit)
+            let orders = entries.orders(of: pupil.id, from: first, to: last).map {
+                "№ " + ($0.paper?.words(visit) ?? "_____ \(visit.tr("dated")) ________")
+            }
             return Paper.Row([
                 .number(index + 1), .text(pupil.name?.full ?? pupil.pupilCode), .text(sex ?? ""),
                 birthdays[pupil.id].map(Paper.Cell.day) ?? .empty,
                 .text(pupil.rosterNumber ?? ""), .text(moves ?? ""),
-                .text(moves == nil ? "" : "№ _____ " + visit.tr("dated") + " ________"),
+                .text(moves == nil ? "" : orders.joined(separator: "\n")),
             ])
         }
         let columns: [Paper.Column] = [

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Paper
@@ -85,7 +86,12 @@ struct SubjectSpreads {
         guard let moves = rolls.lazy.compactMap({ $0.words(about: pupil, from: first, to: last, visit) }).first else {
             return pupil.listedName
         }
-        return "\(pupil.listedName)\n\(moves)" + (entries.hasLeft(pupil.id, by: last) ? ", \(visit.tr("order No."))\u{A0}_____" : "")
+        let orders = entries.orders(of: pupil.id, from: first, to: last)
+        var words = [moves] + orders.compactMap { $0.paper?.asOrder(visit) }
+        if entries.hasLeft(pupil.id, by: last), orders.last(where: { !$0.isArrival })?.paper == nil {
+            words.append("\(visit.tr("order No."))\u{A0}_____")
+        }
+        return "\(pupil.listedName)\n" + words.joined(separator: ", ")
     }
 
     /// All works of a lesson stand in its one column, in the order in which the right half names them.

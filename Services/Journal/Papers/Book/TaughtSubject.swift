@@ -63,7 +63,8 @@ extension TaughtSubject {
     /// By subject and group.
     static func all(of shown: ClassPeriod, in tx: borrowing Transaction) throws -> [TaughtSubject] {
         let (schoolClass, timetable, period) = (shown.record.id, shown.plan.timetable, shown.period)
-        let lessons = try WrittenLesson.of(schoolClass, from: period.starts, to: period.ends, in: tx).values
+        let begin = timetable.calendar.notBeforeHorizon(period.starts)
+        let lessons = try WrittenLesson.of(schoolClass, from: begin, to: period.ends, in: tx).values
             .filter { $0.number != ClubLessons.number }.sorted { ($0.day, $0.number) < ($1.day, $1.number) }
         let groupIDs = Set(lessons.compactMap(\.groupID) + timetable.partIDs(of: schoolClass)).sorted()
         let groups = try tx.records(

@@ -88,12 +88,16 @@ struct AssignedQuiz: Sendable, Equatable {
         try found("id = \(id)", in: transaction).first
     }
 
-    /// What was given to a pupil and has begun: to him alone, or to a group of his.
+    /// What was given to a pupil and has begun: to him alone, or to a group of his since it has its present pupils; and what he has
+    /// written elsewhere, once it is over.
     static func of(_ pupil: UUID, on day: Day, at now: Date, in transaction: borrowing Transaction) throws -> [AssignedQuiz] {
         let groups = try Directory.groups(of: pupil, on: day, in: transaction).map(\.id)
         return try found(
             """
-            opens_at <= \(now) and (is_for_all and group_id = any(\(groups))
+            opens_at <= \(now) and (is_for_all and group_id = any(\(groups)) and not exists (
+                    select from year_change y join study_group g on g.id = assigned_quiz.group_id and g.class_ids <> '{}'
+                    where y.school_id = assigned_quiz.school_id and y.applied_on > assigned_quiz.opens_at::date offset 0)
+                or closes_at <= \(now) and id = any(array(select assigned_id from quiz_attempt where person_id = \(pupil)))
                 or id = any(array(select assigned_id from assigned_quiz_pupil where person_id = \(pupil))))
             """, in: transaction)
     }

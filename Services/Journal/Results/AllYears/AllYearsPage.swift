@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -38,15 +39,19 @@ struct AllYearsPage: Page {
     /// `Алгебра: можно сдать 15 сентября` (FM-10).
     let debts: [String]
     let hasDebts: Bool
+    /// The papers of a school that he leaves or has left.
+    let leaving: String?
 }
 
 extension AllYearsPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (head, results, corrected, owed) = try await database.read { tx in
+        let (head, results, corrected, owed, orders, leaving) = try await database.read { tx in
             let head = try ResultHead(.allYears, for: visit, in: tx)
             let child = head.shown.child.id
-            let owed = try Debt.of([child], since: Debt.firstYear(visit.today), in: tx).filter(\.isOpen)
-            return (head, try SubjectResult.of([child], in: tx), try CorrectedResult.of(child, in: tx), owed)
+            let owed = try Debt.of([child], head.shown.calendar, today: visit.today, in: tx).filter(\.isOpen)
+            let lines = try PupilOrders.lines(of: [child], in: tx)
+            let leaving = try head.leavingPapers(isOrdered: lines.last?.leavesSchool == true, in: tx)
+            return (head, try SubjectResult.of([child], in: tx), try CorrectedResult.of(child, in: tx), owed, PupilOrders(lines), leaving)
         }
         title = visit.tr("All years")
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
@@ -63,12 +68,21 @@ extension AllYearsPage {
             return "\(one.subject), \(part): \(change), \(day), \(one.by)" + (one.reason.map { ": \($0)" } ?? "")
         }
         hasCorrections = !corrections.isEmpty
-        debts = owed.map { debt in
-            let days = debt.attempts.values.filter { $0.value == nil }.map(\.day).sorted()
-            let when = days.first.map { visit.tr("can be made up for on %@", visit.format.date($0, thisYear: visit.today.year)) }
-            return "\(debt.subject): " + (when ?? visit.tr("the school names the day"))
-        }
+        debts = owed.map { Self.words($0, orders, visit) }
+        self.leaving = leaving
         hasDebts = !debts.isEmpty
+    }
+
+    private static func words(_ debt: Debt, _ orders: PupilOrders, _ visit: Visit) -> String {
+        func date(_ day: Day) -> String { visit.format.date(day, thisYear: visit.today.year) }
+        if debt.isRepeated(orders) { return "\(debt.subject): " + visit.tr("the year is repeated") }
+        if debt.isFailed(by: visit.today) {
+            return "\(debt.subject): " + visit.tr("the debt was not made up for") + ". " + Debt.choices(visit)
+        }
+        let next = debt.attempts.filter { $0.value.value == nil }.min { $0.key < $1.key }
+        var when = next.map { visit.tr("can be made up for on %@", date($0.value.day)) } ?? visit.tr("the school names the day")
+        if next?.key == Debt.attempts.upperBound { when += ", " + visit.tr("before a commission") }
+        return "\(debt.subject): \(when). " + visit.tr("The last day is %@.", date(debt.term.lastDay))
     }
 
     private static func year(_ year: Int, _ results: [SubjectResult], _ visit: Visit) -> Year {

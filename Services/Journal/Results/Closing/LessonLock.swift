@@ -92,7 +92,7 @@ struct LessonLock: Sendable {
     }
 
     func words(_ visit: Visit) -> String? {
-        let closing = period.closed.map { visit.tr("Closed on %@ by %@.", visit.format.date(visit.zone.day(of: $0.at)), $0.by) }
+        let closing = period.closed.map { PeriodLock.words($0, visit) }
         let age = closedAfter.map { visit.trn($0, "Lessons close after %d day.", "Lessons close after %d days.") }
         guard let since = closing ?? age else { return nil }
         return mayWrite ? since : since + " " + visit.tr("The deputy head can open it again.")

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// Whether a part of a year is over for a class: the deputy head closes it for the parallel, opens it until a day, or takes the closing back.
 struct PeriodLock: Sendable, Equatable {
@@ -18,6 +19,12 @@ struct PeriodLock: Sendable, Equatable {
     var isShut: Bool { closed != nil && openUntil == nil }
     /// Whether it is closed, even if opened until a day: then every change is a correction that families see (BY-14).
     var isCorrected: Bool { closed != nil }
+
+    /// Who closed a period and when. Nobody's name stands under a year that has closed by itself.
+    static func words(_ closed: (by: String, at: Date), _ visit: Visit) -> String {
+        let day = visit.format.date(visit.zone.day(of: closed.at))
+        return closed.by.isEmpty ? visit.tr("Closed on %@ with the school year.", day) : visit.tr("Closed on %@ by %@.", day, closed.by)
+    }
 
     static func == (one: PeriodLock, other: PeriodLock) -> Bool {
         one.closed?.by == other.closed?.by && one.closed?.at == other.closed?.at && one.openUntil == other.openUntil

@@ -54,6 +54,8 @@ struct PeriodsPage: Page {
     let keeping: String
     /// The school's reports of this period, with the copies kept at its closings.
     let reports: String
+    /// The stored books of closed years.
+    let archive: String
     /// Where those stand who have not passed a year.
     let debts: String
     /// Where the school says what counts how much in a portfolio.
@@ -147,6 +149,7 @@ extension PeriodsPage {
         isEmpty = parallels.isEmpty
         keeping = ReportAddress(school: school, level: .school, year: year, part: read.part).page(KeepingReport.self)
         reports = ReportAddress(school: school, level: .school, year: year, part: read.part).hub
+        archive = Routes.address("/journal/schools/{school}/archive", school)
         debts = Routes.address("/journal/schools/{school}/debts", school)
         points = Routes.address("/journal/schools/{school}/portfolio-points", school)
         rulesAddress = Routes.address("/journal/schools/{school}/assessment-rules", school)
@@ -157,7 +160,7 @@ extension PeriodsPage {
 
     private static func state(_ parallel: PeriodStates.Parallel, _ visit: Visit) -> String {
         let since =
-            parallel.closed.map { visit.tr("Closed on %@ by %@.", visit.format.date(visit.zone.day(of: $0.at)), $0.by) }
+            parallel.closed.map { PeriodLock.words($0, visit) }
             ?? parallel.takenBack.map {
                 visit.tr(
                     "Open. The closing was taken back on %@ by %@: %@.", visit.format.date(visit.zone.day(of: $0.at)), $0.by, $0.reason)

@@ -35,7 +35,7 @@ struct ControlWorkPlan: Sendable {
         let learners = try Learners(visit, in: tx)
         self.learners = learners
         let (schoolClass, part) = (learners.classID, learners.part)
-        let plan = try ClassPlan(learners.home, today: visit.today, in: tx)
+        let plan = try ClassPlan(learners.home, learners.timetable(in: tx), today: visit.today)
         self.plan = plan
         let periods = plan.periods
         let period = periods.period(key) ?? periods.period(on: day ?? visit.today)

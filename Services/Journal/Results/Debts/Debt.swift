@@ -1,8 +1,10 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
+import Web
 
-/// «Задолженность»: a year that a pupil has not passed in a subject, with two days on which he may try again (FM-10).
+/// «Задолженность»: a year that a pupil has not passed in a subject, with two days on which he may try again (FM-10, MV-8).
 struct Debt: Sendable, Equatable {
     struct Attempt: Sendable, Equatable {
         let day: Day
@@ -11,6 +13,8 @@ struct Debt: Sendable, Equatable {
     }
 
     static let attempts = 1...2
+    /// For so many days after its last day a debt of the year before last is still shown: the summer, in which the parents choose.
+    private static let afterwards = 100
     private static let failing = ["2", "1", "н/а", "незач"]
     /// In the statement's text, because a kept plan can use the index `result_not_passed` only then.
     private static let failingList: SQL = "(\(unescaped: failing.map { "'\($0)'" }.joined(separator: ", ")))"
@@ -23,14 +27,30 @@ struct Debt: Sendable, Equatable {
     let subject: String
     /// The result as it stands; a pass when he has made up for it.
     let value: String
+    let term: DebtTerm
     var attempts: [Int: Attempt] = [:]
 
     var isOpen: Bool { !Self.isPassed(value) }
 
     static func isPassed(_ value: String) -> Bool { !failing.contains(value) }
 
-    /// Those of pupils, from a school year on; the ones that are made up for as well.
-    static func of(_ people: [UUID], since year: Int, in transaction: borrowing Transaction) throws -> [Debt] {
+    /// Both attempts have failed, or the time is up.
+    func isFailed(by today: Day) -> Bool {
+        isOpen && (term.lastDay < today || Self.attempts.allSatisfy { attempts[$0]?.value != nil })
+    }
+
+    /// Whether an order has him learn that grade again. One that comes after a failed debt may conclude the year after it.
+    func isRepeated(_ orders: PupilOrders) -> Bool {
+        isOpen && orders.all(of: personID).contains { $0.kind == .repeating && $0.effectiveOn >= term.since }
+    }
+
+    /// What follows a failed debt (MV-9).
+    static func choices(_ visit: Visit) -> String {
+        visit.tr("The parents choose: to repeat the year, an adapted programme as the ПМПК advises, or an individual plan.")
+    }
+
+    /// The debts of this school year and the last, and older ones whose term has not long been over; those that are made up for as well.
+    static func of(_ people: [UUID], _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction) throws -> [Debt] {
         var attempts: [UUID: [Int: Attempt]] = [:]
         for (result, number, day, value) in try transaction.rows(
             "select result_id, number, day, value from debt_attempt where person_id = any(\(people))", as: UUID.self, Int.self, Day.self,
@@ -38,21 +58,30 @@ struct Debt: Sendable, Equatable {
         {
             attempts[result, default: [:]][number] = Attempt(day: day, value: value)
         }
+        let lastYear = StudyPeriods.year(of: today) - 1
         return try transaction.records(
             """
-            select id, person_id, grade, year, subject, value from result
-            where person_id = any(\(people)) and part = 'year' and year >= \(year) and not ended and subject <> \(Behaviour.subject)
-                and (value in \(failingList) or id = any(\(Array(attempts.keys))))
-            order by year, subject, id
+            select r.id, r.person_id, r.grade, r.year, r.subject, r.value, r.set_on, t.since_on, t.ill_days, array(
+                select distinct a.lesson_day from attendance a
+                where a.person_id = r.person_id and a.lesson_day >= make_date(r.year, 9, 1) and a.state <> 'present'
+                    and a.reason = 'illness' order by 1) as illness
+            from result r left join lateral (select since_on, ill_days from debt_term where result_id = r.id offset 0) t on true
+            where r.person_id = any(\(people)) and r.part = 'year' and r.year >= \(lastYear - 1) and not r.ended
+                and r.subject <> \(Behaviour.subject) and (r.value in \(failingList) or r.id = any(\(Array(attempts.keys))))
+            order by r.year, r.subject, r.id
             """
-        ) { row in
-            let id: UUID = try row["id"]
+        ) { row -> Debt in
+            let (id, grade, year, setOn): (UUID, Int, Int, Day) = try (row["id"], row["grade"], row["year"], row["set_on"])
+            let ends = calendar.terms(of: grade).filter { StudyPeriods.year(of: $0.starts) == year }.map(\.ends).max()
+            // A year whose terms end before May is not entered to its end.
+            let may = Day(year: year + 1, month: 5, day: 1) ?? setOn
+            let last: Day = ends.flatMap { $0 < may ? nil : $0 } ?? may + 30
+            let term = try DebtTerm(
+                typedSince: row["since_on"], typedIllDays: row["ill_days"], usualSince: min(setOn, last),
+                illness: row["illness", as: [Day].self])
             return try Debt(
-                id: id, personID: row["person_id"], grade: row["grade"], year: row["year"], subject: row["subject"], value: row["value"],
+                id: id, personID: row["person_id"], grade: grade, year: year, subject: row["subject"], value: row["value"], term: term,
                 attempts: attempts[id] ?? [:])
-        }
+        }.filter { $0.year >= lastYear || today <= $0.term.lastDay + afterwards }
     }
-
-    /// The first school year whose debts are shown: the one before this.
-    static func firstYear(_ today: Day) -> Int { StudyPeriods.year(of: today) - 1 }
 }

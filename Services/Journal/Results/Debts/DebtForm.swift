@@ -11,6 +11,9 @@ struct DebtForm {
     struct Fields: Inputs {
         let day = Input.day("day-{row}").optional
         let mark = Input.line("value-{row}", .tr("Mark"), maximumLength: 20).or("")
+        /// Empty where the journal's word holds, as are the days of illness. A form without these fields leaves them as they are.
+        let since = Input.day("since", .tr("The debt arose on")).optional
+        let illDays = Input.whole("ill-days", .tr("Days of illness"), in: DebtTerm.illDays).optional
     }
 
     static let inputs = Fields()
@@ -20,13 +23,16 @@ struct DebtForm {
     func save(_ visit: Visit) async throws -> Answer {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("result"))
         let rules = try await database.read { try AssessmentRules.of(school: school, in: $0) }
-        let attempts = try Self.read(try await visit.formReader(), by: rules, visit)
+        let reader = try await visit.formReader()
+        let attempts = try Self.read(reader, by: rules, visit)
         try await database.transaction { [outbox] tx in
             try tx.execute("select id from result where id = \(id) for update")
             let pupils = try Directory.pupils(ofSchool: school, in: tx).map(\.id)
-            guard let debt = try Debt.of(pupils, since: Debt.firstYear(visit.today), in: tx).first(where: { $0.id == id }) else {
+            let calendar = try SchoolCalendar.of(school: school, in: tx)
+            guard let debt = try Debt.of(pupils, calendar, today: visit.today, in: tx).first(where: { $0.id == id }) else {
                 throw Problem.notFound
             }
+            try Self.saveTerm(of: debt, reader, visit, in: tx)
             try tx.execute("delete from debt_attempt where result_id = \(id)")
             for (number, attempt) in attempts.sorted(by: { $0.key < $1.key }) {
                 try tx.execute(
@@ -47,6 +53,21 @@ struct DebtForm {
             ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
         }
         return .seeOther(Routes.address("/journal/schools/{school}/debts", school, query: ["saved": 1]))
+    }
+
+    private static func saveTerm(of debt: Debt, _ reader: FormReader, _ visit: Visit, in tx: borrowing Transaction) throws {
+        var errors = FieldErrors()
+        let since = reader.has(inputs.since) ? reader.read(inputs.since, noting: &errors) : debt.term.typedSince
+        let illDays = reader.has(inputs.illDays) ? reader.read(inputs.illDays, noting: &errors) : debt.term.typedIllDays
+        if let since, since > visit.today || StudyPeriods.year(of: since) < debt.year {
+            errors[inputs.since] = visit.tr("A day of that school year or after it, and not later than today.")
+        }
+        try errors.throwIfAny()
+        try tx.execute(
+            """
+            insert into debt_term (result_id, person_id, since_on, ill_days) values (\(debt.id), \(debt.personID), \(since), \(illDays))
+            on conflict (result_id) do update set since_on = excluded.since_on, ill_days = excluded.ill_days
+            """)
     }
 
     private static func read(_ reader: FormReader, by rules: AssessmentRules, _ visit: Visit) throws -> [Int: Debt.Attempt] {

@@ -63,9 +63,10 @@ struct SubjectResults: Sendable {
         let group = learners.part
         self.group = group
         title = learners.title
-        let plan = try ClassPlan(record, today: visit.today, in: tx)
+        let plan = try ClassPlan(record, learners.timetable(in: tx), today: visit.today)
         let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
-        let subjects = (group.map { plan.subjects(of: $0) } ?? plan.subjects).filter(may.allows(subject:))
+        let then = plan.during(year ?? plan.periods.period(on: visit.today).year)
+        let subjects = (group.map { then.subjects(of: $0) } ?? then.subjects).filter(may.allows(subject:))
         let teachers = try Directory.teachers(of: [learners.id], on: visit.today, in: tx)[learners.id] ?? []
         let own = Set(teachers.filter { $0.personID == visit.viewer.personID }.map(\.subject))
         // A subject that is no longer taught still has its results.

@@ -140,7 +140,7 @@ extension SubjectResultsPage {
                 "The closing was taken back. If you change a mark that was set before, write the reason after it: families will read it.")
         }
         guard let closed = read.lock.closed else { return read.isTime ? nil : read.window.words(visit) }
-        let since = visit.tr("Closed on %@ by %@.", visit.format.date(visit.zone.day(of: closed.at)), closed.by)
+        let since = PeriodLock.words(closed, visit)
         if let until = read.lock.openUntil {
             return since + " "
                 + visit.tr("Open again until %@: write the reason after a corrected mark, families will read it.", visit.format.date(until))

@@ -47,7 +47,7 @@ struct ReportCard: Sendable {
             grouping: try MarkStory.of(child, from: period.starts, to: period.ends, onlyGone: true, in: tx), by: \.subject)
         var names = Set(marks.keys).union(results.keys).union(gone.keys)
         // What he learns now says nothing of earlier years.
-        if period.ends >= today, let home = record.classID, record.className != nil {
+        if shown.periods.goesOn(period, today: today), let home = record.classID, record.className != nil {
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: home, in: tx)
             names.formUnion(ClassPlan.subjects(of: home, timetable, today: today))
         }

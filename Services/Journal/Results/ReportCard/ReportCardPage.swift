@@ -66,14 +66,17 @@ struct ReportCardPage: Page {
     let summary: String
     let sheet: String
     let pdf: String
+    /// The papers of a school that he has left.
+    let leaving: String?
 }
 
 extension ReportCardPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (head, card) = try await database.read(keepingPlans: true) { tx in
+        let (head, card, leaving) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.card, for: visit, in: tx)
-            return (head, try ReportCard(head.shown, today: visit.today, in: tx))
+            return (head, try ReportCard(head.shown, today: visit.today, in: tx), try head.leavingPapers(in: tx))
         }
+        self.leaving = leaving
         title = visit.tr("Progress")
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
         fullName = head.heading.fullName

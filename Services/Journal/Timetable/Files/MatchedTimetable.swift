@@ -30,6 +30,15 @@ struct MatchedTimetable: Sendable {
         groups = try NeededGroups(school, in: transaction)
         // A table that hangs in the hall says what is learned, not always with whom: whoever teaches it now goes on.
         if file.lessons.allSatisfy(\.teachers.isEmpty) {
+            // After a change of year those are the teachers who were accepted for it.
+            let accepted = try transaction.rows(
+                """
+                select group_id, subject, array_agg(person_id order by person_id) from study_group_teacher
+                where group_id = any(array(select id from study_group where school_id = \(school)))
+                    and taken_with_change is not null and until_on is null
+                group by group_id, subject
+                """, as: UUID.self, String.self, [UUID].self)
+            for (group, subject, teachers) in accepted { known[Taught(group: group, subject: subject)] = teachers }
             for line in try TimetableLine.of(school: school, in: transaction) where line.until == nil {
                 known[Taught(group: line.group, subject: line.subject)] = line.teachers
             }

@@ -98,6 +98,16 @@ struct ReplaceLines {
             update timetable_line l set until_on = gone.first - 1
             from unnest(\(ended.map(\.line.id)), \(ended.map(\.from))) as gone (id, first) where l.id = gone.id
             """)
+        // What a timetable for the new year repeats of the old one outlasts the change of year.
+        let first = from ?? today
+        if (7...10).contains(first.month), let july = Day(year: first.year, month: 7, day: 1) {
+            try transaction.execute(
+                """
+                update timetable_line set named_for = \(first.year)
+                where id = any(\(difference.kept.map(\.id))) and (from_on is null or from_on < \(july))
+                    and named_for is distinct from \(first.year)
+                """)
+        }
         for (newLine, first) in difference.added {
             try transaction.execute(
                 """

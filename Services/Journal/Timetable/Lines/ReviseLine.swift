@@ -43,7 +43,8 @@ enum ReviseLine {
             values (\(line.id), \(school), \(line.group), \(line.weekday), \(line.number), \(line.subject), \(line.rooms), \(line.teachers),
                 \(line.weeks.text), \(line.from), \(line.until))
             on conflict (id) do update set weekday = excluded.weekday, number = excluded.number, subject = excluded.subject,
-                rooms = excluded.rooms, teacher_ids = excluded.teacher_ids, weeks = excluded.weeks, from_on = excluded.from_on
+                rooms = excluded.rooms, teacher_ids = excluded.teacher_ids, weeks = excluded.weeks, from_on = excluded.from_on,
+                named_for = null, taken_with_change = null
             where (known.school_id, known.group_id) = (excluded.school_id, excluded.group_id)
             """)
     }

@@ -37,6 +37,24 @@ struct SchoolCalendar: Sendable, Equatable {
     let unusual: [Day: UnusualDay]
     /// Mondays from which the weeks were counted anew, each with its number.
     var weekCounts: [Day: Int] = [:]
+    /// By the school year that they ended, the days on which the pupils went on to their next classes (YR-1).
+    var turns: [Int: Day] = [:]
+    /// The school years whose change is prepared and not applied: their pupils are still in the old classes, whatever the day.
+    var awaitedTurns: Set<Int> = []
+    /// For a reader who has to do with a class's present pupils alone, the day on which they came: nothing earlier is in the calendar.
+    var horizon: Day?
+
+    /// Since when the classes have their present pupils; nil for a school that has never changed its year.
+    var lastTurn: Day? { turns.values.max() }
+
+    /// Whether the classes got other pupils after one day and by another.
+    func hasTurned(after first: Day, by last: Day) -> Bool { turns.values.contains { first < $0 && $0 <= last } }
+
+    /// Whether a school year lies before the horizon.
+    func hides(year: Int) -> Bool { horizon != nil && turns.keys.contains { year <= $0 } }
+
+    /// A day, or the horizon where that is later.
+    func notBeforeHorizon(_ day: Day) -> Day { max(day, horizon ?? day) }
 
     /// The terms by which a grade has its marks: its own, else everybody's.
     func terms(of grade: Int?) -> [Term] {
@@ -134,11 +152,15 @@ struct SchoolCalendar: Sendable, Equatable {
             "select day, works_as, name from unusual_day where school_id = \(school)",
             as: Day.self, Int?.self, String.self)
         let weekCounts = try transaction.rows("select monday, number from week_count where school_id = \(school)", as: Day.self, Int.self)
+        let changes = try transaction.rows(
+            "select year, applied_on from year_change where school_id = \(school) and not ended", as: Int.self, Day?.self)
         return SchoolCalendar(
             terms: terms,
             unusual: Dictionary(
                 unusual.map { day, worksAs, name in (day, UnusualDay(worksAs: worksAs, name: name)) },
                 uniquingKeysWith: { first, _ in first }),
-            weekCounts: Dictionary(weekCounts, uniquingKeysWith: { $1 }))
+            weekCounts: Dictionary(weekCounts, uniquingKeysWith: { $1 }),
+            turns: Dictionary(changes.compactMap { year, day in day.map { (year, $0) } }, uniquingKeysWith: { $1 }),
+            awaitedTurns: Set(changes.filter { $0.1 == nil }.map(\.0)))
     }
 }

@@ -39,7 +39,30 @@ struct SchoolYearForms {
 
     /// The terms of this year as the list says, and no others; earlier years stay.
     func terms(_ visit: Visit) async throws -> Answer {
-        let (reader, inputs) = (try await visit.formReader(), Self.term)
+        let terms = try Self.typedTerms(try await visit.formReader(), visit)
+        return try await save(visit) { school, tx in
+            let begin = try SchoolCalendar.of(school: school, in: tx).firstDay(ofYearWith: visit.today)
+            try tx.execute("delete from term where school_id = \(school) and ends_on >= \(begin)")
+            try Self.insert(terms, school: school, in: tx)
+        }
+    }
+
+    /// The terms of the coming year as the list says; all other years stay.
+    func nextTerms(_ visit: Visit) async throws -> Answer {
+        let (school, days) = (try visit.uuid("school"), ComingYear(today: visit.today).days)
+        let terms = try Self.typedTerms(try await visit.formReader(), within: days, visit)
+        _ = try await save(visit) { school, tx in
+            try tx.execute("delete from term where school_id = \(school) and starts_on between \(days.lowerBound) and \(days.upperBound)")
+            try Self.insert(terms, school: school, in: tx)
+        }
+        return .seeOther(Routes.address("/journal/schools/{school}/school-year/next", school, query: ["saved": 1]))
+    }
+
+    /// - Parameter days: on which the terms must begin; nil for any.
+    private static func typedTerms(_ reader: FormReader, within days: ClosedRange<Day>? = nil, _ visit: Visit) throws -> [SchoolCalendar
+        .Term]
+    {
+        let inputs = Self.term
         var errors = FieldErrors()
         var terms: [SchoolCalendar.Term] = []
         let needsNames = try reader.read(inputs.needsNames)
@@ -55,6 +78,7 @@ struct SchoolYearForms {
             if let starts, let ends, ends < starts { errors[last] = visit.tr("Not before the first day.") }
             guard let starts, let ends, let grades, starts <= ends else { continue }
             if SchoolCalendar.Term.isTooLong(starts, ends) { errors[last] = visit.tr("No term is so long: check the years.") }
+            if days?.contains(starts) == false { errors[first] = visit.tr("This day belongs to another school year.") }
             if let other = terms.first(where: { $0.starts <= ends && starts <= $0.ends && GradeRange.meet($0.grades, grades) }) {
                 errors[first] = visit.tr("It overlaps «%@».", other.name)
             }
@@ -62,18 +86,18 @@ struct SchoolYearForms {
         }
         if terms.isEmpty, errors.messages.isEmpty { errors["terms"] = visit.tr("A year has at least one term.") }
         try errors.throwIfAny()
-        return try await save(visit) { [terms] school, tx in
-            let begin = try SchoolCalendar.of(school: school, in: tx).firstDay(ofYearWith: visit.today)
-            try tx.execute("delete from term where school_id = \(school) and ends_on >= \(begin)")
-            for term in terms {
-                try tx.execute(
-                    """
-                    insert into term (id, school_id, name, starts_on, ends_on, grades)
-                    values (\(UUID.derived(from: school, "term \(term.name) \(term.starts)")), \(school), \(term.name), \(term.starts), \(term.ends),
-                        \(term.grades))
-                    on conflict (id) do update set ends_on = excluded.ends_on, grades = excluded.grades
-                    """)
-            }
+        return terms
+    }
+
+    private static func insert(_ terms: [SchoolCalendar.Term], school: UUID, in tx: borrowing Transaction) throws {
+        for term in terms {
+            try tx.execute(
+                """
+                insert into term (id, school_id, name, starts_on, ends_on, grades)
+                values (\(UUID.derived(from: school, "term \(term.name) \(term.starts)")), \(school), \(term.name), \(term.starts), \(term.ends),
+                    \(term.grades))
+                on conflict (id) do update set ends_on = excluded.ends_on, grades = excluded.grades
+                """)
         }
     }
 

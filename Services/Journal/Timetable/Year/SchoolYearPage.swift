@@ -42,6 +42,8 @@ struct SchoolYearPage: Page {
     let termList: String
     let dayList: String
     let bellList: String
+    /// Where the coming year's terms are entered.
+    let nextYear: String
     let saved: String?
     /// For a school that has said nothing yet.
     let proposal: String?
@@ -69,7 +71,7 @@ struct SchoolYearPage: Page {
 
 extension SchoolYearPage {
     /// How many empty rows are offered for new terms.
-    private static let spareTerms = 2
+    static let spareTerms = 2
     /// How many terms, days, bells or classes a folded part names.
     private static let maximumNamed = 8
 
@@ -95,6 +97,7 @@ extension SchoolYearPage {
         termList = Routes.address("/journal/schools/{school}/term-lists", school)
         dayList = Routes.address("/journal/schools/{school}/day-lists", school)
         bellList = Routes.address("/journal/schools/{school}/bell-lists", school)
+        nextYear = Routes.address("/journal/schools/{school}/school-year/next", school)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
 
         let isNew = calendar.terms.isEmpty
@@ -181,7 +184,7 @@ extension SchoolYearPage {
     }
 
     /// - Parameter term: nil for a spare row.
-    private static func line(_ row: Int, _ term: SchoolCalendar.Term?, _ sent: FormRenderer) -> Line {
+    static func line(_ row: Int, _ term: SchoolCalendar.Term?, _ sent: FormRenderer) -> Line {
         let (inputs, visit) = (SchoolYearForms.term, sent.visit)
         // A row may stay empty.
         let (starts, ends) = (inputs.starts.row(row).optional, inputs.ends.row(row).optional)

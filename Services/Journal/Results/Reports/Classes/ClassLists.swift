@@ -23,8 +23,7 @@ struct ClassLists {
         let title = figure.title(visit)
         switch figure {
         case .movement(let kind):
-            let isMove = kind == .arrived || kind == .left
-            return try body(title, isMove ? [ReportColumn(visit.tr("Date"), .figure)] : [], rows(kind), in: tx)
+            return try movement(kind, title, in: tx)
         case .missed(let kind):
             let absences = try ClassAbsences(scope.stays, scope.countedDays, in: tx)
             let rows = absences.pupils.flatMap { schoolClass, pupils in
@@ -73,14 +72,18 @@ struct ClassLists {
         try PeriodResults(scope.classes, today: scope.today, in: tx).pupils(of: scope.classes)
     }
 
-    private func rows(_ kind: ClassFigure.Movement) -> [Row] {
-        let movement = PupilMovement(scope.stays, scope.countedDays)
-        return switch kind {
-        case .start: scope.classes.flatMap { one in movement.atStart(of: one.id).map { Row($0, one.id, []) } }
-        case .end: scope.classes.flatMap { one in one.pupils.map { Row($0, one.id, []) } }
+    private func movement(_ kind: ClassFigure.Movement, _ title: String, in tx: borrowing Transaction) throws -> ReportBody {
+        let movement = scope.movement(scope.countedDays)
+        switch kind {
+        case .start:
+            return try body(title, [], scope.classes.flatMap { one in movement.atStart(of: one.id).map { Row($0, one.id, []) } }, in: tx)
+        case .end:
+            return try body(title, [], scope.classes.flatMap { one in one.pupils.map { Row($0, one.id, []) } }, in: tx)
         case .arrived, .left:
-            movement.moves(of: scope.classes.map(\.id)).filter { $0.isArrival == (kind == .arrived) }.sorted { $0.day < $1.day }
-                .map { Row($0.personID, $0.classID, [.day($0.day)]) }
+            let moves = movement.moves(of: scope.classes.map(\.id)).filter { $0.isArrival == (kind == .arrived) }.sorted { $0.day < $1.day }
+            let words = try MoveWords(moves, scope, visit, in: tx)
+            let rows = moves.map { Row($0.personID, $0.classID, words.cells(of: $0)) }
+            return try body(title, MoveWords.columns(isArrival: kind == .arrived, visit), rows, in: tx)
         }
     }
 

@@ -16,7 +16,7 @@ struct ClassResults: Sendable {
         let (results, days) = (try PeriodResults(scope.classes, today: scope.today, in: tx), scope.countedDays)
         self.scope = scope
         self.results = results
-        movement = PupilMovement(scope.stays, days)
+        movement = scope.movement(days)
         absences = try ClassAbsences(scope.stays, days, in: tx)
         let givesOnes = try AssessmentRules.of(school: scope.school.id, in: tx).givesOnes
         subjects = SubjectFigures(hasOnes: givesOnes || results.pupils(of: scope.classes).contains { $0.values.values.contains("1") })

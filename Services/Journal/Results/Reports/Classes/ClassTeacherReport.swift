@@ -33,12 +33,14 @@ enum ClassTeacherReport: SchoolReport {
         guard !scope.classes.isEmpty else { return ReportBody(parts: []) }
         let hasClassParts = scope.level.kind == .schoolClass || (scope.isWhole && scope.level.kind == .parallel)
         let all = read.results.pupils(of: scope.classes)
-        let list = try ReportPupils(all.filter { hasClassParts || $0.standing == .failing }.map(\.id), scope, in: tx)
+        let moves = hasClassParts ? scope.classes.flatMap { read.movement.moves(of: [$0.id]) } : []
+        let listed = all.filter { hasClassParts || $0.standing == .failing }.map(\.id) + moves.map(\.personID)
+        let (list, words) = try (ReportPupils(listed, scope, in: tx), MoveWords(moves, scope, visit, in: tx))
         if scope.level.kind == .schoolClass {
             let sheet = ReportLink(SheetReport.title(visit), scope.address.page(SheetReport.self))
             return ReportBody(
                 notices: read.notices(visit), links: [sheet] + read.links(visit),
-                parts: scope.classes.map { part(of: $0, read, list, visit) })
+                parts: scope.classes.map { part(of: $0, read, list, words, visit) })
         }
         var parts = [
             ReportPart(
@@ -52,7 +54,7 @@ enum ClassTeacherReport: SchoolReport {
         if hasClassParts {
             let signers = try ReportSigners(scope, visit, in: tx)
             parts += scope.classes.map { one in
-                var part = part(of: one, read, list, visit)
+                var part = part(of: one, read, list, words, visit)
                 (part.title, part.signatures, part.notes) = (one.name.text, signers.of(schoolClass: one.id), [])
                 return part
             }
@@ -60,15 +62,28 @@ enum ClassTeacherReport: SchoolReport {
         return ReportBody(notices: read.notices(visit), links: read.links(visit), parts: parts)
     }
 
-    private static func part(of one: ReportClass, _ read: ClassResults, _ list: ReportPupils, _ visit: Visit) -> ReportPart {
+    private static func part(of one: ReportClass, _ read: ClassResults, _ list: ReportPupils, _ words: MoveWords, _ visit: Visit)
+        -> ReportPart
+    {
         let pupils = read.results.pupils(of: [one])
         let named = [PupilStanding.failing, .oneThree, .oneFour, .allFives, .fours].map { standing in
             let isFolded = standing == .allFives || standing == .fours || pupils.count { $0.standing == standing } > 6
             return ClassLists.standings(standing.title(visit), pupils.filter { $0.standing == standing }, list, isFolded: isFolded, visit)
         }
         let shown = one.markedPart == nil ? ClassFigure.ofMovement + ClassFigure.ofMissed : ClassFigure.all
+        let moves = read.movement.moves(of: [one.id]).sorted { $0.day < $1.day }
+        let moved = [true, false].map { isArrival in
+            list.table(
+                isArrival ? visit.tr("Who arrived") : visit.tr("Who left the class"),
+                columns: MoveWords.columns(isArrival: isArrival, visit),
+                rows: moves.filter { $0.isArrival == isArrival }.map {
+                    (pupil: $0.personID, schoolClass: one.id, cells: words.cells(of: $0))
+                },
+                isFolded: true, visit)
+        }
         return ReportPart(
-            figures: figures(shown, of: [one], read, visit), tables: named + [bySubject(of: [one], read, visit)], notes: notes(visit))
+            figures: figures(shown, of: [one], read, visit), tables: named + [bySubject(of: [one], read, visit)] + moved,
+            notes: notes(visit))
     }
 
     private static func figures(_ shown: [ClassFigure], of classes: [ReportClass], _ read: ClassResults, _ visit: Visit) -> [ReportFigure] {

@@ -6,7 +6,7 @@ import Paper
 import Postgres
 import Web
 
-/// «Сводная ведомость»: every result of a class's year, with room for the council's decision (AR-5).
+/// «Сводная ведомость»: every result of a class's year, with the council's decision (AR-5).
 enum SummaryReport: SchoolReport {
     static let key = "summary"
     static let isYearly = true
@@ -26,7 +26,7 @@ enum SummaryReport: SchoolReport {
     static func paperParts(ofClass id: UUID, year: Int, _ visit: Visit, in tx: borrowing Transaction) throws -> [Paper.Part] {
         guard let record = try Directory.schoolClass(id, in: tx) else { throw Problem.notFound }
         let address = ReportAddress(school: record.schoolID, level: .schoolClass(id), year: year, part: .year)
-        let scope = try ReportScope(address, isWhole: true, visit, in: tx)
+        let scope = try ReportScope(address, isWhole: true, isAllowed: true, visit, in: tx)
         var parts = try sheets(scope, isTitled: false, visit, in: tx)
         for index in parts.indices { parts[index].title = title(visit) }
         return try ReportNames(of: parts, in: tx).paperParts(parts, notices: scope.notices(visit), entry: title(visit))
@@ -46,15 +46,20 @@ enum SummaryReport: SchoolReport {
             results[pupil, default: [:]][part] = Dictionary(zip(subjects, values), uniquingKeysWith: { $1 })
         }
         let (list, signers) = try (ReportPupils(everybody, scope, in: tx), ReportSigners(scope, visit, in: tx))
-        let girls = Set(try Directory.children(leavers.values.flatMap(\.keys), in: tx).filter { $0.gender == .female }.map(\.id))
+        let orders = try PupilOrders(of: everybody, school: scope.school.id, in: tx)
+        let children = Dictionary(try Directory.children(everybody, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
         return scope.classes.filter { !isTitled || !$0.pupils.isEmpty }.map { one in
-            var departures: [UUID: String] = [:]
+            var (departures, decisions) = ([UUID: String](), [UUID: String]())
             for (pupil, day) in leavers[one.id] ?? [:] {
-                departures[pupil] = girls.contains(pupil) ? visit.tr("she left on %@", day.short) : visit.tr("he left on %@", day.short)
+                let isGirl = children[pupil]?.gender == .female
+                departures[pupil] = isGirl ? visit.tr("she left on %@", day.short) : visit.tr("he left on %@", day.short)
+                decisions[pupil] = orders.behind(pupil, isArrival: false, one.id, on: day)?.paper?.asOrder(visit)
             }
-            return ReportPart(
-                isTitled ? one.name.text : "", tables: [sheet(of: one, results, departures: departures, list, scope, visit)],
-                signatures: signers.of(schoolClass: one.id))
+            for pupil in one.pupils {
+                decisions[pupil] = orders.concluding(scope.year, of: pupil)?.decision(about: children[pupil], grade: one.name.grade, visit)
+            }
+            let table = sheet(of: one, results, departures: departures, decisions: decisions, list, scope, visit)
+            return ReportPart(isTitled ? one.name.text : "", tables: [table], signatures: signers.of(schoolClass: one.id))
         }
     }
 
@@ -70,8 +75,8 @@ enum SummaryReport: SchoolReport {
 
     /// - Parameter results: by pupil, the key of a part, and subject.
     private static func sheet(
-        of one: ReportClass, _ results: [UUID: [String: [String: String]]], departures: [UUID: String], _ list: ReportPupils,
-        _ scope: ReportScope, _ visit: Visit
+        of one: ReportClass, _ results: [UUID: [String: [String: String]]], departures: [UUID: String], decisions: [UUID: String],
+        _ list: ReportPupils, _ scope: ReportScope, _ visit: Visit
     ) -> ReportTable {
         let all = one.markedPart == nil ? [.year] : one.parts.all
         let pupils = list.sorted(one.pupils + Array(departures.keys)) { ($0, one.id) }.map { pupil -> (id: UUID, parts: [ResultPart]) in
@@ -84,15 +89,20 @@ enum SummaryReport: SchoolReport {
         let subjects = known.subtracting([Behaviour.subject]).sorted() + (known.contains(Behaviour.subject) ? [Behaviour.subject] : [])
         var rows: [ReportRow] = []
         for (pupil, parts) in pupils {
+            let decision = ReportCell.text(decisions[pupil])
             for part in parts {
                 let days = one.parts.days(of: part)
                 let card =
                     scope.mayOpen(pupil) ? Routes.address("/journal/children/{child}/results", pupil, query: ["period": days.key]) : nil
                 let name = ReportCell.text(days.isYear ? one.parts.title(part, visit) : visit.format.term(days.name)).opening(card)
                 let marks: [ReportCell] = subjects.map { .mark(results[pupil]?[part.key]?[$0]) }
-                rows.append(ReportRow([.pupil(pupil), name] + marks, isTotal: part == all.last))
+                let isLast = part == all.last
+                let decided: [ReportCell] = isLast && departures[pupil] == nil ? [decision] : []
+                rows.append(ReportRow([.pupil(pupil), name] + marks + decided, isTotal: isLast))
             }
-            if let words = departures[pupil] { rows.append(ReportRow([.pupil(pupil), .text(words)], isTotal: true)) }
+            guard let words = departures[pupil] else { continue }
+            let nothing = Array(repeating: ReportCell.empty, count: subjects.count)
+            rows.append(ReportRow([.pupil(pupil), .text(words)] + nothing + [decision], isTotal: true))
         }
         return ReportTable(
             columns: [ReportColumn(visit.tr("Pupil")), ReportColumn(visit.tr("Period"), .figure)]

@@ -4,7 +4,7 @@ import Kernel
 struct CountedDays: Sendable, Hashable {
     /// Its pupils are those «at the beginning». Within a year it is the last day of the period before, so that a move in the holidays
     /// belongs to a period, and the periods add up to the year.
-    let start: Day
+    private(set) var start: Day
     /// Its pupils are those «at the end»: the period's last day, or today while it lasts.
     let end: Day
     /// From the period's first day to ``end``.
@@ -19,6 +19,18 @@ struct CountedDays: Sendable, Hashable {
         term = min(period.firstDay, end)...end
         let last = min(period.ends, today)
         lessons = period.starts <= last ? period.starts...last : nil
+    }
+
+    /// The days between two years, which have no lessons.
+    init(after last: Day, until end: Day) {
+        (start, self.end, term, lessons) = (last, end, min(last + 1, end)...end, nil)
+    }
+
+    /// The same where the classes were filled only on a later day, if that day is among these.
+    func beginning(on day: Day) -> CountedDays {
+        var later = self
+        if start < day, day <= end { later.start = day }
+        return later
     }
 
     /// Narrows the lessons to a month or a week; the pupils stay those of the period.

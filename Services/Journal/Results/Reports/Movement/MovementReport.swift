@@ -39,7 +39,7 @@ struct MovementReport: SchoolReport {
     static func purpose(_ visit: Visit) -> String { visit.tr("Who arrived and who left, from where and to where") }
 
     static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
-        let report = MovementReport(scope: scope, visit: visit, movement: PupilMovement(scope.stays, scope.commonDays))
+        let report = MovementReport(scope: scope, visit: visit, movement: scope.movement(scope.commonDays))
         guard let list = scope.filter.list else { return try report.overview(in: tx) }
         guard let figure = Figure(rawValue: list) else { throw Problem.notFound }
         let table = try report.list(figure, in: tx)
@@ -55,11 +55,12 @@ struct MovementReport: SchoolReport {
     private func overview(in tx: borrowing Transaction) throws -> ReportBody {
         let outer = movement.moves(of: classIDs)
         let inner = classIDs.flatMap { movement.moves(of: [$0]) }.filter { $0.isArrival && !outer.contains($0) }
-        let words = try MoveTables(outer + inner, scope, visit, in: tx)
+        let summer = SummerMovement(scope)
+        let words = try MoveTables(outer + inner + (summer?.moves ?? []), others: summer?.stayers ?? [], scope, visit, in: tx)
         let hasSeveral = scope.classes.count > 1
         var tables = [words.table(visit.tr("Who arrived and who left"), outer), words.table(betweenClasses: inner)]
         for index in tables.indices { tables[index].isFolded = hasSeveral }
-        let counted = scope.counted
+        let counted = classIDs.first.flatMap { movement.days[$0] } ?? scope.counted
         var notes = [
             visit.tr(
                 "At the beginning are the pupils of %@, at the end those of %@. A move in the holidays belongs to the period after them.",
@@ -72,7 +73,7 @@ struct MovementReport: SchoolReport {
         let part = ReportPart(
             figures: zip(Figure.allCases, cells(classIDs, ReportFilter())).map { ReportFigure($0.title(visit), $1) },
             tables: (hasSeveral ? [byClass] : []) + tables, notes: notes)
-        return ReportBody(parts: scope.classes.isEmpty ? [] : [part])
+        return ReportBody(parts: scope.classes.isEmpty ? [] : [part] + (summer.map { [$0.part(words, scope, visit)] } ?? []))
     }
 
     private var byClass: ReportTable {
@@ -101,55 +102,5 @@ struct MovementReport: SchoolReport {
             sorted.filter(own.contains).map { ReportRow([.pupil($0), .text(one.name.text)]) }
         }
         return ReportTable(columns: [ReportColumn(visit.tr("Pupil")), ReportColumn(visit.tr("Class"))], rows: rows, isNumbered: true)
-    }
-}
-
-/// The lists of moves, by day and surname. The number of the order is written by hand.
-private struct MoveTables {
-    private let visit: Visit
-    private let school: UUID
-    private let classes: [UUID: String]
-    private let otherSchools: [UUID: String]
-    /// Each pupil's place in the alphabet.
-    private let places: [UUID: Int]
-
-    init(_ moves: [PupilMovement.Move], _ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let others = Set(moves.compactMap(\.other?.schoolID)).subtracting([scope.school.id])
-        let sorted = try ReportNames.sorted(Array(Set(moves.map(\.personID))), in: tx)
-        let schools = others.isEmpty ? [] : try Directory.schools(others.sorted(), in: tx)
-        self.visit = visit
-        school = scope.school.id
-        classes = Dictionary(scope.schoolClasses.map { ($0.id, $0.name.text) }, uniquingKeysWith: { $1 })
-        otherSchools = Dictionary(schools.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
-        places = Dictionary(zip(sorted, 0...), uniquingKeysWith: { $1 })
-    }
-
-    func table(_ title: String, _ moves: [PupilMovement.Move]) -> ReportTable {
-        let titles = [visit.tr("Pupil"), visit.tr("Class"), visit.tr("Arrived on"), visit.tr("From where")]
-        let leaving = [visit.tr("Left on"), visit.tr("To where")]
-        let (hasArrivals, hasLeavers) = (moves.contains(where: \.isArrival), moves.contains { !$0.isArrival })
-        let rows = sorted(moves).map { move in
-            let (said, nothing): ([ReportCell], [ReportCell]) = ([.day(move.day), other(of: move)], [.empty, .empty])
-            let sides = (hasArrivals ? move.isArrival ? said : nothing : []) + (move.isArrival ? [] : said)
-            return ReportRow([.pupil(move.personID), .text(classes[move.classID])] + sides)
-        }
-        let columns = titles.prefix(hasArrivals ? 4 : 2) + (hasLeavers ? leaving : []) + [visit.tr("Order no.")]
-        return ReportTable(title, columns: columns.map { ReportColumn($0) }, rows: rows)
-    }
-
-    func table(betweenClasses arrivals: [PupilMovement.Move]) -> ReportTable {
-        let titles = [visit.tr("Pupil"), visit.tr("Day"), visit.tr("From where"), visit.tr("To where"), visit.tr("Order no.")]
-        return ReportTable(
-            visit.tr("Moves between classes"), columns: titles.map { ReportColumn($0) },
-            rows: sorted(arrivals).map { ReportRow([.pupil($0.personID), .day($0.day), other(of: $0), .text(classes[$0.classID])]) })
-    }
-
-    private func sorted(_ moves: [PupilMovement.Move]) -> [PupilMovement.Move] {
-        moves.sorted { ($0.day, places[$0.personID] ?? 0) < ($1.day, places[$1.personID] ?? 0) }
-    }
-
-    /// A class of this school, or the name of another school.
-    private func other(of move: PupilMovement.Move) -> ReportCell {
-        .text(move.other.flatMap { $0.schoolID == school ? classes[$0.classID] : otherSchools[$0.schoolID] })
     }
 }

@@ -23,7 +23,8 @@ struct PupilMovement: Sendable {
     }
 
     private let stays: SchoolStays
-    private let days: [UUID: CountedDays]
+    /// By class.
+    let days: [UUID: CountedDays]
 
     /// - Parameter days: by class.
     init(_ stays: SchoolStays, _ days: [UUID: CountedDays]) {

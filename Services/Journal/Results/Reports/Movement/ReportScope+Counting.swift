@@ -12,6 +12,14 @@ extension ReportScope {
         return Dictionary(classes.map { ($0.id, counted) }, uniquingKeysWith: { $1 })
     }
 
+    /// Who came and left. A change of year that was applied after the first period belongs to the summer, like any other.
+    ///
+    /// - Parameter days: by class.
+    func movement(_ days: [UUID: CountedDays]) -> PupilMovement {
+        let begins = parts.year.firstDay
+        return PupilMovement(stays, days.mapValues { $0.beginning(on: begins) })
+    }
+
     /// A row for each class, for each parallel of several classes, and for all. The name of a row opens the report narrowed to it.
     ///
     /// - Parameter cells: the figures of some classes, whose lists the filter narrows to them.

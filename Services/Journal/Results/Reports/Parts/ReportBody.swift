@@ -120,7 +120,7 @@ struct ReportRow: Codable, Sendable, Equatable {
 struct ReportCell: Codable, Sendable, Equatable {
     /// A copy leads nowhere: the lists behind its figures may have changed.
     private enum CodingKeys: String, CodingKey {
-        case words, whole, fraction, isPercent, date, pupilID, staffIDs, isAlarming
+        case words, whole, fraction, isPercent, date, pupilID, staffIDs, isAlarming, birthdayOf
     }
 
     private(set) var words: String?
@@ -132,6 +132,8 @@ struct ReportCell: Codable, Sendable, Equatable {
     private(set) var pupilID: UUID?
     private(set) var staffIDs: [UUID]?
     private(set) var isAlarming: Bool?
+    /// The pupil whose birthday it shows. Like a name it is read when it is shown.
+    private(set) var birthdayOf: UUID?
     private(set) var address: String?
 
     static let empty = ReportCell()
@@ -143,6 +145,7 @@ struct ReportCell: Codable, Sendable, Equatable {
     static func percent(_ hundredths: Int?) -> ReportCell { ReportCell(fraction: hundredths, isPercent: true) }
     static func day(_ day: Day?) -> ReportCell { ReportCell(date: day) }
     static func pupil(_ id: UUID) -> ReportCell { ReportCell(pupilID: id) }
+    static func birthday(of pupil: UUID) -> ReportCell { ReportCell(birthdayOf: pupil) }
     static func staff(_ ids: [UUID]) -> ReportCell { ReportCell(staffIDs: ids.isEmpty ? nil : ids) }
 
     /// A result; as a number where it is one, so that an office program reckons with it.

@@ -10,17 +10,21 @@ import Web
 struct ReportNames: Sendable {
     private let pupils: [UUID: String]
     private let staff: [UUID: String]
+    private let birthdays: [UUID: Day]
 
     init(of parts: [ReportPart], in tx: borrowing Transaction) throws {
         var (pupils, staff) = (Set<UUID>(), Set(parts.flatMap(\.signatures).compactMap(\.person)))
+        var born = Set<UUID>()
         for part in parts {
             for cell in part.figures.map(\.cell) + part.tables.flatMap(\.rows).flatMap(\.cells) {
                 if let pupil = cell.pupilID { pupils.insert(pupil) }
+                if let pupil = cell.birthdayOf { born.insert(pupil) }
                 staff.formUnion(cell.staffIDs ?? [])
             }
         }
         self.pupils = Dictionary(try Directory.children(pupils.sorted(), in: tx).map { ($0.id, $0.listedName) }, uniquingKeysWith: { $1 })
         self.staff = try Directory.people(staff.sorted(), in: tx).mapValues(\.name.initials)
+        birthdays = born.isEmpty ? [:] : try Birthdays.of(born.sorted(), in: tx)
     }
 
     /// Pupils by surname.
@@ -37,7 +41,7 @@ struct ReportNames: Sendable {
     func value(of cell: ReportCell) -> Paper.Cell {
         if let number = cell.whole { return .number(number) }
         if let hundredths = cell.fraction { return .hundredths(hundredths) }
-        if let day = cell.date { return .day(day) }
+        if let day = cell.date ?? cell.birthdayOf.flatMap({ birthdays[$0] }) { return .day(day) }
         if let pupil = cell.pupilID { return .text(pupils[pupil] ?? KeptBook.nobody) }
         if let people = cell.staffIDs { return .text(people.map { staff[$0] ?? KeptBook.nobody }.sorted().joined(separator: ", ")) }
         return cell.words.map { .text($0) } ?? .empty
@@ -48,7 +52,7 @@ struct ReportNames: Sendable {
         case .text(let words): words
         case .number(let number): "\(number)"
         case .hundredths(let hundredths): (hundredths < 0 ? "−" : "") + Average.text(hundredths: abs(hundredths), visit.language)
-        case .day(let day): day.short
+        case .day(let day): cell.birthdayOf == nil ? day.short : day.withYear
         case .money, .empty: ""
         }
     }

@@ -93,12 +93,18 @@ struct ReportScope: Sendable {
     }
 
     /// The caller has checked that the reader may see the address's level.
-    init(_ address: ReportAddress, isWhole: Bool = false, _ visit: Visit, in tx: borrowing Transaction) throws {
+    ///
+    /// - Parameter isAllowed: whether it has checked the year too. Otherwise a class's earlier pupils are for the heads alone.
+    init(_ address: ReportAddress, isWhole: Bool = false, isAllowed: Bool = false, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let school = try Directory.school(address.school, in: tx) else { throw Problem.notFound }
         let (today, level) = (visit.today, address.level)
         var filter = address.filter
         if level == .own { filter.teacher = visit.viewer.personID }
-        let timetable = try SchoolTimetable.of(school: school.id, in: tx)
+        let isHead = try Directory.schools(of: visit.viewer, .closePeriods, in: tx).contains { $0.id == school.id }
+        let timetable = try SchoolTimetable.of(school: school.id, in: tx).seen {
+            isHead || isAllowed || level.kind == .school || level.kind == .parallel
+        }
+        if let year = address.year, timetable.calendar.hides(year: year) { throw Learners.ofEarlierYear }
         let (ended, closings) = try Self.endedClassesAndClosings(of: school.id, today: today, in: tx)
         self.closings = closings
         let own: [UUID] = if case .schoolClass(let id) = level { [id] } else { [] }
@@ -115,11 +121,14 @@ struct ReportScope: Sendable {
                 && (grade ?? record.name.grade) == record.name.grade && (filter.grade ?? record.name.grade) == record.name.grade
         }
         var stays = try SchoolStays(school: school.id, classes: asked.map(\.id), in: tx)
+        if let horizon = timetable.calendar.horizon {
+            stays = SchoolStays(school: school.id, stays.byPupil.values.joined().filter { ($0.until ?? horizon) >= horizon })
+        }
         let strangers = year < now.year ? try Self.pupilsOfOtherGrades(in: asked, stays, during: parts.year, in: tx) : []
         if !strangers.isEmpty {
             stays = SchoolStays(school: school.id, stays.byPupil.filter { !strangers.contains($0.key) }.flatMap(\.value))
         }
-        isHead = try Directory.schools(of: visit.viewer, .closePeriods, in: tx).contains { $0.id == school.id }
+        self.isHead = isHead
         self.school = school
         self.level = level
         self.filter = filter

@@ -10,7 +10,7 @@ struct ReportSigners {
     private let roles: [(person: UUID, held: RoleHeld)]
 
     init(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
-        try self.init(school: scope.school.id, isNamed: scope.isWhole && scope.today <= scope.parts.year.ends, visit, in: tx)
+        try self.init(school: scope.school.id, isNamed: scope.isWhole && StudyPeriods.year(of: scope.today) <= scope.year, visit, in: tx)
     }
 
     init(school: UUID, isNamed: Bool, _ visit: Visit, in tx: borrowing Transaction) throws {

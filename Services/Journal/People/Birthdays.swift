@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// When pupils were born, as Identity tells it. Only the class's book shows it.
+/// When pupils were born, as Identity tells it. The class's book, the report of movement and a leaver's papers show it.
 enum Birthdays {
     /// The same version applies again: an older Identity told it without the day.
     static func remember(_ received: [Received<PersonChanged>], in tx: borrowing Transaction) throws {

@@ -1,0 +1,49 @@
+import Foundation
+import Postgres
+import Web
+
+/// How far the round is with a year.
+struct ArchiveProgress: Encodable, Sendable, Equatable {
+    let words: String
+    let classes: Int
+    let done: Int
+    /// Says that some class could not be drawn.
+    let trouble: String?
+
+    /// Nil when nothing is to be done.
+    init?(_ year: ArchivedYear, _ visit: Visit) {
+        guard year.isWorkedOn else { return nil }
+        classes = max(year.classes, 1)
+        done = year.due == 0 ? 0 : year.classes - year.due
+        if year.isStored {
+            words = visit.tr("The books are being compared with the journal: those that a correction has changed get a new edition.")
+        } else if year.askedAt != nil {
+            words = visit.tr("Classes stored: %@ of %@. You may close the page.", year.classes - year.unstored, year.classes)
+        } else {
+            words = visit.tr("The gaps in the journals are being counted.")
+        }
+        trouble = year.failed == 0 ? nil : visit.tr("Classes that failed, and are tried again every minute: %@.", year.failed)
+    }
+
+    /// Says it anew until it is over; then the page is loaded again.
+    static func live(_ visit: Visit, _ database: Database, _ pages: Pages) throws -> AsyncStream<ServerEvent> {
+        let (school, year) = (try visit.uuid("school"), visit.query(ArchiveInputs.year))
+        return AsyncStream { continuation in
+            let task = Task {
+                var last: ArchiveProgress?
+                while !Task.isCancelled, let found = try? await database.read({ try ArchivedYear.find(year, of: school, in: $0) }),
+                    let now = ArchiveProgress(found, visit)
+                {
+                    if now != last, let html = pages.render(now, template: "archive/progress", language: visit.language) {
+                        continuation.yield(ServerEvent("change", html))
+                    }
+                    last = now
+                    try? await Task.sleep(for: .seconds(2))
+                }
+                continuation.yield(ServerEvent("change", ""))
+                continuation.finish()
+            }
+            continuation.onTermination = { _ in task.cancel() }
+        }
+    }
+}

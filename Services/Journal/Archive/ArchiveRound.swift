@@ -1,0 +1,85 @@
+import Directory
+import Foundation
+import Kernel
+import Logging
+import Postgres
+import Service
+import Web
+
+/// Lists the classes of closed years, and does what is due for them one at a time.
+///
+/// A year is looked at when it closes, after something of it was written, and once it is stored also every day: that finds what no
+/// trigger notes, such as a corrected day of a pupil's arrival.
+struct ArchiveRound: RepeatedWork {
+    static let name = "archive"
+    let database: Database
+    let pages: Pages
+    let logger: Logger
+    var pause: Duration = .seconds(5)
+    /// Corrections that follow each other within so many seconds make one edition.
+    var quietSeconds: Int = 30
+
+    func round() async throws -> Int { try await round { Date() } }
+
+    /// - Returns: how many editions were stored.
+    @discardableResult
+    func round(clock: @Sendable () -> Date) async throws -> Int {
+        for (school, year, surveyed) in try await dueYears() {
+            let now = clock()
+            try await database.transaction { try Self.survey(year, of: school, unlessSince: surveyed, at: now, in: $0) }
+        }
+        var count = 0
+        while let work = try await database.transaction(.readCommitted, { try ClassWork.claim(in: $0) }) {
+            do {
+                count += try await work.run(at: clock(), database, pages)
+            } catch {
+                try Task.checkCancellation()
+                // One class does not hold up the others.
+                logger.warning("a class's book could not be stored", metadata: ["class": "\(work.classID.text)", "error": "\(error)"])
+                try await work.noteFailure(database)
+            }
+        }
+        return count
+    }
+
+    private func dueYears() async throws -> [(UUID, Int, String)] {
+        try await database.read { [quietSeconds] tx in
+            try tx.rows(
+                """
+                select c.school_id, c.year, coalesce(y.surveyed_at::text, '') as surveyed
+                from closed_year c left join archive_year y on (y.school_id, y.year) = (c.school_id, c.year)
+                where y.closed_at is distinct from c.closed_at or y.asked_at is not null and y.surveyed_at < now() - interval '1 day'
+                    or (select max(touched_at) from archive_touch t where (t.school_id, t.year) = (c.school_id, c.year))
+                        <= now() - \(quietSeconds)::integer * interval '1 second'
+                """, as: UUID.self, Int.self, String.self)
+        }
+    }
+
+    /// - Parameter surveyed: the last survey that was known; if there is a later one, another copy has done it.
+    private static func survey(_ year: Int, of school: UUID, unlessSince surveyed: String, at now: Date, in tx: borrowing Transaction)
+        throws
+    {
+        try tx.execute("insert into archive_year (school_id, year) values (\(school), \(year)) on conflict do nothing")
+        let isFirst = try tx.execute(
+            """
+            update archive_year y set surveyed_at = now(), closed_at = c.closed_at from closed_year c
+            where y.school_id = \(school) and y.year = \(year) and (c.school_id, c.year) = (y.school_id, y.year)
+                and coalesce(y.surveyed_at::text, '') = \(surveyed)
+            """)
+        guard isFirst > 0 else { return }
+        try tx.execute("delete from archive_touch where school_id = \(school) and year = \(year)")
+        try tx.execute("update archive_class set wanted = wanted + 1 where school_id = \(school) and year = \(year)")
+        let classes = try ClassOfYear.all(of: school, year: year, today: Directory.zone(of: school, in: tx).day(of: now), in: tx)
+        try tx.execute(
+            """
+            insert into archive_class (school_id, year, class_id) select \(school), \(year), unnest(\(classes.map(\.record.id))::uuid[])
+            on conflict do nothing
+            """)
+        try noteState(of: year, school: school, in: tx)
+    }
+
+    /// For step 9 of the change of year.
+    static func noteState(of year: Int, school: UUID, in tx: borrowing Transaction) throws {
+        try ClosedYears.note(archived: ArchivedYear.find(year, of: school, in: tx)?.isStored == true, year: year, school: school, in: tx)
+    }
+}

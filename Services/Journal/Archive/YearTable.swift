@@ -1,0 +1,28 @@
+/// One of the tables that say without Zvonok what a year's journal holds (AR-8, EX-6). They are in Russian, whoever takes them.
+enum YearTable: String, Sendable, CaseIterable {
+    case marks, absences, results, corrections
+
+    var fileName: String { "\(rawValue).csv" }
+
+    /// What a reader of the ZIP is told about it.
+    var about: String {
+        switch self {
+        case .marks: "Оценки за уроки. У работы с двумя оценками две части; пересдача — следующая попытка."
+        case .absences: "Пропуски уроков и опоздания. Сказано только, уважительна ли причина."
+        case .results: "Оценки за периоды, год, экзамены и итоговые."
+        case .corrections: "Исправления оценок за уроки и за периоды: что было, что стало, кто, когда и почему исправил."
+        }
+    }
+
+    var columns: [String] {
+        let lesson = ["Класс", "Предмет", "Группа", "Дата", "Урок", "Ученик"]
+        let own: [String] =
+            switch self {
+            case .marks: lesson + ["Работа", "Часть", "Попытка", "Оценка", "Кто поставил"]
+            case .absences: lesson + ["Что отмечено", "Причина", "Минут опоздания"]
+            case .results: ["Класс", "Предмет", "Период", "Ученик", "Оценка", "Кто поставил", "Когда"]
+            case .corrections: ["Класс", "Предмет", "Урок или период", "Ученик", "Было", "Стало", "Причина", "Кто исправил", "Когда"]
+            }
+        return own + ["Идентификатор ученика"]
+    }
+}

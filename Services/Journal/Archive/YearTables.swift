@@ -1,0 +1,226 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Tables
+
+/// Writes a school year's marks, absences, results and corrections as CSV. Only one class's rows are in memory at a time.
+///
+/// It reads no remark and no comment, and does not tell illness from another valid reason.
+struct YearTables {
+    private typealias Row = (pupil: UUID, cells: [String])
+
+    private let school: UUID
+    private let year: Int
+    private let days: ClosedRange<Day>
+    private let zone: SchoolZone
+    /// Classes by name, then clubs and courses.
+    private let journals: [(id: UUID, title: String)]
+    /// By pupil, the classes that he was in during the year, the latest last.
+    private let classesOfPupils: [UUID: [ClassName]]
+
+    /// Adds the tables of any year, closed or not, to a ZIP.
+    ///
+    /// - Parameters:
+    ///   - folder: empty, or with its slash.
+    ///   - pupils: whose rows are written; nil for everybody, a club's guests from other schools too.
+    @discardableResult
+    static func write(
+        year: Int, of school: UUID, to zip: ZipWriter, folder: String = "", tables: [YearTable] = YearTable.allCases,
+        only pupils: Set<UUID>? = nil, in tx: borrowing Transaction
+    ) throws -> [SummedFile] {
+        let source = try YearTables(year: year, of: school, in: tx)
+        var (files, names) = ([SummedFile](), [UUID: String]())
+        let grades: [Int] = try tx.rows(
+            "select distinct grade from result where school_id = \(school) and year = \(year) order by grade", as: Int.self)
+        for table in tables {
+            var csv = CSV(.spreadsheet, columns: table.columns)
+            var file = try SummedFile(folder + table.fileName, csv.take(), in: zip)
+            let place = table.columns.firstIndex(of: "Ученик") ?? 0
+            func add(_ all: [Row]) throws {
+                let rows = all.filter { pupils?.contains($0.pupil) ?? true }
+                let unknown = Set(rows.map(\.pupil)).filter { names[$0] == nil }.sorted()
+                let found = try Directory.children(unknown, in: tx)
+                for pupil in unknown { names[pupil] = found.first { $0.id == pupil }?.name?.full ?? KeptBook.nobody }
+                for var row in rows {
+                    row.cells.insert(names[row.pupil] ?? "", at: place)
+                    csv.add(row.cells + [row.pupil.text])
+                }
+                try file.append(csv.take())
+            }
+            for journal in source.journals {
+                switch table {
+                case .marks: try add(source.marks(of: journal, in: tx))
+                case .absences: try add(source.absences(of: journal, in: tx))
+                case .corrections: try add(source.correctedMarks(of: journal, in: tx))
+                case .results: break
+                }
+            }
+            for grade in grades {
+                if table == .results { try add(source.results(of: grade, in: tx)) }
+                if table == .corrections { try add(source.correctedResults(of: grade, in: tx)) }
+            }
+            files.append(file)
+        }
+        return files
+    }
+
+    /// The school years that have a lesson or a result, in their order.
+    static func years(of school: UUID, in tx: borrowing Transaction) throws -> [Int] {
+        let calendar = try SchoolCalendar.of(school: school, in: tx)
+        let journals = try journals(of: school, ClassOfYear.records(of: school, in: tx), in: tx)
+        let days = try tx.rows("select distinct day from lesson where class_id = any(\(journals.map(\.id)))", as: Day.self)
+        let taught = days.map { $0 < firstDay(of: $0.year, calendar) ? $0.year - 1 : $0.year }
+        let graded = try tx.rows("select distinct year from result where school_id = \(school)", as: Int.self)
+        return Set(taught + graded).sorted()
+    }
+
+    /// The days whose lessons are a year's. Every day is in one year; as in the books, the summer belongs to the year before it.
+    static func days(of year: Int, school: UUID, in tx: borrowing Transaction) throws -> ClosedRange<Day> {
+        let calendar = try SchoolCalendar.of(school: school, in: tx)
+        let first = firstDay(of: year, calendar)
+        return first...max(first, firstDay(of: year + 1, calendar) - 1)
+    }
+
+    private static func firstDay(of year: Int, _ calendar: SchoolCalendar) -> Day {
+        func start(of year: Int) -> Day? { calendar.terms.map(\.starts).filter { StudyPeriods.year(of: $0) == year }.min() }
+        let usual = Day(year: year, month: start(of: year - 1) == nil ? 7 : 9, day: 1) ?? Day.range.upperBound
+        return start(of: year - 1) == nil ? usual : min(usual, start(of: year) ?? usual)
+    }
+
+    private static func journals(of school: UUID, _ classes: [ClassRecord], in tx: borrowing Transaction) throws
+        -> [(id: UUID, title: String)]
+    {
+        let others = try tx.rows(
+            """
+            select id, title from study_group g
+            where school_id = \(school) and kind <> 'wholeClass' and exists (select from lesson where class_id = g.id) order by title, id
+            """, as: UUID.self, String.self)
+        return classes.map { (id: $0.id, title: $0.name.compact) } + others.map { (id: $0.0, title: $0.1) }
+    }
+
+    private init(year: Int, of school: UUID, in tx: borrowing Transaction) throws {
+        let (classes, days) = try (ClassOfYear.records(of: school, in: tx), Self.days(of: year, school: school, in: tx))
+        let names = Dictionary(classes.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
+        let stays = try Directory.stays(inClasses: classes.map(\.id), in: tx).filter { $0.meets(days) }
+        self.school = school
+        self.year = year
+        self.days = days
+        zone = try Directory.zone(of: school, in: tx)
+        journals = try Self.journals(of: school, classes, in: tx)
+        classesOfPupils = Dictionary(grouping: stays, by: \.personID).mapValues { $0.compactMap { names[$0.classID] } }
+    }
+
+    // MARK: - Rows, without the pupil's name
+
+    private func marks(of journal: (id: UUID, title: String), in tx: borrowing Transaction) throws -> [Row] {
+        try tx.records(
+            """
+            select l.subject, coalesce(g.title, '') as group_title, to_char(l.day, 'YYYY-MM-DD') as day, l.number, m.person_id,
+                coalesce(w.title, case when m.place = 1 then l.work end, '') as work, m.part, m.attempt, m.value, m.shown, m.given_by_name
+            from lesson l join mark m on m.lesson_id = l.id left join study_group g on g.id = l.group_id
+                left join further_work w on (w.lesson_id, w.place) = (l.id, m.place)
+            where l.class_id = \(journal.id) and l.day between \(days.lowerBound) and \(days.upperBound) and not m.ended
+            order by l.subject, l.day, l.number, l.id, m.person_id, m.place, m.part, m.attempt
+            """
+        ) { row in
+            let cells: [String] = try [
+                journal.title, row["subject"], row["group_title"], row["day"], String(row["number", as: Int.self]), row["work"],
+                String(row["part", as: Int.self]), String(row["attempt", as: Int.self]), CellMarks.shown(row["value"], row["shown"]),
+                row["given_by_name"],
+            ]
+            return (pupil: try row["person_id"], cells: cells)
+        }
+    }
+
+    private func absences(of journal: (id: UUID, title: String), in tx: borrowing Transaction) throws -> [Row] {
+        try tx.records(
+            """
+            select l.subject, coalesce(g.title, '') as group_title, to_char(l.day, 'YYYY-MM-DD') as day, l.number, a.person_id,
+                case a.state when 'late' then 'опоздание' else 'пропуск' end as noted,
+                case when a.state = 'excused' then 'уважительная' when a.state = 'absent' and a.reason = 'notValid' then 'неуважительная'
+                    else '' end as why,
+                coalesce(a.late_minutes::text, '') as minutes
+            from lesson l join attendance a on a.lesson_id = l.id left join study_group g on g.id = l.group_id
+            where l.class_id = \(journal.id) and l.day between \(days.lowerBound) and \(days.upperBound) and a.state <> 'present'
+            order by l.day, l.number, l.id, a.person_id
+            """
+        ) { row in
+            let cells: [String] = try [
+                journal.title, row["subject"], row["group_title"], row["day"], String(row["number", as: Int.self]), row["noted"],
+                row["why"], row["minutes"],
+            ]
+            return (pupil: try row["person_id"], cells: cells)
+        }
+    }
+
+    private func correctedMarks(of journal: (id: UUID, title: String), in tx: borrowing Transaction) throws -> [Row] {
+        try tx.records(
+            """
+            select l.subject, to_char(l.day, 'YYYY-MM-DD') || ', урок ' || l.number as lesson, c.person_id, c.value, c.shown, c.previous,
+                c.previous_shown, c.ended, coalesce(c.reason, '') as reason, c.changed_by_name, c.changed_at
+            from lesson l join mark m on m.lesson_id = l.id join mark_change c on c.mark_id = m.id
+            where l.class_id = \(journal.id) and l.day between \(days.lowerBound) and \(days.upperBound)
+                and (c.previous is not null or c.ended or c.reason is not null)
+            order by c.changed_at, m.id
+            """
+        ) { row in
+            let value = try CellMarks.shown(row["value"], row["shown"])
+            let previous = try CellMarks.shown(previous: row["previous"], row["previous_shown"]) ?? ""
+            let isRemoved: Bool = try row["ended"]
+            let cells: [String] = try [
+                journal.title, row["subject"], row["lesson"], isRemoved ? value : previous, isRemoved ? "" : value, row["reason"],
+                row["changed_by_name"], moment(row["changed_at"]),
+            ]
+            return (pupil: try row["person_id"], cells: cells)
+        }
+    }
+
+    private func results(of grade: Int, in tx: borrowing Transaction) throws -> [Row] {
+        try tx.records(
+            """
+            select person_id, subject, title, value, set_by_name, set_at from result
+            where school_id = \(school) and year = \(year) and grade = \(grade) and not ended
+            order by person_id, subject, array_position('{year,exam,final}'::text[], part) nulls first, part
+            """
+        ) { row in
+            let pupil: UUID = try row["person_id"]
+            let cells: [String] = try [
+                className(of: pupil, grade), row["subject"], row["title"], row["value"], row["set_by_name"], moment(row["set_at"]),
+            ]
+            return (pupil: pupil, cells: cells)
+        }
+    }
+
+    /// Why a result is not the proposed one is between teacher and deputy head: only a correction's reason is given.
+    private func correctedResults(of grade: Int, in tx: borrowing Transaction) throws -> [Row] {
+        try tx.records(
+            """
+            select person_id, subject, title, coalesce(was, '') as was, became, reason, changed_by_name, changed_at
+            from (
+                select r.id, r.person_id, r.subject, r.title, c.is_correction, c.changed_by_name, c.changed_at,
+                    lag(case when c.ended then '' else c.value end) over (partition by r.id order by c.version) as was,
+                    case when c.ended then '' else c.value end as became,
+                    case when c.is_correction then coalesce(c.reason, '') else '' end as reason
+                from result r join result_change c on c.result_id = r.id
+                where r.school_id = \(school) and r.year = \(year) and r.grade = \(grade)
+            ) as history
+            where is_correction or was <> became order by changed_at, id
+            """
+        ) { row in
+            let pupil: UUID = try row["person_id"]
+            let cells: [String] = try [
+                className(of: pupil, grade), row["subject"], row["title"], row["was"], row["became"], row["reason"],
+                row["changed_by_name"], moment(row["changed_at"]),
+            ]
+            return (pupil: pupil, cells: cells)
+        }
+    }
+
+    /// The grade alone where his class of that year is not known.
+    private func className(of pupil: UUID, _ grade: Int) -> String {
+        classesOfPupils[pupil]?.last { $0.grade == grade }?.compact ?? "\(grade)"
+    }
+
+    private func moment(_ date: Date) -> String { "\(zone.day(of: date).iso) \(zone.timeOfDay(of: date).text)" }
+}

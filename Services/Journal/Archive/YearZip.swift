@@ -1,0 +1,120 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Tables
+import Web
+
+/// A stored year as one ZIP that is readable without Zvonok (AR-8). Its names are ASCII, which every program unpacks alike.
+struct YearZip: Sendable {
+    /// What `index.html` shows.
+    struct Index: Encodable, Sendable {
+        struct File: Encodable, Sendable {
+            let name: String
+            let title: String
+        }
+
+        struct Row: Encodable, Sendable {
+            let name: String
+            var books: [File] = []
+            var summaries: [File] = []
+        }
+
+        static let template: String = "archive/index"
+        let school: String
+        let period: String
+        let made: String
+        let terms: [String]
+        let classes: [Row]
+        let tables: [File]
+    }
+
+    /// A stored file is not what it was when it was stored.
+    struct Damaged: Error {
+        let volume: UUID
+    }
+
+    /// A ZIP holds a connection and a thread for seconds, so a process makes one at a time.
+    private actor Queue {
+        private var last: Task<Void, Never>?
+
+        func run(_ work: @escaping @Sendable () async throws -> Data) async throws -> Data {
+            let task = Task { [last] in
+                await last?.value
+                try Task.checkCancellation()
+                return try await work()
+            }
+            last = Task { _ = await task.result }
+            return try await withTaskCancellationHandler(operation: { try await task.value }, onCancel: { task.cancel() })
+        }
+    }
+
+    private static let queue: Queue = Queue()
+
+    let database: Database
+    let outbox: Outbox
+    let pages: Pages
+
+    func answer(_ visit: Visit) async throws -> Answer {
+        let (school, asked) = (try visit.uuid("school"), visit.query(ArchiveInputs.year))
+        guard let found = try await database.read({ try ArchivedYear.find(asked, of: school, in: $0) }), found.isStored else {
+            throw Problem.notFound
+        }
+        let bytes = try await Self.queue.run {
+            try await database.read { try fill(found.year, of: school, at: visit.now, in: $0) }.finish()
+        }
+        let name = "archive-\(StoredVolume.span(of: found.year))"
+        if visit.method != .head {
+            let taken = RecordExport(
+                exportID: .v7(at: visit.now), schoolID: school, takenBy: visit.viewer.personID, service: "journal",
+                fileName: "\(name).zip", at: visit.now)
+            try await database.transaction { try outbox.publish(taken, in: $0) }
+        }
+        return .zipFile(bytes, name: name)
+    }
+
+    private func fill(_ year: Int, of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> ZipWriter {
+        let volumes = try StoredVolume.all(of: school, where: "v.year = \(year)", in: tx)
+        guard let home = try Directory.school(school, in: tx), !volumes.isEmpty else { throw Problem.notFound }
+        let (visit, zip) = (Visit.unattended(at: home, now: now, pages: pages), try ZipWriter())
+        var (files, rows) = ([SummedFile](), [Index.Row]())
+        for record in try Directory.classes(Set(volumes.map(\.classID)).sorted(), in: tx).sorted(by: { $0.name < $1.name }) {
+            var row = Index.Row(name: record.name.text)
+            for volume in volumes where volume.classID == record.id {
+                let folder = volume.kind == .book ? "books/" : "summaries/"
+                let name = folder + "\(Self.latin(record.name))-edition-\(volume.edition).pdf"
+                let file = try SummedFile(name, volume.content(in: tx), in: zip)
+                guard file.sha256 == volume.sha256 else { throw Damaged(volume: volume.id) }
+                files.append(file)
+                let link = Index.File(name: file.name, title: volume.editionWords(visit))
+                if volume.kind == .book { row.books.insert(link, at: 0) } else { row.summaries.insert(link, at: 0) }
+            }
+            rows.append(row)
+        }
+        let kinds = StoredVolume.Kind.allCases.filter { kind in volumes.contains { $0.kind == kind } }
+        // What was in destroyed books does not come back as a table.
+        let tables = kinds.contains(.book) ? YearTable.allCases : [.results]
+        files += try YearTables.write(year: year, of: school, to: zip, tables: tables, in: tx)
+        let terms = try KeepingTerms.of(school, in: tx)
+        let index = Index(
+            school: home.name, period: ArchivePage.title(of: year, visit), made: visit.format.date(visit.today, thisYear: 0),
+            terms: kinds.map { terms.words(for: $0, year: year, visit) }, classes: rows,
+            tables: tables.map { Index.File(name: $0.fileName, title: $0.about) })
+        guard let html = pages.render(index, template: Index.template, language: visit.language) else { throw Problem.unavailable }
+        files.append(try SummedFile("index.html", Data(html.utf8), in: zip))
+        try zip.add("SHA256SUMS", Data(files.map { "\($0.sha256)  \($0.name)\n" }.joined().utf8))
+        return zip
+    }
+
+    /// `7B` for 7 «Б», `7V` for 7 «В».
+    private static func latin(_ name: ClassName) -> String {
+        let spelling = "A B V G D E YO ZH Z I J K L M N O P R S T U F H C CH SH SHH _ Y _ EH YU YA".split(separator: " ")
+        let letters = Dictionary(zip("АБВГДЕЁЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯ", spelling), uniquingKeysWith: { $1 })
+        return name.compact.uppercased().map { sign in
+            letters[sign].map { String($0) } ?? (sign.isASCII && (sign.isLetter || sign.isNumber) ? String(sign) : "_")
+        }.joined()
+    }
+}

@@ -1,0 +1,141 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The school's data to take away: Journal's two ZIPs, and the way to what the other services keep.
+struct ExportPage: Page {
+    /// For the partial `lists/loading`.
+    struct Progress: Encodable, Sendable {
+        let words: String
+        let rows = 100
+        let done: Int
+
+        /// Nil unless the export is being made.
+        init?(_ export: SchoolExport, _ visit: Visit) {
+            guard export.isUnderWay else { return nil }
+            words = visit.tr("The export is being made: %@ of 100 per cent. You may close the page and come back.", export.percent)
+            done = export.percent
+        }
+    }
+
+    struct Link: Encodable, Sendable {
+        let title: String
+        let detail: String
+        let address: String
+    }
+
+    struct Ready: Encodable, Sendable {
+        let heading: String
+        let counts: String
+        let kept: String
+        let files: [Link]
+    }
+
+    static let template = "exchange/export"
+
+    let title: String
+    let section = "export"
+    let school: String
+    /// The reader's other schools.
+    let otherSchools: [Link]
+    let action: String
+    let year: Field
+    let marks: Field
+    let progress: Progress?
+    let liveAddress: String
+    let hasFailed: Bool
+    let ready: Ready?
+    /// What the other services give.
+    let parts: [Link]
+
+    /// The years that have terms and have begun, and today's; the latest first.
+    static func years(of school: UUID, today: Day, in tx: borrowing Transaction) throws -> [Int] {
+        let current = StudyPeriods.year(of: today)
+        let withTerms = try SchoolCalendar.of(school: school, in: tx).terms.map { StudyPeriods.year(of: $0.starts) }
+        let withResults = try tx.rows("select distinct year from result where school_id = \(school)", as: Int.self)
+        return Set(withTerms + withResults + [current]).filter { $0 <= current }.sorted(by: >)
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let id = try visit.uuid("school")
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let (schools, years, export) = try await database.read { tx in
+            (
+                try Directory.schools(of: visit.viewer, .exportSchool, in: tx), try Self.years(of: id, today: visit.today, in: tx),
+                try SchoolExport.of(id, at: visit.now, in: tx)
+            )
+        }
+        guard let record = schools.first(where: { $0.id == id }) else { throw Problem.notFound }
+        title = visit.tr("Export of data")
+        school = record.name
+        otherSchools = schools.filter { $0.id != id }.map {
+            Link(title: $0.name, detail: "", address: Routes.address("/journal/schools/{school}/export", $0.id))
+        }
+        action = Routes.address("/journal/schools/{school}/export", id)
+        liveAddress = Routes.address("/journal/schools/{school}/export/progress", id)
+        // In July and August the new year is still empty.
+        let begun: Int? = years.first { $0 < visit.today.year || visit.today.month > 8 }
+        year = form.field(
+            ExportRoutes.inputs.year, export?.year ?? begun ?? years.first,
+            among: years.map { (value: $0, title: Self.title(of: $0)) })
+        marks = form.field(ExportRoutes.inputs.withMarks, export?.withMarks ?? true)
+        progress = export.flatMap { Progress($0, visit) }
+        hasFailed = export?.hasFailed ?? false
+        ready = export.flatMap { Self.ready($0, visit) }
+        parts = Self.parts(of: record, year: export?.year, visit)
+    }
+
+    private static func title(of year: Int) -> String { "\(year)/\(String("\(year + 1)".suffix(2)))" }
+
+    private static func ready(_ export: SchoolExport, _ visit: Visit) -> Ready? {
+        guard let made = export.madeAt, let summary = export.summary else { return nil }
+        func detail(_ file: SchoolExport.File, _ about: String) -> String {
+            "\(about) ZIP, \(visit.format.size(summary.bytes[file.rawValue] ?? 0))."
+        }
+        let (roster, tables) =
+            export.withMarks
+            ? (
+                visit.tr("For another system: people, classes, groups and marks."),
+                visit.tr("For Excel: marks, results of periods, absence, topics and homework, timetable, calendar.")
+            )
+            : (
+                visit.tr("For another system: people, classes and groups."),
+                visit.tr("For Excel: absence, topics and homework, timetable, calendar.")
+            )
+        let counts = visit.tr("People: %@, gradebooks: %@", summary.people, summary.groups)
+        return Ready(
+            heading: visit.tr("The export of %@ is ready", title(of: export.year)),
+            counts: counts + ", " + (export.withMarks ? visit.tr("marks: %@", summary.marks) : visit.tr("without marks")),
+            kept: visit.tr(
+                "Made %@. The files are kept here until %@.", visit.format.moment(made, now: visit.now),
+                visit.format.date(visit.zone.day(of: made + SchoolExport.life))),
+            files: [
+                Link(
+                    title: "OneRoster 1.2", detail: detail(.oneRoster, roster),
+                    address: Routes.address("/journal/schools/{school}/export/oneroster.zip", export.school)),
+                Link(
+                    title: visit.tr("Tables of the journal"), detail: detail(.tables, tables),
+                    address: Routes.address("/journal/schools/{school}/export/tables.zip", export.school)),
+            ])
+    }
+
+    private static func parts(of school: SchoolRecord, year: Int?, _ visit: Visit) -> [Link] {
+        var parts = [
+            Link(
+                title: visit.tr("People and orders"), detail: visit.tr("Pupils, parents and staff with their contacts; orders."),
+                address: Routes.address("/identity/schools/{school}/export.zip", school.id))
+        ]
+        if school.has(module: "canteen") {
+            let address = Routes.address("/canteen/schools/{school}/export.zip", school.id)
+            parts.append(Link(title: visit.tr("Meals"), detail: visit.tr("Menus, prices, categories and rations."), address: address))
+        }
+        if ["entrance", "canteen", "library"].contains(where: { school.has(module: $0) }) {
+            let address = Routes.address("/access/schools/{school}/export.zip", school.id, query: ["year": year])
+            parts.append(
+                Link(title: visit.tr("Entrance and library"), detail: visit.tr("Cards, books, and a year's passages."), address: address))
+        }
+        return parts
+    }
+}

@@ -1,0 +1,91 @@
+import Foundation
+import Kernel
+import Logging
+import Postgres
+import Service
+import Synchronization
+import Tables
+
+/// Makes the exports that heads have asked for, and deletes old ones. One whose process has died is begun anew.
+struct ExportRound: RepeatedWork {
+    static let name = "exports of schools"
+    /// Wakes the round of the process that took the request.
+    static let asked = CommitSignal()
+    /// After so many beginnings the page says that it has failed.
+    static let maximumAttempts = 5
+
+    let database: Database
+    let logger: Logger
+    var pause: Duration { .seconds(15) }
+
+    /// How far an export is.
+    private final class Progress: Sendable {
+        let percent = Atomic<Int>(0)
+    }
+
+    func rest(_ pause: Duration) async { await Self.asked.wait(upTo: pause) }
+
+    func round() async throws -> Int { try await round(at: Date()) }
+
+    /// - Returns: how many exports were made or deleted.
+    @discardableResult
+    func round(at now: Date) async throws -> Int {
+        var count = try await database.execute("delete from school_export where coalesce(made_at, asked_at) <= \(now - SchoolExport.life)")
+        let began = ContinuousClock.now
+        while let export = try await claim() {
+            guard export.isUnderWay else { continue }
+            do {
+                try await make(export, at: now + (ContinuousClock.now - began) / .seconds(1))
+            } catch {
+                _ = try? await database.execute(
+                    "update school_export set seen_at = null where id = \(export.id) and attempts = \(export.attempts)")
+                throw error
+            }
+            count += 1
+        }
+        return count
+    }
+
+    /// Takes an export on which nobody works; those that failed before come last.
+    private func claim() async throws -> SchoolExport? {
+        try await database.records(
+            """
+            update school_export set attempts = attempts + 1, has_failed = attempts >= \(Self.maximumAttempts), seen_at = now(), percent = 0
+            where id = (
+                select id from school_export
+                where made_at is null and not has_failed and (seen_at is null or seen_at < now() - interval '30 seconds')
+                order by attempts, asked_at limit 1 for update skip locked)
+            returning \(SchoolExport.columns)
+            """, as: SchoolExport.self
+        ).first
+    }
+
+    private func make(_ export: SchoolExport, at now: Date) async throws {
+        let progress = Progress()
+        let telling = Task { [database] in
+            while (try? await Task.sleep(for: .seconds(1))) != nil {
+                _ = try? await database.execute(
+                    """
+                    update school_export set seen_at = now(), percent = \(progress.percent.load(ordering: .relaxed))
+                    where id = \(export.id) and attempts = \(export.attempts) and made_at is null
+                    """)
+            }
+        }
+        defer { telling.cancel() }
+        // One read is one snapshot: what teachers write meanwhile is in none of the files.
+        let (roster, tables, counts) = try await database.read { tx -> (ZipWriter, ZipWriter, SchoolExport.Summary) in
+            try tx.setStatementTimeout(.seconds(120))
+            let (roster, tables) = (try ZipWriter(), try ZipWriter())
+            let year = try ExportedYear(export.year, of: export.school, at: now, in: tx)
+            let marks = try OneRosterWriter(year: year).write(to: roster, withMarks: export.withMarks, in: tx) { share in
+                progress.percent.store(Int(share * 55), ordering: .relaxed)
+            }
+            try OwnTables(year: year).write(to: tables, withMarks: export.withMarks, in: tx) { share in
+                progress.percent.store(55 + Int(share * 35), ordering: .relaxed)
+            }
+            return (roster, tables, SchoolExport.Summary(people: year.people.count, groups: year.groups.count, marks: marks))
+        }
+        let files: [SchoolExport.File: Data] = [.oneRoster: try await roster.finish(), .tables: try await tables.finish()]
+        try await database.transaction { try export.keep(files, counts, at: now, in: $0) }
+    }
+}

@@ -1,0 +1,145 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Tables
+
+/// Writes what OneRoster has no file for (EX-6), as CSV for people: the archive's tables, then lessons, timetable and calendar.
+struct OwnTables {
+    private struct OwnTable {
+        let name: String
+        let about: String
+        let columns: [String]
+        /// Gives each row as one array of texts.
+        let rows: SQL
+    }
+
+    let year: ExportedYear
+
+    /// - Parameter progress: told the share that is done, up to 1.
+    func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws {
+        let archived = withMarks ? YearTable.allCases : [.absences]
+        let own = [lessons, homework, timetable, clubHours, bells, calendar]
+        for (done, table) in archived.enumerated() {
+            try YearTables.write(year: year.year, of: year.school.id, to: zip, tables: [table], only: year.ownPupils, in: tx)
+            progress(Double(done + 1) / Double(archived.count + 1))
+        }
+        for table in own {
+            try zip.add(table.name, CSV(.spreadsheet, columns: table.columns, rows: try tx.rows(table.rows, as: [String].self)).data)
+        }
+        let files = archived.map { ($0.fileName, $0.about, $0.columns) } + own.map { ($0.name, $0.about, $0.columns) }
+        let lines =
+            [
+                "\(year.school.name): \(year.year)/\(year.year + 1) учебный год, выгрузка от \(year.today.iso).", "",
+                "Здесь то, для чего нет места в OneRoster. Люди и группы лежат в отдельном архиве OneRoster;",
+                "идентификатор ученика в этих таблицах — его sourcedId в users.csv.",
+                "Таблицы: CSV в UTF-8, разделитель — точка с запятой, даты вида 2026-09-01, дни недели от 1 (понедельник) до 7.",
+                "Замечаний, записок родителей и сообщений в выгрузке нет.",
+            ] + files.flatMap { ["", "\($0.0) — \($0.1)", "Столбцы: \($0.2.joined(separator: "; "))."] }
+        try zip.add("README.txt", Data(("\u{feff}" + lines.joined(separator: "\r\n") + "\r\n").utf8))
+        progress(1)
+    }
+
+    private var school: UUID { year.school.id }
+
+    private func isInYear(_ day: SQL) -> SQL { "\(day) between \(year.days.lowerBound) and \(year.days.upperBound)" }
+
+    private static func text(_ day: SQL) -> SQL { "coalesce(to_char(\(day), 'YYYY-MM-DD'), '')" }
+
+    private static func names(_ people: SQL) -> SQL {
+        "coalesce((select string_agg(n.listed, ', ' order by n.listed) from \(Directory.names) n where n.person_id = any(\(people))), '')"
+    }
+
+    /// The titles of the classes of group `g`.
+    private static let classes: SQL = """
+        coalesce((select string_agg(c.title, ', ' order by c.title) from study_group c where c.id = any(g.class_ids)), '')
+        """
+    private static let group: SQL = "case when g.kind = 'wholeClass' then '' else g.title end"
+
+    private var lessons: OwnTable {
+        OwnTable(
+            name: "lessons.csv", about: "записанные уроки с темами и домашними заданиями.",
+            columns: ["Класс", "Группа", "Предмет", "Дата", "Урок", "Тема", "Домашнее задание", "Задано на"],
+            rows: """
+                select array[
+                    \(Self.classes), \(Self.group), l.subject, \(Self.text("l.day")), l.number::text, coalesce(l.topic, ''),
+                    coalesce(l.homework, ''), \(Self.text("l.due_on"))]
+                from lesson l join study_group g on g.id = coalesce(l.group_id, l.class_id)
+                where l.class_id = any(\(year.places)) and \(isInYear("l.day")) order by 1
+                """)
+    }
+
+    private var homework: OwnTable {
+        OwnTable(
+            name: "homework.csv", about: "дополнительные и личные домашние задания, без приложенных файлов.",
+            columns: ["Класс", "Группа", "Предмет", "Дата", "Урок", "Задание", "Задано на", "Кому, если не всем"],
+            rows: """
+                select array[
+                    \(Self.classes), \(Self.group), h.subject, \(Self.text("h.day")), h.number::text, h.body, \(Self.text("h.due_on")),
+                    \(Self.names("array(select person_id from homework_task_pupil where task_id = h.id)"))]
+                from homework_task h join study_group g on g.id = coalesce(h.group_id, h.class_id)
+                where h.class_id = any(\(year.places)) and \(isInYear("h.day")) order by 1
+                """)
+    }
+
+    private var timetable: OwnTable {
+        OwnTable(
+            name: "timetable.csv", about: "расписание без замен. «Недели»: 1 — каждую неделю, 10 — первую из двух, 01 — вторую.",
+            columns: ["Класс", "Группа", "День недели", "Урок", "Предмет", "Учителя", "Кабинеты", "Недели", "Смена", "Действует с", "По"],
+            rows: """
+                select array[
+                    \(Self.classes), \(Self.group), t.weekday::text, t.number::text, t.subject, \(Self.names("t.teacher_ids")),
+                    array_to_string(t.rooms, ', '), t.weeks, coalesce((select shift from class_shift where class_id = g.class_ids[1]), 1)::text,
+                    \(Self.text("t.from_on")), \(Self.text("t.until_on"))]
+                from timetable_line t join study_group g on g.id = t.group_id
+                where t.school_id = \(school) and (t.from_on is null or t.from_on <= \(year.schoolDays.upperBound))
+                    and (t.until_on is null or t.until_on >= \(year.schoolDays.lowerBound))
+                order by 1
+                """)
+    }
+
+    private var clubHours: OwnTable {
+        let clubs = year.groups.filter { $0.kind != .wholeClass }.map(\.place)
+        return OwnTable(
+            name: "club-hours.csv", about: "часы кружков и курсов; строки с более поздней датой заменяют прежние.",
+            columns: ["Группа", "Предмет", "Действует с", "День недели", "Начало", "Конец", "Кабинет"],
+            rows: """
+                select array[
+                    g.title, coalesce(g.subject, ''), \(Self.text("h.from_on")), weekly ->> 'weekday', weekly ->> 'starts', weekly ->> 'ends',
+                    coalesce(h.room, '')]
+                from club_hours h join study_group g on g.id = h.group_id cross join jsonb_array_elements(h.times) as weekly
+                where h.group_id = any(\(clubs)) and h.from_on <= \(year.days.upperBound) order by 1
+                """)
+    }
+
+    private var bells: OwnTable {
+        OwnTable(
+            name: "bells.csv", about: "звонки на день выгрузки. День недели указан, если у него свои звонки.",
+            columns: ["Смена", "День недели", "Урок", "Начало", "Конец"],
+            rows: """
+                select array[
+                    shift::text, coalesce(nullif(weekday, 0)::text, ''), number::text, to_char(starts_at, 'HH24:MI'), to_char(ends_at, 'HH24:MI')]
+                from (
+                    select 1 as shift, 0 as weekday, number, starts_at, ends_at from bell where school_id = \(school)
+                    union all select shift, weekday, number, starts_at, ends_at from special_bell where school_id = \(school)
+                ) as bells order by shift, weekday, number
+                """)
+    }
+
+    private var calendar: OwnTable {
+        OwnTable(
+            name: "calendar.csv", about: "учебные периоды, выходные и перенесённые дни.",
+            columns: ["Начало", "Конец", "Что это", "Название", "Параллели", "По расписанию дня недели"],
+            rows: """
+                select array[\(Self.text("starts_on")), \(Self.text("ends_on")), 'период', name, array_to_string(grades, ', '), '']
+                from term where school_id = \(school) and \(isInYear("starts_on"))
+                union all
+                select array[
+                    \(Self.text("day")), \(Self.text("day")), case when works_as is null then 'выходной' else 'учебный день' end, name, '',
+                    coalesce(works_as::text, '')]
+                from unusual_day where school_id = \(school) and \(isInYear("day"))
+                order by 1
+                """)
+    }
+}

@@ -1,0 +1,29 @@
+import Directory
+import Foundation
+import Kernel
+import Logging
+import Postgres
+import Service
+
+/// Closes the years that no change of year has closed by 1 November, and older ones whose terms were brought later (YR-3).
+struct CloseOldYears: RepeatedWork {
+    static let name = "old years"
+    let database: Database
+    let logger: Logger
+    var pause = Duration.seconds(3600)
+
+    func round() async throws -> Int { try await round(at: Date()) }
+
+    /// - Returns: how many years were closed.
+    @discardableResult
+    func round(at now: Date) async throws -> Int {
+        var count = 0
+        for school in try await database.read({ try Directory.schools(in: $0).map(\.id) }) {
+            count += try await database.transaction { tx in
+                let today = try Directory.zone(of: school, in: tx).day(of: now)
+                return try ClosedYears.close(through: ClosedYears.latest(closedOn: today), school: school, change: nil, at: now, in: tx)
+            }
+        }
+        return count
+    }
+}

@@ -1,0 +1,61 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// Who learned and taught in a school's classes and their groups on the last day of the year that has ended.
+struct LastYear: Sendable {
+    /// A subject as a class or group had it.
+    struct Teaching: Sendable {
+        let group: ClassGroup
+        let subject: String
+        let teachers: [UUID]
+    }
+
+    /// The lessons of its last week.
+    let week: [TimetableLine]
+    /// By the timetable, then by appointment.
+    let teachings: [Teaching]
+    /// By subgroup.
+    let members: [UUID: [UUID]]
+    /// By pupil, the class from which the change has taken him.
+    let homes: [UUID: UUID]
+    /// By class or group, and subject.
+    private let taught: [UUID: [String: [UUID]]]
+
+    /// - Parameters:
+    ///   - day: the first in the new classes.
+    ///   - groups: the whole classes and the groups that are made of them.
+    init(
+        _ change: FollowedChange, before day: Day, _ snapshot: TimetableSnapshot, groups: [UUID: ClassGroup],
+        teachers: [GroupPeople.Teacher], learners: [GroupPeople.Learner], pupils: [UUID], in tx: borrowing Transaction
+    ) throws {
+        let last = min(change.lastDay(snapshot.calendar) ?? change.july - 1, day - 1)
+        let week = snapshot.lines.filter { $0.holds(on: last) }
+        let named = week.map { ($0.group, $0.subject, $0.teachers) }
+        let appointed = teachers.filter { !$0.isByTimetable && $0.isThere(on: last) }.map { ($0.groupID, $0.subject, [$0.personID]) }
+        self.week = week
+        teachings = (named + appointed).compactMap { group, subject, teachers in
+            groups[group].map { Teaching(group: $0, subject: subject, teachers: teachers) }
+        }
+        var taught: [UUID: [String: [UUID]]] = [:]
+        for one in teachings { taught[one.group.id, default: [:]][one.subject, default: []] += one.teachers }
+        for one in teachings where one.group.kind != .wholeClass {
+            for home in one.group.classIDs { taught[home, default: [:]][one.subject, default: []] += one.teachers }
+        }
+        self.taught = taught
+        members = Dictionary(grouping: learners.filter { $0.isThere(on: last) }, by: \.groupID).mapValues { $0.map(\.personID) }
+        let stays = try Directory.stays(ofPupils: pupils, in: tx).filter { $0.includes(day - 1) }
+        homes = Dictionary(stays.map { ($0.personID, $0.classID) }, uniquingKeysWith: { $1 })
+    }
+
+    /// The classes from which at least a quarter of some pupils come, the one with most first.
+    func sources(of pupils: [UUID]) -> [UUID] {
+        let counts = Dictionary(grouping: pupils.compactMap { homes[$0] }, by: \.self).mapValues(\.count)
+        return counts.filter { $0.value * 4 >= pupils.count }.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map(\.key)
+    }
+
+    /// Who taught a subject to a class or group; those of the class as a whole before those of its groups.
+    func teachers(of subject: String, in place: UUID) -> [UUID] { taught[place]?[subject] ?? [] }
+}

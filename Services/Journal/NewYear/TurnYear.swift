@@ -1,0 +1,127 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// What a change of year does to Journal's tables, and its undo. The caller holds the locks of ``FollowedChange/rearrange(at:in:_:_:)``.
+///
+/// Groups last as classes do, so that old journals stay readable. Their pupils have left them with their class (`WhenPlacesChange`).
+struct TurnYear {
+    let change: FollowedChange
+
+    /// Ends last year's lessons of the week and its teaching, and closes the year. What was entered for the new year stays.
+    ///
+    /// - Returns: the groups that changed.
+    func apply(on day: Day, at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
+        let (id, school, july, next) = (change.id, change.school, min(change.july, day), change.year + 1)
+        let goesOn: SQL = "school_id = \(school) and (until_on is null or until_on >= \(day))"
+        try tx.execute("update timetable_line set named_for = \(next) where \(goesOn) and from_on >= \(july)")
+        try tx.execute(
+            """
+            update timetable_line set until_before_change = until_on, until_on = \(day - 1), ended_by_change = \(id)
+            where \(goesOn) and named_for is distinct from \(next)
+            """)
+        let ended = try tx.rows(
+            """
+            update study_group_teacher set until_on = \(day - 1), ended_by_change = \(id)
+            where group_id = any(array(
+                    select id from study_group where school_id = \(school) and kind in ('wholeClass', 'subgroup', 'merged')))
+                and until_on is null and (from_on is null or from_on < \(july))
+            returning group_id
+            """, as: UUID.self)
+        try ClosedYears.close(through: change.year, school: school, change: id, at: now, in: tx)
+        return Set(ended)
+    }
+
+    /// Takes back an application and all that was taken from its proposals. What people have entered themselves since stays.
+    ///
+    /// - Returns: the groups that changed.
+    func takeBack(of day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
+        try restoreLines(in: tx)
+        try forgetPlans(in: tx)
+        try ClosedYears.reopen(closedBy: change.id, school: change.school, in: tx)
+        try tx.execute("delete from new_class where change_id = \(change.id)")
+        return try restoreTeachers(in: tx).union(restoreMembers(leftOn: day, in: tx)).union(endFoundedGroups(in: tx))
+    }
+
+    private var isOfSchool: SQL { "group_id = any(array(select id from study_group where school_id = \(change.school)))" }
+
+    /// A class whose week somebody has edited or brought since keeps that week whole.
+    private func restoreLines(in tx: borrowing Transaction) throws {
+        let (id, school) = (change.id, change.school)
+        let edited = try tx.rows(
+            """
+            select id from study_group where school_id = \(school) and class_ids && array(
+                select unnest(g.class_ids) from timetable_line l join study_group g on g.id = l.group_id
+                where l.school_id = \(school) and l.from_on >= \(change.july) and l.named_for is null and l.taken_with_change is null)
+            """, as: UUID.self)
+        let untouched: SQL = "school_id = \(school) and group_id <> all(\(edited)::uuid[])"
+        try tx.execute("delete from timetable_line where \(untouched) and taken_with_change = \(id)")
+        try tx.execute("update timetable_line set until_on = until_before_change where \(untouched) and ended_by_change = \(id)")
+        try tx.execute(
+            """
+            update timetable_line set ended_by_change = null, until_before_change = null, taken_with_change = null
+            where school_id = \(school) and \(id) in (ended_by_change, taken_with_change)
+            """)
+    }
+
+    /// A copy stays if a teacher has corrected it or chosen it himself.
+    private func forgetPlans(in tx: borrowing Transaction) throws {
+        let (school, next) = (change.school, change.year + 1)
+        let lines: SQL = "select number, section, topic, work, homework, minutes from plan_line"
+        try tx.execute("delete from plan_use where school_id = \(school) and taken_with_change = \(change.id)")
+        try tx.execute(
+            """
+            delete from lesson_plan p where school_id = \(school) and year = \(next) and copy_of is not null
+                and not exists (select from plan_use where plan_id = p.id)
+                and not exists (\(lines) where plan_id = p.id except \(lines) where plan_id = p.copy_of)
+            """)
+    }
+
+    private func restoreTeachers(in tx: borrowing Transaction) throws -> Set<UUID> {
+        let taken = try tx.rows(
+            "delete from study_group_teacher where \(isOfSchool) and taken_with_change = \(change.id) returning group_id", as: UUID.self)
+        let ended = try tx.rows(
+            """
+            update study_group_teacher t set ended_by_change = null, until_on = case when exists (
+                select from study_group_teacher again
+                where (again.group_id, again.person_id, again.subject) = (t.group_id, t.person_id, t.subject) and again.until_on is null
+            ) then until_on end
+            where \(isOfSchool) and ended_by_change = \(change.id) returning group_id
+            """, as: UUID.self)
+        return Set(taken + ended)
+    }
+
+    /// Whoever left a group on the change's day and is in its class again is in the group again.
+    private func restoreMembers(leftOn day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
+        let taken = try tx.rows(
+            "delete from study_group_member where \(isOfSchool) and taken_with_change = \(change.id) returning group_id", as: UUID.self)
+        let pupils = try Directory.pupils(ofSchool: change.school, in: tx).compactMap { pupil in
+            pupil.classID.map { (id: pupil.id, home: $0) }
+        }
+        // A contract that was terminated gives no place.
+        let returned = try tx.rows(
+            """
+            update study_group_member m set until_on = null
+            from unnest(\(pupils.map(\.id))::uuid[], \(pupils.map(\.home))::uuid[]) as pupil (id, class_id), study_group g
+            where m.person_id = pupil.id and m.until_on = \(day - 1) and g.id = m.group_id and not g.ended
+                and (g.class_ids = '{}' or pupil.class_id = any(g.class_ids))
+                and not exists (
+                    select from study_group_member again
+                    where (again.group_id, again.person_id) = (m.group_id, m.person_id) and again.until_on is null)
+                and not exists (
+                    select from study_contract c where (c.group_id, c.person_id) = (m.group_id, m.person_id) and c.closed_on is not null)
+            returning m.group_id
+            """, as: UUID.self)
+        return Set(taken + returned)
+    }
+
+    private func endFoundedGroups(in tx: borrowing Transaction) throws -> [UUID] {
+        try tx.rows(
+            """
+            update study_group g set ended = true where school_id = \(change.school) and taken_with_change = \(change.id) and not ended
+                and not exists (select from timetable_line where group_id = g.id)
+            returning id
+            """, as: UUID.self)
+    }
+}

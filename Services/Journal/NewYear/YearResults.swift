@@ -1,0 +1,45 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// How a school year has ended for those who were in the school's classes on its last day.
+struct YearResults {
+    /// The grades with pupils whose year is not closed; none for a year without terms, which has nothing to close.
+    let openGrades: [Int]
+    /// Of the pupils with debts or missing results, by their identifiers.
+    let standings: [YearStanding]
+
+    init(of year: Int, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction) throws {
+        let classes = try Directory.classes(ofSchool: timetable.school, in: tx)
+        let stays = try SchoolStays(school: timetable.school, Directory.stays(inClasses: classes.map(\.id), in: tx))
+        let questions = classes.compactMap { record -> MissingResults.Question? in
+            let plan = ClassPlan(record, timetable, today: today)
+            guard !timetable.calendar.terms.isEmpty, let days = plan.periods.period("\(year)") else { return nil }
+            let pupils = stays.pupils(of: record.id, on: days.countingDay(today: today))
+            return pupils.isEmpty ? nil : MissingResults.Question(plan: plan, pupils: pupils, part: .year, days: days)
+        }
+        let locks = try SchoolLocks(of: timetable.school, years: [year], today: today, in: tx)
+        openGrades = Set(questions.map(\.plan.record).filter { !locks.lock($0, year: year, .year).isCorrected }.map(\.name.grade)).sorted()
+        var missing: [UUID: Int] = [:]
+        for one in try MissingResults.of(questions, today: today, in: tx).values {
+            for pupil in one.lacking.values.joined() { missing[pupil, default: 0] += 1 }
+        }
+        let debts = try Self.debts(of: year, at: timetable.school, in: tx)
+        standings = Set(missing.keys).union(debts.keys).sorted().map {
+            YearStanding(personID: $0, debts: debts[$0] ?? [], missingResults: missing[$0] ?? 0)
+        }
+    }
+
+    /// By pupil, the subjects that he has not passed: by the final result, or by the year's where there is none.
+    private static func debts(of year: Int, at school: UUID, in tx: borrowing Transaction) throws -> [UUID: [String]] {
+        let rows = try tx.rows(
+            """
+            select distinct on (person_id, subject) person_id, subject, value from result
+            where school_id = \(school) and year = \(year) and part in ('year', 'final') and not ended and subject <> \(Behaviour.subject)
+            order by person_id, subject, part = 'final' desc
+            """, as: UUID.self, String.self, String.self)
+        return Dictionary(grouping: rows.filter { !Debt.isPassed($0.2) }, by: \.0).mapValues { $0.map(\.1) }
+    }
+}

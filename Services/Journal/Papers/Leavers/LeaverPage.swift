@@ -1,0 +1,62 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The papers that a pupil gets when he leaves a school (MV-5, MV-6).
+struct LeaverPage: Page {
+    struct FormerSchool: Encodable, Sendable, Equatable {
+        let name: String
+        /// When he learned there, and by which order he left.
+        let facts: String
+        /// Says that the order has no number yet.
+        let waiting: String?
+        /// He was there before the school's records began.
+        let isUndated: Bool
+        let statement: String
+        let certificate: String
+    }
+
+    static let template = "papers/leaver"
+    let title: String
+    let section: String
+    let name: String
+    let back: ReportLink
+    let schools: [FormerSchool]
+    /// What the reader has to know about signature and seal.
+    let advice: String
+}
+
+extension LeaverPage {
+    /// - Parameter school: whose staff reads it; nil for the family.
+    init(_ leaver: Leaver, school: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let id = leaver.child.id
+        let records = try Directory.schools(leaver.leavings.map(\.schoolID), in: tx)
+        title = visit.tr("Papers on leaving")
+        section = school == nil ? "results" : "orders"
+        name = leaver.child.name?.full ?? leaver.child.pupilCode
+        if let school {
+            back = ReportLink(visit.tr("Orders of the school"), Routes.address("/identity/schools/{school}/orders", school))
+            advice = visit.tr("Both papers are due within three days of the order, signed and sealed. Debts do not hold them back.")
+        } else {
+            back = ReportLink(visit.tr("All years"), Routes.address("/journal/children/{child}/results/all-years", id))
+            advice = visit.tr("The school signs and seals both papers, and hands them out with the personal file.")
+        }
+        schools = leaver.leavings.map { leaving in
+            let (home, order) = (leaving.schoolID, leaving.order?.paper)
+            let facts = ["\(visit.tr("Time of study")): \(leaving.times(visit))", order?.asOrder(visit), leaving.order?.elsewhere]
+            return FormerSchool(
+                name: records.first { $0.id == home }?.name ?? "", facts: facts.compactMap(\.self).joined(separator: " · "),
+                waiting: order == nil ? visit.tr("The order has no number yet: the papers leave room to write it by hand.") : nil,
+                isUndated: leaving.stays.first?.from == nil,
+                statement: school == nil
+                    ? Routes.address("/journal/children/{child}/leaving/marks.pdf", id, query: ["school": home])
+                    : Routes.address("/journal/schools/{school}/leavers/{pupil}/marks.pdf", home, id),
+                certificate: school == nil
+                    ? Routes.address("/journal/children/{child}/leaving/study.pdf", id, query: ["school": home])
+                    : Routes.address("/journal/schools/{school}/leavers/{pupil}/study.pdf", home, id))
+        }
+    }
+}

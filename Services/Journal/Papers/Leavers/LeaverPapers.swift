@@ -1,0 +1,150 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Paper
+import Postgres
+import Spreadsheet
+import Web
+
+/// What a school gives a pupil who leaves. It holds only what this school has given him.
+struct LeaverPapers: Sendable {
+    private struct Given: Sendable, Record {
+        let year: Int
+        let grade: Int
+        let part: String
+        let subject: String
+        let value: String
+
+        init(row: DatabaseRow) throws {
+            (year, grade, part) = try (row["year"], row["grade"], row["part"])
+            (subject, value) = try (row["subject"], row["value"])
+        }
+    }
+
+    let child: ChildRecord
+    let leaving: Leaving
+    /// The year in or after which he leaves.
+    let parts: ResultParts
+    private let className: ClassName?
+    private let birthday: Day?
+    private let head: PaperHead
+    private let rules: AssessmentRules
+    private let marks: [WorkMark]
+    /// Of that year and those before it.
+    private let results: [Given]
+    /// What he learned in that year, with or without marks.
+    private let subjects: [String]
+
+    init(_ leaver: Leaver, _ visit: Visit, in tx: borrowing Transaction) throws {
+        guard let leaving = leaver.leavings.first else { throw Problem.notFound }
+        let (child, school, lastDay) = (leaver.child, leaving.schoolID, leaving.lastDay)
+        let timetable = try SchoolTimetable.of(school: school, in: tx)
+        let common = StudyPeriods(timetable.calendar, grade: nil, today: lastDay)
+        let concluded = leaving.order?.year.flatMap { common.period("\($0)") }
+        let year = concluded ?? common.year(of: common.period(on: lastDay))
+        // Who is promoted in the summer and then leaves has learned nothing in his new class.
+        let day = min(lastDay, year.lastDay)
+        let home = (leaving.stays.first { $0.includes(day) } ?? leaving.stay).classID
+        let className = try Directory.schoolClass(home, in: tx)?.name
+        let grade = className?.grade ?? 0
+        let parts = ResultParts(StudyPeriods(timetable.calendar, grade: grade, today: lastDay), year: year.year, grade: grade)
+        let marks = try WorkMark.given(at: school, to: child.id, from: parts.year.starts, to: parts.year.ends, in: tx)
+        let results = try tx.records(
+            """
+            select year, grade, part, subject, value from result
+            where person_id = \(child.id) and school_id = \(school) and year <= \(parts.year.year) and not ended
+            """, as: Given.self)
+        let marked = marks.map(\.subject) + results.filter { $0.year == parts.year.year }.map(\.subject)
+        // The timetable of a year that is over may be gone, or be that of other children.
+        let taught = visit.today <= parts.year.ends || marked.isEmpty ? timetable.subjects(of: home, inYearWith: day) : []
+        (self.child, self.leaving, self.parts, self.className) = (child, leaving, parts, className)
+        (self.marks, self.results, subjects) = (marks, results, Self.sorted(marked + taught))
+        birthday = try Birthdays.of([child.id], in: tx)[child.id]
+        head = try PaperHead(school: school, schoolClass: nil, parts.year, of: parts, isIssuedToday: true, visit, in: tx)
+        rules = try AssessmentRules.of(school: school, in: tx)
+    }
+
+    /// «Выписка»: the marks of his last year, period by period, with its results so far (MV-5).
+    func statement(_ visit: Visit) -> Paper {
+        var blocks = particulars(visit)
+        let terms = (parts.periods.isEmpty ? [parts.year] : parts.periods).filter { term in
+            term.firstDay <= leaving.lastDay && leaving.stays.contains { $0.meets(term.starts...term.ends) }
+        }
+        for term in subjects.isEmpty ? [] : terms {
+            let own = Dictionary(grouping: marks.filter { term.starts <= $0.day && $0.day <= term.ends }, by: \.subject)
+            // An earlier period of which the journal has nothing would be an empty table.
+            guard !own.isEmpty || term == terms.last else { continue }
+            let rows = subjects.map { subject in
+                let given = own[subject] ?? []
+                return Paper.Row([
+                    .text(subject), .text(WorkMark.listed(given, visit.language)), .average(Average(given, by: rules).hundredths),
+                    result(subject, term.part),
+                ])
+            }
+            let columns: [Paper.Column] = [
+                .init(visit.tr("Subject")), .init(visit.tr("Marks")), .init(visit.tr("Average"), .mark),
+                .init(visit.tr("Mark of the period"), .mark),
+            ]
+            blocks += [.heading(parts.columnTitle(term.part, visit)), .table(Paper.Table(columns: columns, rows: rows))]
+        }
+        blocks.append(.text(visit.tr("The average is weighted.") + " " + visit.tr("«5×2» is a mark of weight 2, «2→4» another attempt.")))
+        if results.contains(where: { $0.year == parts.year.year }) {
+            blocks += [.heading(visit.tr("Results of interim assessment")), .table(table(earlierYears: [], visit))]
+        }
+        return paper(visit.tr("Statement of marks"), blocks, visit)
+    }
+
+    /// «Справка об обучении» (MV-6): beside his last year it has the results of each earlier one here.
+    func certificate(_ issue: StudyCertificate, _ visit: Visit) -> Paper {
+        var blocks: [Paper.Block] = [.fact(visit.tr("Date of issue"), .day(issue.issuedOn))] + particulars(visit)
+        let earlier = Set(results.filter { $0.part == ResultPart.year.key || $0.part == ResultPart.final.key }.map(\.year))
+        let table = table(earlierYears: earlier.subtracting([parts.year.year]).sorted(), visit)
+        if !table.rows.isEmpty { blocks += [.heading(visit.tr("Subjects and results")), .table(table)] }
+        return paper(visit.tr("Certificate of study No. %@", issue.number), blocks, visit)
+    }
+
+    private func paper(_ title: String, _ blocks: [Paper.Block], _ visit: Visit) -> Paper {
+        let part = Paper.Part(
+            child.name?.full ?? child.pupilCode, blocks: blocks,
+            signatures: [head.director, Paper.Signature(visit.tr("Place for the seal"))])
+        return head.paper(title, [part], visit)
+    }
+
+    private func particulars(_ visit: Visit) -> [Paper.Block] {
+        let facts: [(String, String?)] = [
+            (visit.tr("Date of birth"), birthday?.withYear ?? "______________"), (visit.tr("Time of study"), leaving.times(visit)),
+            (visit.tr("Class"), className?.text), (visit.tr("Personal file"), leaving.fileNumber),
+            (visit.tr("Order of leaving"), "№ " + (leaving.order?.paper?.words(visit) ?? "_____ \(visit.tr("dated")) ________")),
+        ]
+        return facts.compactMap { title, value in value.map { Paper.Block.fact(title, .text($0)) } }
+    }
+
+    private func result(_ subject: String, _ part: ResultPart, year: Int? = nil) -> Paper.Cell {
+        .mark(results.first { $0.year == year ?? parts.year.year && $0.subject == subject && $0.part == part.key }?.value)
+    }
+
+    /// Subjects by results: one column for each earlier year, and one for each part of the last.
+    private func table(earlierYears: [Int], _ visit: Visit) -> Paper.Table {
+        let before = results.filter { earlierYears.contains($0.year) }
+        let isTurned = earlierYears.count > 3
+        var columns: [Paper.Column] = [.init(visit.tr("Subject"))]
+        columns += earlierYears.map { year in
+            Paper.Column(visit.tr("Grade %@", before.first { $0.year == year }?.grade ?? 0), .mark, isTurned: isTurned)
+        }
+        let group = earlierYears.isEmpty ? nil : className.map { visit.tr("Grade %@", $0.grade) }
+        columns += parts.all.map { Paper.Column(parts.columnTitle($0, visit), .mark, group: group, isTurned: isTurned) }
+        let rows = Self.sorted(subjects + before.map(\.subject)).map { subject in
+            var cells: [Paper.Cell] = [.text(subject)]
+            for year in earlierYears {
+                let isFinal = before.contains { $0.year == year && $0.subject == subject && $0.part == ResultPart.final.key }
+                cells.append(result(subject, isFinal ? .final : .year, year: year))
+            }
+            return Paper.Row(cells + parts.all.map { result(subject, $0) })
+        }
+        return Paper.Table(columns: columns, rows: rows)
+    }
+
+    /// Behaviour is no subject.
+    private static func sorted(_ subjects: [String]) -> [String] { Set(subjects).subtracting([Behaviour.subject]).sorted() }
+}

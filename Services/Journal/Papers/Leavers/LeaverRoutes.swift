@@ -1,0 +1,57 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Paper
+import Postgres
+import Web
+
+/// A leaver's papers, for the school that he leaves and for his family.
+struct LeaverRoutes: Sendable {
+    let database: Database
+
+    func add(to book: inout RouteBook) {
+        // About the school, because staff reach no child who has left.
+        let (school, child) = (RouteSubject.school(parameter: "school"), RouteSubject.child(parameter: "child"))
+        book.page("/journal/schools/{school}/leavers/{pupil}", .keepOrders, about: school) { visit in
+            try await database.read { try LeaverPage(Leaver.ofSchool(visit, in: $0), school: visit.uuid("school"), visit, in: $0) }
+        }
+        book.get("/journal/schools/{school}/leavers/{pupil}/marks.pdf", .keepOrders, about: school) {
+            try await statement($0, isFamily: false)
+        }
+        book.get("/journal/schools/{school}/leavers/{pupil}/study.pdf", .keepOrders, about: school) {
+            try await certificate($0, isFamily: false)
+        }
+        book.page("/journal/children/{child}/leaving", .seeMarks, about: child, inputs: Leaver.schoolInput) { visit in
+            try await database.read { try LeaverPage(Leaver.ofFamily(visit, in: $0), school: nil, visit, in: $0) }
+        }
+        book.get("/journal/children/{child}/leaving/marks.pdf", .seeMarks, about: child, inputs: Leaver.schoolInput) {
+            try await statement($0, isFamily: true)
+        }
+        book.get("/journal/children/{child}/leaving/study.pdf", .seeMarks, about: child, inputs: Leaver.schoolInput) {
+            try await certificate($0, isFamily: true)
+        }
+    }
+
+    private func papers(_ visit: Visit, isFamily: Bool) async throws -> LeaverPapers {
+        try await database.read { tx in
+            let leaver = isFamily ? try Leaver.ofFamily(visit, in: tx) : try Leaver.ofSchool(visit, in: tx)
+            return try LeaverPapers(leaver, visit, in: tx)
+        }
+    }
+
+    private func statement(_ visit: Visit, isFamily: Bool) async throws -> Answer {
+        let papers = try await papers(visit, isFamily: isFamily)
+        return try await ReportCards.Printed(paper: papers.statement(visit), whose: papers.child.listedName).answer(visit)
+    }
+
+    /// Whoever prints it first, school or family, gives it its number.
+    private func certificate(_ visit: Visit, isFamily: Bool) async throws -> Answer {
+        let papers = try await papers(visit, isFamily: isFamily)
+        let issue = try await database.transaction { tx in
+            try StudyCertificate.issue(
+                to: papers.child.id, school: papers.leaving.schoolID, year: papers.parts.year.year, on: visit.today,
+                isKept: visit.method != .head, in: tx)
+        }
+        return try await ReportCards.Printed(paper: papers.certificate(issue, visit), whose: papers.child.listedName).answer(visit)
+    }
+}

@@ -1,0 +1,93 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A pupil's leaving of one school, past or ordered.
+struct Leaving: Sendable, Equatable {
+    /// In this school, oldest first; not empty.
+    let stays: [ClassStay]
+    /// The last of them.
+    let stay: ClassStay
+    let lastDay: Day
+    /// Nil where he left before the school kept orders here.
+    let order: PupilOrder?
+    let fileNumber: String?
+
+    var schoolID: UUID { stay.schoolID }
+
+    /// Nil for somebody who never learned in the school, or learns there without an order to leave.
+    ///
+    /// - Parameters:
+    ///   - all: his stays in any school, oldest first.
+    ///   - lines: his orders of any school, oldest first.
+    init?(school: UUID, stays all: [ClassStay], orders lines: [PupilOrder]) {
+        let (stays, own) = (all.filter { $0.schoolID == school }, lines.filter { $0.schoolID == school })
+        guard let stay = stays.last else { return nil }
+        let order: PupilOrder?
+        if let until = stay.until {
+            order = PupilOrders(own.filter(\.leavesSchool)).behind(stay.personID, isArrival: false, stay.classID, on: until + 1)
+        } else {
+            // An order from before his return is spent.
+            order = own.last { line in line.leavesSchool && stay.from.map { $0 < line.effectiveOn } ?? true }
+        }
+        guard let lastDay = stay.until ?? order.map({ $0.effectiveOn - 1 }) else { return nil }
+        (self.stays, self.stay, self.lastDay, self.order) = (stays, stay, lastDay, order)
+        fileNumber = order?.fileNumber ?? own.compactMap(\.fileNumber).last
+    }
+
+    /// Of every school that he has left, the latest first.
+    static func all(of pupil: UUID, in tx: borrowing Transaction) throws -> [Leaving] {
+        let (stays, orders) = try (Directory.stays(ofPupils: [pupil], in: tx), PupilOrders.lines(of: [pupil], in: tx))
+        return Set(stays.map(\.schoolID)).sorted().compactMap { Leaving(school: $0, stays: stays, orders: orders) }
+            .sorted { $0.lastDay > $1.lastDay }
+    }
+
+    /// The times that he spent in the school without a break: `с 01.09.2020 по 26.12.2026`. An unknown first day is written by hand.
+    func times(_ visit: Visit) -> String {
+        var spans: [(from: Day?, until: Day)] = []
+        for stay in stays {
+            if let last = spans.last, stay.from == last.until + 1 {
+                spans[spans.count - 1].until = stay.until ?? lastDay
+            } else {
+                spans.append((stay.from, stay.until ?? lastDay))
+            }
+        }
+        return spans.map { span in
+            visit.tr("from %@ through %@", span.from?.withYear ?? "__________", span.until.withYear)
+        }.joined(separator: ", ")
+    }
+}
+
+/// Whose papers a request asks for, once it is known that the reader may have them.
+struct Leaver: Sendable {
+    /// Which school's papers a family wants.
+    static let schoolInput = Input.identifier("school")
+
+    let child: ChildRecord
+    /// The latest first. A school has only its own.
+    let leavings: [Leaving]
+
+    /// The pupil of the path, if he learns or has learned in the path's school.
+    static func ofSchool(_ visit: Visit, in tx: borrowing Transaction) throws -> Leaver {
+        let (school, id) = try (visit.uuid("school"), visit.uuid("pupil"))
+        let stays = try Directory.stays(ofPupils: [id], in: tx)
+        guard let child = try Directory.child(id, in: tx), child.name != nil,
+            child.schoolID == school || stays.contains(where: { $0.schoolID == school })
+        else { throw Problem.notFound }
+        visit.looks(at: id)
+        return Leaver(child: child, leavings: try Leaving.all(of: id, in: tx).filter { $0.schoolID == school })
+    }
+
+    /// The child of the path. Staff who may read his marks get no papers here: those of a former school are not theirs.
+    static func ofFamily(_ visit: Visit, in tx: borrowing Transaction) throws -> Leaver {
+        let (id, viewer) = (try visit.uuid("child"), visit.viewer)
+        let own = viewer.isPupil ? [viewer.personID] : try Directory.children(of: viewer, .seeMarks, at: visit.now, in: tx).map(\.id)
+        guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+        let all = own.contains(id) && child.name != nil ? try Leaving.all(of: id, in: tx) : []
+        let asked = visit.query(schoolInput)
+        return Leaver(child: child, leavings: all.filter { asked ?? $0.schoolID == $0.schoolID })
+    }
+}

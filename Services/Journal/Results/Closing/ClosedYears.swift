@@ -1,0 +1,82 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// School years that have closed by themselves (YR-3): with the change of year, or else on 1 November, after the last day for one.
+///
+/// Every part of such a year is closed as the deputy head would close it, so heads still correct it with a reason.
+enum ClosedYears {
+    /// By year, when it closed.
+    static func of(_ school: UUID, in tx: borrowing Transaction) throws -> [Int: Date] {
+        let rows = try tx.rows("select year, closed_at from closed_year where school_id = \(school)", as: Int.self, Date.self)
+        return Dictionary(rows, uniquingKeysWith: { $1 })
+    }
+
+    /// Notes whether a closed year's books are in the archive.
+    static func note(archived: Bool, year: Int, school: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            "update closed_year set is_archived = \(archived) where school_id = \(school) and year = \(year) and is_archived <> \(archived)"
+        )
+    }
+
+    /// The latest year that is closed on a day whether the school has changed its year or not.
+    static func latest(closedOn day: Day) -> Int { day.year - (day.month >= 11 ? 1 : 2) }
+
+    /// Closes every year up to one whose terms are over. A year closes once: what a head opens afterwards stays open.
+    ///
+    /// - Parameter change: the change of year that closes them, whose undo opens them again.
+    /// - Returns: how many years were closed.
+    @discardableResult
+    static func close(through last: Int, school: UUID, change: UUID?, at now: Date, in tx: borrowing Transaction) throws -> Int {
+        let calendar = try SchoolCalendar.of(school: school, in: tx)
+        let today = try Directory.zone(of: school, in: tx).day(of: now)
+        let over = Dictionary(grouping: calendar.terms) { StudyPeriods.year(of: $0.starts) }
+            .filter { $0.key <= last && $0.value.allSatisfy { $0.ends < today } }.keys
+        let open = try over.isEmpty ? [] : Set(over).subtracting(of(school, in: tx).keys).sorted()
+        guard !open.isEmpty else { return 0 }
+        let classes = try tx.rows("select id from study_group where school_id = \(school) and kind = 'wholeClass'", as: UUID.self)
+        let grades = Set(try Directory.classes(classes, in: tx).map(\.name.grade)).sorted()
+        for year in open {
+            let isNew = try tx.execute(
+                """
+                insert into closed_year (school_id, year, closed_at, change_id, openings)
+                values (\(school), \(year), \(now), \(change), array(
+                    select id from period_opening where school_id = \(school) and year = \(year) and takes_back and not ended))
+                on conflict do nothing
+                """)
+            guard isNew > 0 else { continue }
+            let parts = grades.flatMap { grade in
+                let periods = StudyPeriods(calendar, grade: grade, today: today).all.filter { $0.year == year }
+                return Set(periods.map(\.part.key) + ["year"]).filter { ResultPart($0) != nil }.sorted().map { (grade: grade, key: $0) }
+            }
+            try tx.execute(
+                "update period_opening set ended = true where school_id = \(school) and year = \(year) and takes_back and not ended")
+            try tx.execute(
+                """
+                insert into closed_period (school_id, year, part, grade, closed_by, closed_by_name, closed_at)
+                select \(school), \(year), part, grade, \(school), '', \(now)
+                from unnest(\(parts.map(\.key))::text[], \(parts.map(\.grade))::integer[]) as closing (part, grade)
+                on conflict do nothing
+                """)
+        }
+        try GradebookReminder.recheck(school: school, in: tx)
+        return open.count
+    }
+
+    /// Opens what a change of year has closed. What a head has closed stays closed.
+    static func reopen(closedBy change: UUID, school: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            with opened as (
+                delete from closed_year where school_id = \(school) and change_id = \(change) returning year, openings
+            ), resumed as (
+                update period_opening o set ended = false from opened, closed_period c
+                where o.id = any(opened.openings) and (c.school_id, c.year, c.part, c.grade) = (o.school_id, o.year, o.part, o.grade)
+                    and c.closed_at <= o.opened_at
+            )
+            delete from closed_period where school_id = \(school) and closed_by = \(school) and year in (select year from opened)
+            """)
+        try GradebookReminder.recheck(school: school, in: tx)
+    }
+}

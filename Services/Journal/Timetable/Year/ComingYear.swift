@@ -1,0 +1,29 @@
+import Kernel
+
+/// The school year for which a school prepares: the next one, and from July to October, while years are changed, the one that begins.
+struct ComingYear: Sendable {
+    /// In which it begins.
+    let year: Int
+    /// From 1 July to 30 June.
+    let days: ClosedRange<Day>
+
+    init(today: Day) {
+        year = today.year + (today.month > 10 ? 1 : 0)
+        let july = Day(year: year, month: 7, day: 1) ?? today
+        days = july...max(july, Day(year: year + 1, month: 6, day: 30) ?? july)
+    }
+
+    func terms(in calendar: SchoolCalendar) -> [SchoolCalendar.Term] { calendar.terms.filter { days.contains($0.starts) } }
+
+    /// The terms of the year before, 52 weeks later, so that holidays keep their weekdays; the year begins on the same date. The usual
+    /// quarters for a school that had none.
+    func proposal(after calendar: SchoolCalendar) -> [SchoolCalendar.Term] {
+        let before = calendar.terms.filter { !$0.isCut && days.contains($0.starts + 364) && $0.starts < days.lowerBound }
+        guard let first = before.map(\.starts).min() else { return UsualYear.terms(from: days.lowerBound) }
+        let begin = Day(year: first.year + 1, month: first.month, day: first.day) ?? first + 364
+        return before.map { term in
+            let starts = term.starts == first ? begin : term.starts + 364
+            return SchoolCalendar.Term(name: term.name, starts: starts, ends: max(starts, term.ends + 364), grades: term.grades)
+        }
+    }
+}
