@@ -10,7 +10,7 @@ enum LedgerHearings {
         [
             directory, pupils, charges, WhenPupilIsTransferred.hearing, KnownTill.hearing, KnownBans.hearing, WhenProgrammeIsChosen.hearing,
             ReportCharges.hearing, WhenFundingIsAsked.hearing, KnownCategories.hearing,
-            WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing,
+            WhenNumberIsClaimed.hearing, WhenKeeperDecides.hearing, WhenChildIsForgotten.hearing, WhenYearChanges.hearing,
         ]
     }
 

@@ -47,6 +47,15 @@ extension LedgerRoutes {
             "/ledger/children/{child}/refunds/{refund}/refusal", .confirmRefund, about: .child(parameter: "child"),
             again: { try await RefundsPage(for: $0, database, wrong: $1) }
         ) { try await refunds.refuse($0) }
+        // No role reaches a pupil who has left: a tutor of the whole school decides about his requests.
+        book.form(
+            "/ledger/schools/{school}/refunds/{refund}/confirmation", .confirmRefund, about: .school(parameter: "school"),
+            again: { try await RefundsPage(for: $0, database, wrong: $1) }
+        ) { try await refunds.confirm($0) }
+        book.form(
+            "/ledger/schools/{school}/refunds/{refund}/refusal", .confirmRefund, about: .school(parameter: "school"),
+            again: { try await RefundsPage(for: $0, database, wrong: $1) }
+        ) { try await refunds.refuse($0) }
     }
 
     /// BY-04: a guardian asks, an accountant pays out.

@@ -56,6 +56,7 @@ struct LedgerRoutes {
         addFunding(to: &book)
         addDeskDays(to: &book)
         addReceipts(to: &book)
+        addLeaversAndExport(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)
         return book
     }

@@ -346,6 +346,14 @@ import Testing
             } catch { return "\(error)" }
         }
         #expect(field([]) == nil)
+        for (account, correspondent, named) in [
+            ("40702810500000000001", "0", "the account"), ("40702810200000000001", "30101810400000000226", "the correspondent account"),
+            ("40702810200000000001", "30101810400000000225", ""), ("03234643450000007300", "40102810545370000003", ""),
+        ] {
+            let details = BankDetails(
+                payee: "ООО", account: account, bank: "Банк", bic: "044525225", correspondent: correspondent, inn: nil, kpp: nil)
+            #expect(details.doubts.map { $0.hasPrefix(named) } == (named.isEmpty ? [] : [true]), "\(account), \(correspondent)")
+        }
         for (wrong, name) in [
             (["--payee", "A|B"], "Name"), (["--account", "123"], "PersonalAcc"), (["--bank", String(repeating: "б", count: 46)], "BankName"),
             (["--bic", "04452522x"], "BIC"), (["--inn", "1"], "PayeeINN"), (["--kpp", "1"], "KPP"), (["--correspondent", "5"], "CorrespAcc"),

@@ -116,7 +116,7 @@ import Testing
             LedgerHearings.all.map(\.queue) == [
                 "ledger.directory", "ledger.pupils", "ledger.charges", "ledger.transfers", "ledger.tills", "ledger.bans",
                 "ledger.programmes", "ledger.comparisons", "ledger.funding", "ledger.categories",
-                "ledger.certificate-claims", "ledger.certificate-commands", "ledger.erasures",
+                "ledger.certificate-claims", "ledger.certificate-commands", "ledger.erasures", "ledger.years",
             ])
         #expect(LedgerHearings.charges.bindings == [Charge.name, WithdrawCharge.name])
         #expect(!LedgerHearings.directory.bindings.contains(PersonChanged.name))

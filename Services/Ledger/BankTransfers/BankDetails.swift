@@ -18,6 +18,16 @@ struct BankDetails: Equatable, Sendable {
     /// Of the payment codes.
     var encoding = PaymentCode.Encoding.utf8
 
+    /// Which accounts cannot be at the bank of the BIC, a sentence each. Details of the Treasury are not checked.
+    var doubts: [String] {
+        var unfit: [String] = []
+        if !CheckDigits.isAccount(account, at: bic) { unfit.append("account \(account)") }
+        if correspondent != "0", !account.hasPrefix("0"), !CheckDigits.isCorrespondent(correspondent, of: bic) {
+            unfit.append("correspondent account \(correspondent)")
+        }
+        return unfit.map { "the \($0) does not fit BIC \(bic) by its check digit, and banks will refuse payments to it. Check both." }
+    }
+
     /// What a bank's app reads for one child's account (ГОСТ Р 56042); the account number alone says whose it is (D-05).
     func code(for accountNumber: String, sum: Money? = nil) throws(PaymentCode.Refused) -> PaymentCode {
         try PaymentCode(

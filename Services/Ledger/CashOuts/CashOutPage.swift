@@ -222,7 +222,7 @@ struct CashOutForm {
         return .seeOther(path)
     }
 
-    private static func errors(_ refusal: CashOutRefused, _ visit: Visit) throws -> FieldErrors {
+    static func errors(_ refusal: CashOutRefused, _ visit: Visit) throws -> FieldErrors {
         switch refusal {
         case .noAccount, .noRequest: throw Problem.notFound
         case .notAnAmount:

@@ -92,6 +92,8 @@ struct SetBankDetailsCommand: AsyncParsableCommand {
             let school = try await chosenSchool(school, parts.database)
             try await parts.database.transaction { try $0.set(details, of: school, parts.outbox, at: Date()) }
         }
+        // Scripts of released versions may name such an account, so it is stored all the same.
+        for doubt in details.doubts { FileHandle.standardError.write(Data("warning: \(doubt)\n".utf8)) }
         print("Payment codes name \(details.payee), \(details.bank).")
     }
 }

@@ -55,6 +55,8 @@ struct DeskPage: Page {
     let shownText: String?
     /// Where all of today's receipts are listed, page by page.
     let allPath: String
+    /// What pupils who have left still have or owe; nil when nothing.
+    let leavers: String?
 }
 
 extension DeskPage {
@@ -76,7 +78,7 @@ extension DeskPage {
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
-                taken: try tx.takenToday(of: Array(schools), at: visit.now),
+                taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
         }
         let purse = read.account.map { Purse($0, lunch: nil, for: visit) }
@@ -95,13 +97,14 @@ extension DeskPage {
             count: read.taken.count,
             shownText: read.receipts.count == read.taken.count
                 ? nil : visit.tr("Shown are the latest %@ of %@ receipts.", read.receipts.count, read.taken.count),
-            allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]))
+            allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit))
     }
 
     private struct Reading: Sendable {
         let account: Account?
         let receipts: [Receipt]
         let taken: (sum: Money, count: Int)
+        let left: LeaverTotals
         let done: DeskReceipt?
     }
 }

@@ -39,7 +39,7 @@ struct TransferForm {
         return .seeOther(Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(transfer.id.text)"))
     }
 
-    private static func errors(_ refusal: TransferRefused, _ visit: Visit) -> FieldErrors {
+    static func errors(_ refusal: TransferRefused, _ visit: Visit) -> FieldErrors {
         switch refusal {
         case .notAnAmount:
             FieldErrors(inputs.amount, visit.tr("Write a sum above zero and up to %@.", visit.money(TransferInFamily.most)))

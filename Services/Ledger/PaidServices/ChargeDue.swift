@@ -102,10 +102,13 @@ extension Transaction {
     ///
     /// - Returns: its id, also when it was noted before.
     func owe(_ period: ServicePeriod, of service: PaidService, by subscription: Subscription, at now: Date) throws -> UUID? {
+        var name = "due.\(period.key)"
+        // An unpaid month lapses when its subscription ends, and is owed anew if that goes on.
+        if service.rhythm == .month, subscription.version > 1 { name += ".\(subscription.version)" }
         try execute(
             """
             insert into service_due (id, subscription_id, service_id, account_id, period, first_on, last_on, amount, what, made_at)
-            values (\(UUID.derived(from: subscription.id, "due.\(period.key)")), \(subscription.id), \(service.id),
+            values (\(UUID.derived(from: subscription.id, name)), \(subscription.id), \(service.id),
                 \(subscription.accountID), \(period.key), \(period.first), \(period.last), \(period.amount), \(service.words(period)), \(now))
             on conflict do nothing
             """)

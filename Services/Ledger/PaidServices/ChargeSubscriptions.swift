@@ -8,7 +8,7 @@ import Service
 
 /// Charges every subscription for the period that runs, and ends what is over (ID-35).
 ///
-/// Looks a few times an hour, so that a month begins soon after midnight wherever the school is, and money that has come is found
+/// Looks a few times an hour, so that a month begins soon after half past midnight wherever the school is, and money that has come is found
 /// soon. Copies may look at once and be killed anywhere: a period of a child's service is owed once and paid once, by the row of the
 /// account and unique keys. A month in which nobody looked is not charged afterwards.
 struct ChargeSubscriptions: RepeatedWork {
@@ -43,6 +43,8 @@ struct ChargeSubscriptions: RepeatedWork {
     enum Step: CaseIterable {
         /// Unpaid when the period was over.
         case lapse
+        /// The pupil's leaving was taken back.
+        case resume
         /// The pupil has left, the service is over.
         case end
         /// A period has begun.
@@ -50,6 +52,19 @@ struct ChargeSubscriptions: RepeatedWork {
         /// The money has come.
         case retry
     }
+}
+
+/// Running subscriptions `u` that are over, with their accounts `m`.
+private func subscriptionsOver(at now: Date) -> SQL {
+    """
+    subscription u join paid_service s on s.id = u.service_id
+    join school_books b on b.school_id = s.school_id join meals_account m on m.id = u.account_id
+    where u.ends_on is null and (not m.is_open or m.school_id <> s.school_id or s.closed_at is not null
+        or s.offered_until < (\(now) at time zone b.time_zone)::date
+        or s.rhythm = 'once' and exists (
+            select from service_due d where d.subscription_id = u.id
+                and (d.state = 'lapsed' or d.last_on < (\(now) at time zone b.time_zone)::date)))
+    """
 }
 
 extension Transaction {
@@ -64,17 +79,11 @@ extension Transaction {
                 where d.state = 'due' and s.contract_id is null and d.last_on < (\(now) at time zone b.time_zone)::date
                     and (\(last)::uuid is null or d.id > \(last)) order by d.id limit 200
                 """
+            case .resume:
+                "select u.id from \(ResumeSubscription.due(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
             case .end:
-                """
-                select u.id from subscription u join paid_service s on s.id = u.service_id
-                join school_books b on b.school_id = s.school_id join meals_account m on m.id = u.account_id
-                where u.ends_on is null and (not m.is_open or m.school_id <> s.school_id or s.closed_at is not null
-                        or s.offered_until < (\(now) at time zone b.time_zone)::date
-                        or s.rhythm = 'once' and exists (
-                            select from service_due d where d.subscription_id = u.id
-                                and (d.state = 'lapsed' or d.last_on < (\(now) at time zone b.time_zone)::date)))
-                    and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200
-                """
+                "select u.id from \(subscriptionsOver(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
+            // Orders take effect at midnight: the first half hour lets a leaver's account close before his month begins.
             case .begin:
                 """
                 select u.id from subscription u join paid_service s on s.id = u.service_id
@@ -84,6 +93,8 @@ extension Transaction {
                         select from service_due d
                         where d.service_id = u.service_id and d.account_id = u.account_id and d.state <> 'lapsed'
                             and d.period = case s.rhythm when 'month' then to_char(today.day, 'YYYY-MM') else 'once' end)
+                    and (\(now) at time zone b.time_zone)::time >= '00:30' and not \(WhenYearChanges.holdsMonths)
+                    and coalesce(u.resumed_at < \(now - Double(ResumeSubscription.daysOfGrace) * 86_400), true)
                     and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200
                 """
             case .retry:
@@ -102,9 +113,14 @@ extension Transaction {
         switch step {
         case .lapse:
             return try ChargeDue(due: id, by: nil, notesRefusal: false).run(in: self, outbox, at: now) == .lapsed
+        case .resume:
+            return try ResumeSubscription(id: id).run(in: self, outbox, at: now)
         case .end:
             guard let subscription = try subscriptions(.one(id)).first else { return false }
-            return try EndSubscription(id: id, child: subscription.child, by: nil).run(in: self, outbox, at: now)
+            _ = try lock(accounts: [subscription.accountID])
+            guard let isOpen = try first("select m.is_open from \(subscriptionsOver(at: now)) and u.id = \(id)", as: Bool.self)
+            else { return false }
+            return try EndSubscription(id: id, child: subscription.child, by: nil, mayResume: !isOpen).run(in: self, outbox, at: now)
         case .begin:
             guard let child = try subscriptions(.one(id)).first?.child else { return false }
             _ = try lock(accounts: [Account.id(of: child)])

@@ -232,7 +232,7 @@ extension Transaction {
         return try records(
             """
             select b.id, b.service_id, b.account_id, m.person_id, b.school_id, b.starts_on, b.ends_on, b.subscribed_by, b.ended_by,
-                coalesce(b.ended_at, b.subscribed_at) as changed_at, b.version, m.number, m.pupil_code
+                coalesce(b.ended_at, greatest(b.subscribed_at, b.resumed_at)) as changed_at, b.version, m.number, m.pupil_code
             from subscription b join meals_account m on m.id = b.account_id
             where \(condition) limit \(most)
             """, as: Subscription.self)

@@ -79,6 +79,10 @@ struct EndSubscription {
     let child: UUID
     /// Nil when it ends by itself.
     let by: UUID?
+    /// The pupil has left, and that may be taken back (``ResumeSubscription``).
+    var mayResume = false
+    /// The change of year that ends it.
+    var change: UUID?
 
     /// Ending twice changes nothing.
     /// - Throws: `SubscriptionRefused.noService`, `.paidForGood`.
@@ -103,7 +107,9 @@ struct EndSubscription {
         }
         try transaction.execute(
             """
-            update subscription set ends_on = \(endsOn), ended_by = \(by), ended_at = \(now), version = version + 1 where id = \(id)
+            update subscription set ends_on = \(endsOn), ended_by = \(by), ended_at = \(now), may_resume = \(mayResume),
+                ended_by_change = \(change), version = version + 1
+            where id = \(id)
             """)
         if service.rhythm != .visit {
             try transaction.execute(

@@ -41,6 +41,7 @@ struct WhenPupilAppears {
             throw Unacceptable("another child has account number \(pupil.accountNumber) or code \(pupil.pupilCode)")
         }
         guard changed > 0, let account = try transaction.account(of: pupil.personID, at: now) else { return }
+        try FollowLeaving(pupil: pupil, account: account).run(in: transaction)
         try outbox.publish(AccountChanged(account: account.state, ended: false), cause: cause, in: transaction)
     }
 

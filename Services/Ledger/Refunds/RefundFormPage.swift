@@ -246,10 +246,21 @@ struct RefundForm {
         return try await decide(visit, refusal: words)
     }
 
+    /// The child that the path names; where it names a school, the pupil of this request who has left it.
+    private func child(of request: UUID, _ visit: Visit) async throws -> UUID {
+        guard case .school(let school) = visit.subject else { return try visit.uuid("child") }
+        let leavers = try await database.rows(
+            """
+            select m.person_id from refund_request r join meals_account m on m.id = r.account_id
+            where r.id = \(request) and r.school_id = \(school) and m.school_id = \(school) and not m.is_open
+            """, as: UUID.self)
+        guard let leaver = leavers.first else { throw Problem.notFound }
+        return leaver
+    }
+
     private func decide(_ visit: Visit, refusal: String?) async throws -> Answer {
-        let decision = DecideRefund(
-            id: try await FormKey.refund.named("refund", visit, database), child: try visit.uuid("child"), refusal: refusal,
-            by: visit.viewer.personID)
+        let id = try await FormKey.refund.named("refund", visit, database)
+        let decision = DecideRefund(id: id, child: try await child(of: id, visit), refusal: refusal, by: visit.viewer.personID)
         do {
             try await database.once { [outbox] in try decision.run(in: $0, outbox, at: visit.now) }
         } catch let refusal as RefundRefused {

@@ -80,7 +80,9 @@ extension RefundsPage {
             let decides = Self.reach(try Directory.places(of: visit.viewer, .confirmRefund, in: tx))
             let sells = Set(try Directory.places(of: visit.viewer, .sellAtTill, in: tx).filter { $0.classID == nil }.map(\.schoolID))
             let requests = try tx.refundRequests(.schools(Array(Set(seen.map(\.school))), since: visit.now - 7 * 86_400))
-            let classes = try tx.classes(of: requests.map(\.child))
+            let children = try Directory.children(Array(Set(requests.map(\.child))), in: tx)
+            let classes = Dictionary(
+                children.filter { !$0.hasLeft }.compactMap { child in child.classID.map { (child.id, $0) } }, uniquingKeysWith: { $1 })
             func covers(_ places: [Place], _ request: RefundRequest) -> Bool {
                 places.contains { $0.school == request.schoolID && ($0.schoolClass == nil || $0.schoolClass == classes[request.child]) }
             }
@@ -93,7 +95,8 @@ extension RefundsPage {
                 requests: requests.filter { covers(seen, $0) },
                 decidable: Set(requests.filter { covers(decides, $0) && $0.askedBy != visit.viewer.personID }.map(\.id)), roles: roles,
                 sales: sells.isEmpty ? [] : try tx.salesToRefund(of: Array(sells), search, latest, at: visit.now), maySell: !sells.isEmpty,
-                mayWatch: try !Directory.places(of: visit.viewer, .watchBalances, in: tx).isEmpty)
+                mayWatch: try !Directory.places(of: visit.viewer, .watchBalances, in: tx).isEmpty,
+                leavers: Set(children.filter(\.hasLeft).map(\.id)))
         }
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
             return Waiting(
@@ -104,8 +107,12 @@ extension RefundsPage {
                 askedBy: request.askedBy == visit.viewer.personID
                     ? visit.tr("you") : read.roles[request.askedBy].map { visit.words($0) } ?? visit.tr("a guardian"),
                 mayDecide: read.decidable.contains(request.id),
-                confirmPath: Routes.address("/ledger/children/{child}/refunds/{refund}/confirmation", request.child, request.id),
-                refusePath: Routes.address("/ledger/children/{child}/refunds/{refund}/refusal", request.child, request.id),
+                confirmPath: read.leavers.contains(request.child)
+                    ? Routes.address("/ledger/schools/{school}/refunds/{refund}/confirmation", request.schoolID, request.id)
+                    : Routes.address("/ledger/children/{child}/refunds/{refund}/confirmation", request.child, request.id),
+                refusePath: read.leavers.contains(request.child)
+                    ? Routes.address("/ledger/schools/{school}/refunds/{refund}/refusal", request.schoolID, request.id)
+                    : Routes.address("/ledger/children/{child}/refunds/{refund}/refusal", request.child, request.id),
                 answer: .text(
                     "answer", visit.tr("Why not"), value: request.id == wrongID ? typed ?? "" : "",
                     wrong: request.id == wrongID ? wrong["answer"] : nil, most: AskRefund.longestReason,
@@ -147,6 +154,7 @@ extension RefundsPage {
         let sales: [SaleToRefund]
         let maySell: Bool
         let mayWatch: Bool
+        let leavers: Set<UUID>
     }
 }
 
@@ -164,13 +172,6 @@ struct SaleToRefund: Equatable {
 }
 
 extension Transaction {
-    /// The classes of pupils, as Directory knows them.
-    fileprivate func classes(of children: [UUID]) throws -> [UUID: UUID] {
-        let found = try Directory.children(Array(Set(children)), in: self)
-        return Dictionary(
-            found.compactMap { child in child.classID.map { (child.id, $0) } }, uniquingKeysWith: { $1 })
-    }
-
     /// What was sold at the tills of these schools today and yesterday and was not given back yet, newest first.
     ///
     /// The cashier's page also sells in a school that has registered no till; such a sale has no device.

@@ -16,6 +16,17 @@ struct AccrueSubsidies: RepeatedWork {
     let logger: Logger
     var pause = Duration.seconds(600)
 
+    /// For a statement with a subsidy `s` and its account `m`: the last day that brings money to a pupil who has left; else null.
+    private static let lastDayOfLeaver: SQL = "case when not m.is_open then coalesce(m.left_on - 1, s.accrued_through) end"
+
+    /// For the same: the day on which a leaver's rest goes back, unless the term ends first (MV-13). His leaving may be taken back, so it
+    /// waits thirty days, and for November in the months in which a year changes.
+    static let restOfLeaverGoesBack: SQL = """
+        case when not m.is_open then greatest(
+            m.left_on + 30,
+            case when extract(month from m.left_on) between 7 and 10 then make_date(extract(year from m.left_on)::integer, 11, 1) end) end
+        """
+
     func round() async throws -> Int { try await Self.bringUpToDate(database, at: Date()) }
 
     /// Every subsidy that is behind, each in a transaction of its own.
@@ -29,9 +40,10 @@ struct AccrueSubsidies: RepeatedWork {
                 try tx.rows(
                     """
                     select s.id from subsidy s join school_books b on b.school_id = s.school_id
+                    join meals_account m on m.id = s.meals_id
                     cross join lateral (select (\(now) at time zone b.time_zone)::date as day) today
-                    where s.ended_at is null and (s.accrued_through < least(today.day, s.valid_until)
-                            or s.valid_until < today.day or s.ended_by is not null)
+                    where s.ended_at is null and (s.accrued_through < least(today.day, s.valid_until, \(lastDayOfLeaver))
+                            or s.valid_until < today.day or s.ended_by is not null or \(restOfLeaverGoesBack) <= today.day)
                         and (\(last)::uuid is null or s.id > \(last))
                     order by s.id limit 200
                     """, as: UUID.self)
@@ -57,9 +69,9 @@ struct AccrueSubsidies: RepeatedWork {
         guard
             let subsidy = try transaction.record(
                 """
-                select school_id, amount, every, starts_on, valid_until, accrued_through, ended_by is not null as is_revoked,
-                    ended_at is not null as is_ended, title
-                from subsidy where id = \(id)
+                select s.school_id, s.amount, s.every, s.starts_on, s.valid_until, s.accrued_through, s.ended_by is not null as is_revoked,
+                    s.ended_at is not null as is_ended, s.title, \(lastDayOfLeaver) as last_day, \(restOfLeaverGoesBack) as back_on
+                from subsidy s join meals_account m on m.id = s.meals_id where s.id = \(id)
                 """, as: SubsidyToAccrue.self),
             let rhythm = SubsidyRhythm(rawValue: subsidy.every),
             let (today) = try transaction.first(
@@ -69,13 +81,14 @@ struct AccrueSubsidies: RepeatedWork {
         let (school, amount, title) = (subsidy.schoolID, subsidy.amount, subsidy.title)
         let until = subsidy.validUntil
         let through = subsidy.accruedThrough
-        let isOver = subsidy.isRevoked || until < today
+        let isOver = subsidy.isRevoked || until < today || subsidy.backOn.map { $0 <= today } == true
+        let last = min(today, subsidy.lastDay ?? today)
         let municipality = try transaction.open(.municipality, of: school, at: now)
         let schedule = SubsidySchedule(rhythm: rhythm, startsOn: subsidy.startsOn, until: until)
         // The certificate gave the days of its term their money also when nobody looked until it was over; what was not
         // spent by then goes back in the same moment, so nothing is posted for days that can no more be paid for.
-        let calendar = isOver || today <= through ? [:] : try transaction.schoolDays(of: child, at: school, in: (through + 1)...today)
-        let days = isOver ? [] : schedule.due(after: through, today: today, calendar: calendar)
+        let calendar = isOver || last <= through ? [:] : try transaction.schoolDays(of: child, at: school, in: (through + 1)...last)
+        let days = isOver ? [] : schedule.due(after: through, today: last, calendar: calendar)
         for day in days {
             try transaction.post(
                 Posting(
@@ -83,8 +96,8 @@ struct AccrueSubsidies: RepeatedWork {
                     by: nil, legs: [.subsidy(id, amount), .organisation(municipality, -amount)]),
                 at: now)
         }
-        if !isOver, through < today {
-            try transaction.execute("update subsidy set accrued_through = \(min(today, until)) where id = \(id)")
+        if !isOver, through < last {
+            try transaction.execute("update subsidy set accrued_through = \(min(last, until)) where id = \(id)")
         }
         if isOver { try end(id, title, municipality, today, in: transaction, at: now) }
         return isOver || !days.isEmpty
@@ -118,6 +131,9 @@ private struct SubsidyToAccrue: Record {
     let isRevoked: Bool
     let isEnded: Bool
     let title: String
+    /// Of a pupil who has left: his last day, and when the rest goes back.
+    let lastDay: Day?
+    let backOn: Day?
 
     init(row: DatabaseRow) throws {
         schoolID = try row["school_id"]
@@ -129,5 +145,7 @@ private struct SubsidyToAccrue: Record {
         isRevoked = try row["is_revoked"]
         isEnded = try row["is_ended"]
         title = try row["title"]
+        lastDay = try row["last_day"]
+        backOn = try row["back_on"]
     }
 }

@@ -86,7 +86,7 @@ extension Transaction {
     }
 }
 
-/// A subsidy that has not ended.
+/// A subsidy that has not ended, of a pupil who has not left.
 private struct DailySubsidy: Record {
     let school: UUID
     let child: UUID
@@ -100,7 +100,7 @@ private struct DailySubsidy: Record {
         """
         select s.school_id, m.person_id, s.title, s.amount, s.balance, s.starts_on, (\(now) at time zone b.time_zone)::date as today
         from subsidy s join meals_account m on m.id = s.meals_id join school_books b on b.school_id = s.school_id
-        where s.id = \(id) and s.ended_at is null
+        where s.id = \(id) and s.ended_at is null and m.is_open
         """
     }
 

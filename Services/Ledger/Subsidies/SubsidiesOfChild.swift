@@ -43,7 +43,8 @@ extension Transaction {
         return try records(
             """
             select s.id, m.person_id, s.school_id, m.number, m.pupil_code, s.title, s.certificate, s.issuer, s.valid_from,
-                s.valid_until, s.pays_for, s.amount, s.every, s.balance, s.ended_at, s.ended_by is not null as is_revoked
+                s.valid_until, s.pays_for, s.amount, s.every, s.balance, s.ended_at, s.ended_by is not null as is_revoked,
+                case when not m.is_open then least(s.valid_until + 1, \(AccrueSubsidies.restOfLeaverGoesBack)) end as back_on
             from subsidy s join meals_account m on m.id = s.meals_id
             where \(condition) limit 2000
             """, as: Subsidy.self)
@@ -73,6 +74,6 @@ extension Subsidy: Record {
             title: row["title"], certificate: row["certificate"], issuer: row["issuer"], validFrom: row["valid_from"],
             validUntil: row["valid_until"], purpose: SubsidyPurpose(rawValue: row["pays_for"]) ?? .collective, amount: row["amount"],
             rhythm: SubsidyRhythm(rawValue: row["every"]) ?? .once, balance: row["balance"], endedAt: row["ended_at"],
-            isRevoked: row["is_revoked"])
+            isRevoked: row["is_revoked"], restGoesBackOn: row["back_on"])
     }
 }

@@ -62,6 +62,8 @@ struct Subsidy: Equatable {
     let endedAt: Date?
     /// True when somebody ended it before its term.
     let isRevoked: Bool
+    /// Of a pupil who has left: the day on which the rest goes back.
+    var restGoesBackOn: Day?
 }
 
 /// Why a subsidy was not entered or ended.

@@ -49,10 +49,14 @@ extension SubsidyShown {
                 amountText: visit.signed(movement.amount), isPlus: movement.amount > .zero, balanceText: visit.plain(movement.balance))
         }
         let isEnded = subsidy.endedAt != nil || subsidy.isRevoked
-        let isValid = !isEnded && subsidy.validFrom <= visit.today && visit.today <= subsidy.validUntil
+        let isValid = !isEnded && subsidy.restGoesBackOn == nil && subsidy.validFrom <= visit.today && visit.today <= subsidy.validUntil
         let state =
             if subsidy.isRevoked {
                 visit.tr("ended before its term; the rest went back to the municipality")
+            } else if let day = subsidy.restGoesBackOn, visit.today <= subsidy.validUntil {
+                isEnded
+                    ? visit.tr("the pupil has left; the rest went back to the municipality")
+                    : visit.tr("the pupil has left: nothing is accrued, and the rest goes back to the municipality on %@", visit.date(day))
             } else if isEnded || subsidy.validUntil < visit.today {
                 visit.tr("the term is over; the rest went back to the municipality")
             } else if visit.today < subsidy.validFrom {

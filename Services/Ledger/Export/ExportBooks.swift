@@ -1,0 +1,167 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Tables
+import Web
+
+/// A school's accounts and subsidies with their balances, and a school year's entries on them, as a ZIP of CSV (EX-3).
+///
+/// A child is his account number (D-05). An account goes with its pupil, so it has the entries of his earlier schools too.
+struct ExportBooks {
+    let database: Database
+    let outbox: Outbox
+
+    /// The entries of so many accounts are in memory at once.
+    private static let accountsAtOnce = 50
+
+    func answer(_ visit: Visit) async throws -> Answer {
+        let school = try visit.uuid("school")
+        let year = visit.query(SchoolYear.input).map { SchoolYear(number: $0) } ?? SchoolYear(of: visit.today)
+        let name = "ledger-\(year.number)-\(year.next.number)"
+        // One snapshot, so that balances and entries agree. Not a read, which would remember every answer.
+        let zip = try await database.transaction(.repeatableRead) { tx -> ZipWriter in
+            let zip = try ZipWriter()
+            _ = try zip.add("README.txt", Data(Self.readme(year, visit.today).utf8))
+            try Books(school: school, year: year, zone: Directory.zone(of: school, in: tx), zip: zip).write(in: tx)
+            return zip
+        }
+        let bytes = try await zip.finish()
+        if visit.method != .head {
+            let record = RecordExport(
+                exportID: .v7(), schoolID: school, takenBy: visit.viewer.personID, service: "ledger", fileName: "\(name).zip", at: visit.now
+            )
+            try await database.transaction { [outbox] in try outbox.publish(record, in: $0) }
+        }
+        return .zipFile(bytes, name: name)
+    }
+
+    private struct Books {
+        let school: UUID
+        let year: SchoolYear
+        let zone: SchoolZone
+        let zip: ZipWriter
+
+        private var start: Date { zone.start(of: year.first) }
+        private var end: Date { zone.start(of: year.next.first) }
+
+        func write(in tx: borrowing Transaction) throws {
+            var accounts = CSV(
+                .spreadsheet,
+                columns: [
+                    "Лицевой счёт", "ИДН", "Класс", "Состояние", "На начало года", "На конец года", "Остаток сегодня", "Дневной лимит",
+                ])
+            var entries = CSV(
+                .spreadsheet,
+                columns: [
+                    "Лицевой счёт", "Дотация", "Номер", "Проведено", "День", "Операция", "Что", "Способ", "Документ", "Сумма", "Остаток",
+                ])
+            let file = try zip.add("entries.csv", entries.take())
+            let ids = try tx.rows("select id from meals_account where school_id = \(school) order by number", as: UUID.self)
+            for first in stride(from: 0, to: ids.count, by: ExportBooks.accountsAtOnce) {
+                let some = Array(ids.dropFirst(first).prefix(ExportBooks.accountsAtOnce))
+                for row in try self.accounts(some, in: tx) { accounts.add(row) }
+                for row in try self.entries(some, in: tx) { entries.add(row) }
+                try zip.append(entries.take(), to: file)
+            }
+            _ = try zip.add("accounts.csv", accounts.data)
+            _ = try zip.add("subsidies.csv", subsidies(in: tx).data)
+        }
+
+        private func accounts(_ ids: [UUID], in tx: borrowing Transaction) throws -> [[String]] {
+            try tx.records(
+                """
+                select m.number, m.pupil_code, coalesce(p.grade::text || p.letter, '') as class_name, m.is_open, m.balance, m.daily_limit,
+                    m.balance - since.of_start as opening, m.balance - since.of_end as closing
+                from meals_account m left join \(Directory.pupilsInClasses) p on p.person_id = m.person_id
+                cross join lateral (
+                    select coalesce(sum(moved), 0)::bigint as of_start, coalesce(sum(moved) filter (where made_at >= \(end)), 0)::bigint as of_end
+                    from (select moved, made_at from account_line where line_of = m.id and made_at >= \(start) offset 0) line
+                ) since
+                where m.id = any(\(ids)) order by m.number
+                """
+            ) { row -> [String] in
+                let sums: [Money?] = try [row["opening"], row["closing"], row["balance"], row["daily_limit"]]
+                let state = try row["is_open", as: Bool.self] ? "открыт" : "закрыт"
+                let named: [String] = try [row["number"], row["pupil_code"], row["class_name"], state]
+                return named + sums.map { $0.map(ExportBooks.cell) ?? "" }
+            }
+        }
+
+        private func entries(_ ids: [UUID], in tx: borrowing Transaction) throws -> [[String]] {
+            try tx.records(
+                """
+                select m.number, fund.certificate, l.position, l.business_on, l.kind, l.what, l.moved, l.balance,
+                    to_char(l.made_at at time zone m.time_zone, 'YYYY-MM-DD HH24:MI:SS') as made, coalesce(l.purchase, l.method, '') as way,
+                    coalesce(l.receipt, '') as receipt
+                from meals_account m
+                cross join lateral (select m.id, '' as certificate union all select s.id, s.certificate from subsidy s where s.meals_id = m.id) fund
+                cross join lateral (select * from account_line where line_of = fund.id and made_at >= \(start) and made_at < \(end) offset 0) l
+                where m.id = any(\(ids)) order by m.number, fund.certificate, l.position
+                """
+            ) { row -> [String] in
+                let place: [String] = try [row["number"], row["certificate"], "\(row["position", as: Int64.self])", row["made"]]
+                let what: [String] = try [
+                    row["business_on", as: Day.self].iso, ExportBooks.word(row["kind"]), row["what"], ExportBooks.word(row["way"]),
+                    row["receipt"],
+                ]
+                return try place + what + [ExportBooks.cell(row["moved"]), ExportBooks.cell(row["balance"])]
+            }
+        }
+
+        private func subsidies(in tx: borrowing Transaction) throws -> CSV {
+            let rows = try tx.records(
+                """
+                select m.number, s.certificate, s.title, s.issuer, s.valid_from, s.valid_until, s.every, s.amount, s.balance
+                from meals_account m join subsidy s on s.meals_id = m.id where m.school_id = \(school) order by m.number, s.certificate
+                """
+            ) { row -> [String] in
+                let paper: [String] = try [row["number"], row["certificate"], row["title"], row["issuer"]]
+                let term = try [row["valid_from", as: Day.self].iso, row["valid_until", as: Day.self].iso, ExportBooks.word(row["every"])]
+                return try paper + term + [ExportBooks.cell(row["amount"]), ExportBooks.cell(row["balance"])]
+            }
+            return CSV(
+                .spreadsheet,
+                columns: [
+                    "Лицевой счёт", "Дотация", "Назначение", "Кем выдана справка", "С", "По", "Начисляется", "Сумма", "Остаток сегодня",
+                ],
+                rows: rows)
+        }
+    }
+
+    private static func cell(_ sum: Money) -> String { sum.description.replacing(".", with: ",") }
+
+    private static func word(_ stored: String) -> String { words[stored] ?? stored }
+
+    /// The files are in the language of the school's books.
+    private static let words: [String: String] = [
+        "charge": "списание", "reversal": "отмена списания", "refund": "возврат на счёт", "topUp": "пополнение",
+        "return": "отмена пополнения", "familyTransfer": "перевод в семье", "payout": "выплата", "accrual": "начисление дотации",
+        "expiry": "возврат дотации", "personal": "покупка", "collective": "питание с классом", "service": "платная услуга",
+        "cashDesk": "касса", "bankCard": "банковская карта", "terminal": "терминал", "bankRegister": "реестр банка",
+        "schoolDay": "каждый учебный день", "month": "каждый месяц", "once": "один раз",
+    ]
+
+    private static func readme(_ year: SchoolYear, _ today: Day) -> String {
+        """
+        Лицевые счета и проводки за \(year.title) учебный год: с \(year.first.iso) по \((year.next.first - 1).iso). Выгружено \(today.iso).
+        Таблицы в UTF-8, разделитель «;», суммы в рублях, время школьное. Имён здесь нет.
+
+        accounts.csv: счета нынешних и выбывших учеников школы. Счёт переведённого ученика выгружает его новая школа.
+          Лицевой счёт, ИДН (код ученика), Класс (на день выгрузки), Состояние, остатки На начало года и На конец года
+          (для текущего года: на день выгрузки), Остаток сегодня, Дневной лимит.
+        subsidies.csv: дотации этих счетов.
+          Лицевой счёт, Дотация (номер справки), Назначение, Кем выдана справка, срок С и По, как Начисляется, Сумма начисления, Остаток сегодня.
+        entries.csv: проводки года.
+          Лицевой счёт, Дотация (номер справки; пусто у денег семьи), Номер проводки по порядку, Проведено (дата и время), День учёта,
+          Операция, Что, Способ, Документ (квитанция или ордер), Сумма (списание с минусом), Остаток после проводки.
+          Остаток на начало года и проводки без дотации дают остаток на конец года.
+
+        Питание, оплаченное бюджетом, через счета не проходит: оно в отчётах раздела «Месяц питания». Денег сертификатов здесь тоже нет.
+
+        """
+    }
+}

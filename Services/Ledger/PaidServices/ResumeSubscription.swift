@@ -1,0 +1,48 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// A subscription goes on when what ended it is taken back: the pupil's leaving, or the change of year (MV-12). It gets its place
+/// even if the places have been filled since.
+struct ResumeSubscription {
+    let id: UUID
+
+    /// So many days it is not charged: a change that was undone is mostly applied again, and its leavers would have paid a month.
+    static let daysOfGrace = 7
+
+    /// Subscriptions `u` that go on now, with their accounts `m`. Five months outlast every undo.
+    static func due(at now: Date) -> SQL {
+        """
+        subscription u join paid_service s on s.id = u.service_id join meals_account m on m.id = u.account_id
+        cross join lateral (select (\(now) at time zone m.time_zone)::date as day) today
+        where u.may_resume and u.ended_at > \(now)::timestamptz - interval '5 months' and u.ended_by is null
+            and m.is_open and m.school_id = s.school_id and s.closed_at is null and coalesce(s.offered_until >= today.day, true)
+            and not exists (
+                select from subscription later
+                where later.account_id = u.account_id and later.service_id = u.service_id and later.id <> u.id
+                    and (later.ends_on is null or later.subscribed_at > u.subscribed_at))
+            and not (s.rhythm = 'once' and exists (
+                select from service_due d
+                where d.account_id = u.account_id and d.subscription_id = u.id and (d.state = 'lapsed' or d.last_on < today.day)))
+        """
+    }
+
+    /// - Returns: whether it goes on by this call.
+    @discardableResult
+    func run(in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Bool {
+        _ = try tx.lock(accounts: tx.rows("select account_id from subscription where id = \(id)", as: UUID.self))
+        guard let today = try tx.first("select today.day from \(Self.due(at: now)) and u.id = \(id)", as: Day.self) else { return false }
+        try tx.execute(
+            """
+            update subscription
+            set ends_on = null, ended_at = null, ended_by_change = null, may_resume = false, resumed_at = \(now), version = version + 1
+            where id = \(id)
+            """)
+        if let resumed = try tx.subscriptions(.one(id)).first, let event = try tx.subscriptionChanged(resumed, on: today) {
+            try outbox.publish(event, in: tx)
+        }
+        return true
+    }
+}

@@ -1,0 +1,34 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the accountant has left to settle, in counts and sums: a fragment of the page of the change of year. It shows no account (D-05).
+struct YearChangeLine: Page {
+    static let template = "leavers/line"
+    let title: String
+    let section = "school"
+    let left: LeaverTotals
+    let endedSubscriptions: Int
+    let text: String
+
+    init(for visit: Visit, _ database: Database) async throws {
+        let school = try visit.uuid("school")
+        let (left, ended) = try await database.read { tx in
+            try (
+                LeaverTotals(of: [school], in: tx),
+                tx.first(
+                    """
+                    select count(*) from subscription
+                    where ended_by_change = (select id from year_change where school_id = \(school) order by year desc limit 1)
+                        and ends_on is not null
+                    """, as: Int.self) ?? 0
+            )
+        }
+        title = visit.tr("Money of pupils who have left")
+        self.left = left
+        endedSubscriptions = ended
+        let money = left.words(visit) ?? visit.tr("Nobody who has left has anything on the account.")
+        text = ended == 0 ? money : "\(money) \(visit.tr("Subscriptions to paid services that have ended: %@.", ended))"
+    }
+}
