@@ -84,6 +84,9 @@ struct CanteenRoutes {
         categories(in: &book)
         month(in: &book)
         purchases(in: &book)
+        yearChange(in: &book)
+        let export = ExportCanteen(database: database, outbox: outbox)
+        book.get("/canteen/schools/{school}/export.zip", .exportSchool, about: ofSchool) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "canteen", in: database)
         return book
     }

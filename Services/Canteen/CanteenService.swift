@@ -32,7 +32,7 @@ import Web
         [
             WhenMealDaysChange.hearing, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
             WhenMonthIsBooked.hearing, MissedDays.hearing,
-            HealthConsent.hearing, CompareSales.hearing, GateDays.hearing,
+            HealthConsent.hearing, CompareSales.hearing, GateDays.hearing, WhenYearChanges.hearing,
             Hearing(
                 queue: "canteen.subsidies",
                 [.each(SubsidyChanged.self) { heard, tx, _ in try KnownSubsidy.remember(heard, in: tx) }.kept(in: "known_subsidy")]),

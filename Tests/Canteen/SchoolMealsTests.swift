@@ -21,6 +21,9 @@ import Testing
             _ = try await canteen.database.transaction { tx in
                 try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [role], children: [], ended: false))], in: tx)
             }
+            // Nobody awaits a request from a class without pupils.
+            let empty = Told(ClassChanged(classID: .v7(), schoolID: canteen.school, version: 1, grade: 7, letter: "Г"))
+            try await canteen.database.transaction { try Directory.apply([empty], in: $0) }
             try await canteen.order(canteen.today, at: canteen.morning)
             let (head, cook) = (try await counter.reader(person), try await counter.reader(canteen.cook, sections: ["menu"]))
             let address = "/canteen/schools/\(canteen.school.text)/today"

@@ -46,6 +46,7 @@ struct MealSheets: Sendable {
     init(for visit: Visit, isOne: Bool, in transaction: borrowing Transaction) throws {
         let booked = try BookedMonth.of(visit.uuid("school"), SheetMonth(askedIn: visit), in: transaction)
         let schoolClass = isOne ? visit.query(Self.query.schoolClass) : nil
+        if isOne { try ChangedYear.check(.seeMealSheets, on: booked.month.last, at: booked.school, for: visit, in: transaction) }
         var people: [UUID]?
         if let schoolClass { people = try MonthRoster.candidates(for: schoolClass, of: booked, in: transaction) }
         let days = try FedDay.all(of: booked, among: people, in: transaction)

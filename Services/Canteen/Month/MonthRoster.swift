@@ -110,10 +110,13 @@ extension MonthRoster {
                 pupils[child.id] = seats.isEmpty ? [bare] : seats
             }
         }
+        // Today's class teachers did not lead these classes before the change of year: their names are written by hand.
         let roles = try transaction.rows(
             """
             select distinct held.person_id, held.role, held.class_id from \(Directory.rolesHeld) held
             where held.school_id = \(school) and held.role = any(\([Role.director, .accountant, .classTeacher].map(\.rawValue)))
+                and (held.role <> \(Role.classTeacher.rawValue)
+                    or not exists (select from year_change y where y.school_id = \(school) and y.day > \(booked.month.last)))
             """, as: UUID.self, String.self, UUID?.self)
         let staff = try Directory.people(roles.map(\.0), in: transaction)
         let signers = roles.compactMap { person, role, schoolClass in

@@ -151,6 +151,7 @@ extension ClassMealsPage {
             zone = try Directory.zone(of: record.schoolID, in: tx)
             let today = zone.day(of: visit.now)
             day = try asked ?? MealCalendar.nextDay(at: record.schoolID, for: schoolClass, from: today, in: tx) ?? today
+            try ChangedYear.check(.requestClassMeals, on: day, at: record.schoolID, for: visit, in: tx)
             neighbours = try MenuOfDay.neighbours(school: record.schoolID, day: day, in: tx)
             rules = try OrderRules.of(record.schoolID, in: tx)
             places = try Places(of: record, on: day, in: tx)

@@ -83,7 +83,7 @@ extension EatenPage {
         let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), EatenForm.inputs)
         let sent = form.reader ?? visit.queryReader
         let day = sent[inputs.day] ?? visit.today
-        let read = try await database.read { try Reading(schoolClass, on: day, at: visit.now, in: $0) }
+        let read = try await database.read { try Reading(schoolClass, on: day, visit, in: $0) }
         let (record, places, rules) = (read.record, read.places, read.rules)
         let meal = sent[inputs.meal] ?? places.meals.first ?? .lunch
         title = "\(record.name.text): \(visit.tr(meal.title))"
@@ -156,10 +156,11 @@ private struct Reading: Sendable {
     /// Pupils whom the gates did not see that day.
     let unseen: Set<UUID>
 
-    init(_ schoolClass: UUID, on day: Day, at now: Date, in tx: borrowing Transaction) throws {
+    init(_ schoolClass: UUID, on day: Day, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
         self.record = record
-        today = try Directory.zone(of: record.schoolID, in: tx).day(of: now)
+        today = try Directory.zone(of: record.schoolID, in: tx).day(of: visit.now)
+        try ChangedYear.check(.confirmClassMeals, on: day, at: record.schoolID, for: visit, in: tx)
         places = try Places(of: record, on: day, in: tx)
         rules = try OrderRules.of(record.schoolID, in: tx)
         uneaten = try UneatenMeals(of: places, in: tx)

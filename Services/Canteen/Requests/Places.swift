@@ -64,6 +64,9 @@ struct Places: Sendable {
     /// The kinds of meal that somebody could eat, in the order of the day.
     var meals: [MealKind] { MealKind.allCases.filter { kind in all.contains { $0.meal == kind } } }
 
+    /// The classes that have somebody to order for: a change of year opens classes, and leaves some empty.
+    var attendedClasses: Set<UUID> { Set(all.compactMap { $0.schoolClass?.id }).union(unserved.compactMap(\.classID)) }
+
     func of(_ meal: MealKind) -> [Place] { all.filter { $0.meal == meal } }
 
     /// The places of whoever was in a class on that day.

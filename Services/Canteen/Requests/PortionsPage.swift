@@ -20,6 +20,8 @@ struct PortionsPage: Page {
     let areRulesOpen: Bool
     /// How many complaints wait for an answer.
     let complaints: String?
+    /// Where the change of year is looked through; nil once that is done.
+    let newYear: String?
 }
 
 /// The part of the page that follows what classes order.
@@ -117,7 +119,9 @@ extension Portions {
         }
         hasSpecials = !specials.isEmpty
         hasPortions = !meals.isEmpty
-        let quiet = records.filter { byClass[$0.id] == nil && !places.calendar.isDayOff(day, for: $0.id) }.map(\.name.text)
+        let attended = places.attendedClasses
+        let awaited = records.filter { attended.contains($0.id) && !places.calendar.isDayOff(day, for: $0.id) }
+        let quiet = awaited.filter { byClass[$0.id] == nil }.map(\.name.text)
         silent = quiet.isEmpty || places.all.isEmpty ? nil : quiet.joined(separator: ", ")
         nothing =
             places.all.isEmpty
@@ -164,13 +168,14 @@ extension Portions {
 extension PortionsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let (form, inputs) = (try await FormRenderer(for: visit, errors: errors), OrderRulesForm.inputs)
-        let (day, neighbours, rules, portions, waiting) = try await database.read { tx in
+        let (day, neighbours, rules, portions, waiting, unchecked) = try await database.read { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let today = school.zone.day(of: visit.now)
             let day = try visit.query(CanteenInputs.day) ?? MealCalendar.nextDay(at: school.id, from: today, in: tx) ?? today
+            let unchecked: UUID? = try ChangedYear.of(school.id, in: tx)?.isChecked == false ? school.id : nil
             return (
                 day, try MenuOfDay.neighbours(school: school.id, day: day, in: tx), try OrderRules.of(school.id, in: tx),
-                try Portions(school: school, day: day, in: tx, visit), try Complaint.waiting(at: school.id, in: tx)
+                try Portions(school: school, day: day, in: tx, visit), try Complaint.waiting(at: school.id, in: tx), unchecked
             )
         }
         title = visit.tr("Portions to cook")
@@ -183,6 +188,7 @@ extension PortionsPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         areRulesOpen = saved != nil || !errors.messages.isEmpty
         complaints = waiting == 0 ? nil : visit.trn(waiting, "%d complaint waits for an answer", "%d complaints wait for an answer")
+        newYear = unchecked.map { Routes.address("/canteen/schools/{school}/year-change", $0) }
     }
 
     /// The part that changes, whenever a class orders.

@@ -62,7 +62,9 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
             ? visit.trn(all[first].ordered, "lunch is ordered", "lunches are ordered")
             : visit.trn(all.first?.ordered ?? 0, "portion is ordered", "portions are ordered")
         classes = records.compactMap { record in byClass[record.id].map { ClassRow(name: record.name.text, counts: counts($0)) } }
-        let silent = records.filter { byClass[$0.id]?.contains(where: \.isOrdered) != true && !places.calendar.isDayOff(day, for: $0.id) }
+        let attended = places.attendedClasses
+        let awaited = records.filter { attended.contains($0.id) && !places.calendar.isDayOff(day, for: $0.id) }
+        let silent = awaited.filter { byClass[$0.id]?.contains(where: \.isOrdered) != true }
         let others = all.indices.filter { $0 != first || all[$0].eaten > 0 }.map { all[$0] }.map {
             $0.eaten > 0 ? visit.tr("%@: %@ have eaten.", $0.title, $0.eaten) : visit.tr("%@: %@ ordered.", $0.title, $0.ordered)
         }

@@ -1,0 +1,131 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Tables
+import Web
+
+/// A school's menus, prices, rations and categories of free meals as a ZIP of CSV, for its head (EX-3).
+///
+/// It names no child: purchases, diets, bans and documents are not the head's to read. Menus and prices have the columns that their
+/// lists are read by.
+struct ExportCanteen {
+    let database: Database
+    let outbox: Outbox
+
+    func answer(_ visit: Visit) async throws -> Answer {
+        let (school, name) = (try visit.uuid("school"), "canteen-\(visit.today.iso)")
+        let files = try await database.read { tx -> [(name: String, content: Data)] in
+            try [
+                ("README.txt", Data(Self.readme.utf8)), ("menus.csv", Self.menus(of: school, in: tx).data),
+                ("prices.csv", Self.prices(of: school, in: tx).data), ("categories.csv", Self.categories(of: school, visit, in: tx).data),
+                ("rations.csv", Self.rations(of: school, in: tx).data),
+            ]
+        }
+        let bytes = try await ZipWriter.zip(files)
+        if visit.method != .head {
+            let record = RecordExport(
+                exportID: .v7(), schoolID: school, takenBy: visit.viewer.personID, service: "canteen", fileName: "\(name).zip",
+                at: visit.now)
+            try await database.transaction { [outbox] in try outbox.publish(record, in: $0) }
+        }
+        return .zipFile(bytes, name: name)
+    }
+
+    private static func menus(of school: UUID, in tx: borrowing Transaction) throws -> CSV {
+        let rows = try tx.records(
+            """
+            select menu.day, meal.meal, meal.ration, meal.shift, d.section, d.name, d.yield_grams, d.price_kopecks, d.kilocalories,
+                d.protein_grams, d.fat_grams, d.carbohydrate_grams, d.recipe, d.allergens
+            from menu join meal on meal.menu_id = menu.id join dish d on d.meal_id = meal.id
+            where menu.school_id = \(school) order by menu.day, meal.position, d.position
+            """
+        ) { row -> [String] in
+            let served: [String] = try [row["day", as: Day.self].iso, word(row["meal"]), row["ration"], row["shift"]]
+            let dish: [String] = try [row["section"], row["name"], row["yield_grams"], cell(row["price_kopecks"])]
+            let figures: [Double?] = try [row["kilocalories"], row["protein_grams"], row["fat_grams"], row["carbohydrate_grams"]]
+            let notes: [String] = try [row["recipe"], row["allergens"]]
+            return served + dish + figures.map { $0.map { "\($0)".replacing(".", with: ",") } ?? "" } + notes
+        }
+        let columns = [
+            "Дата", "Приём пищи", "Рацион", "Смена", "Раздел", "Блюдо", "Выход, г", "Цена", "Калорийность", "Белки", "Жиры", "Углеводы",
+            "№ рецептуры", "Аллергены",
+        ]
+        return CSV(.spreadsheet, columns: columns, rows: rows)
+    }
+
+    private static func prices(of school: UUID, in tx: borrowing Transaction) throws -> CSV {
+        let rows = try tx.rows(
+            "select name, product_group, price_kopecks, allergens from product where school_id = \(school) and not ended order by product_group, name",
+            as: String.self, String.self, Money.self, String.self)
+        return CSV(.spreadsheet, columns: ["Название", "Группа", "Цена", "Аллергены"], rows: rows.map { [$0.0, $0.1, cell($0.2), $0.3] })
+    }
+
+    private static func categories(of school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> CSV {
+        let counts = try Dictionary(
+            tx.rows(
+                """
+                select category_id, count(*) from entitled
+                where school_id = \(school) and \(visit.today) between from_on and until_on group by category_id
+                """, as: UUID.self, Int.self), uniquingKeysWith: { $1 })
+        var table = CSV(
+            .spreadsheet,
+            columns: [
+                "Категория", "Основание", "С класса", "По класс", "Приёмы пищи", "Бюджет", "Последний день", "Детей сегодня", "Ставка с",
+                "Ставка",
+            ])
+        for one in try MealCategory.all(of: school, in: tx) {
+            let named: [String] = [
+                one.title, word(one.kind.rawValue), "\(one.grades.lowerBound)", "\(one.grades.upperBound)",
+                one.meals.map { word($0.rawValue) }.joined(separator: ", "), word(one.budget.rawValue), one.validUntil?.iso ?? "",
+                "\(counts[one.id] ?? 0)",
+            ]
+            for rate in one.rates { table.add(named + [rate.from.iso, cell(rate.amount)]) }
+        }
+        return table
+    }
+
+    private static func rations(of school: UUID, in tx: borrowing Transaction) throws -> CSV {
+        let chosen = try tx.rows(
+            "select class_id, ration, shift from class_ration where school_id = \(school)", as: UUID.self, String.self, String.self)
+        let ofClasses = try Directory.classes(ofSchool: school, in: tx).flatMap { record in
+            chosen.filter { $0.0 == record.id }.map { [record.name.description, "", $0.1, $0.2] }
+        }
+        let ofCategories = try tx.rows(
+            "select title, ration from subsidy_ration where school_id = \(school) order by title", as: String.self, String.self)
+        return CSV(
+            .spreadsheet, columns: ["Класс", "Категория или дотация", "Рацион", "Смена"],
+            rows: ofClasses + ofCategories.map { ["", $0.0, $0.1, ""] })
+    }
+
+    private static func cell(_ sum: Money) -> String { sum.description.replacing(".", with: ",") }
+
+    private static func word(_ stored: String) -> String { words[stored] ?? stored }
+
+    /// The files are in the language of the school's papers.
+    private static let words: [String: String] = [
+        "breakfast": "завтрак", "secondBreakfast": "второй завтрак", "lunch": "обед", "snack": "полдник", "dinner": "ужин",
+        "secondDinner": "второй ужин", "grade": "по классу", "document": "по документу", "home": "обучение на дому",
+        "federal": "федеральный", "regional": "региональный", "municipal": "муниципальный",
+    ]
+
+    private static let readme = """
+        Столовая школы. Таблицы в UTF-8, разделитель «;», цены в рублях.
+
+        menus.csv: все опубликованные меню, строка на блюдо.
+          Дата, Приём пищи, Рацион, Смена, Раздел, Блюдо, Выход в граммах, Цена, Калорийность, Белки, Жиры, Углеводы, № рецептуры, Аллергены.
+        prices.csv: товары буфета, которые сейчас в продаже.
+          Название, Группа, Цена, Аллергены (пусто: не проверены).
+        categories.csv: категории льготного питания, строка на каждую ставку.
+          Категория, Основание, С класса, По класс, Приёмы пищи, Бюджет, Последний день, Детей сегодня, Ставка с (первый день), Ставка за день.
+        rations.csv: рационы, выбранные для классов и для категорий. Остальные едят рацион, названный по их классу.
+          Класс, Категория или дотация, Рацион, Смена.
+
+        Сведений об отдельных детях здесь нет: ни покупок, ни диет, ни запретов, ни документов на льготу.
+        Табели питания скачивают в разделе «Месяц питания», счета и проводки выгружает бухгалтер.
+
+        """
+}

@@ -1,0 +1,118 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// What a change of year does to chosen rations.
+///
+/// A class's ration for children whom the school names, such as «ОВЗ», is the children's and goes with them. Any other ration, and the
+/// shift, is the grade's and stays. No ration goes with anybody beyond the grades that its name says.
+struct CarryRations {
+    let change: YearChangeChanged
+    /// By class.
+    let grades: [UUID: Int]
+    /// What was chosen later is meant for the new classes.
+    let chosenBefore: Date
+
+    /// The classes' rations after the change, from those before it.
+    static func carried(_ chosen: [UUID: ServedRation], along steps: [ClassStep], grades: [UUID: Int]) -> [UUID: ServedRation] {
+        func ofChildren(_ schoolClass: UUID?) -> String? {
+            schoolClass.flatMap { chosen[$0]?.ration }.flatMap { RationName.of($0).isForFew ? $0 : nil }
+        }
+        var after = chosen
+        for case let from? in steps.map(\.fromClassID) where ofChildren(from) != nil {
+            after[from] = chosen[from].flatMap { $0.shift.isEmpty ? nil : ServedRation(ration: "", shift: $0.shift) }
+        }
+        for case (let to?, let into) in Dictionary(grouping: steps.filter { $0.fromClassID != nil }, by: \.toClassID) {
+            // Classes that are joined bring a ration only if all of them had it.
+            guard let ration = ofChildren(into.first?.fromClassID), into.allSatisfy({ ofChildren($0.fromClassID) == ration }),
+                !into.contains(where: { isOutgrown(ration, from: $0.fromClassID.flatMap { grades[$0] }, to: grades[to]) })
+            else { continue }
+            after[to] = ServedRation(ration: ration, shift: chosen[to]?.shift ?? "")
+        }
+        return after
+    }
+
+    /// Whether its name says the former grade and not the new one.
+    static func isOutgrown(_ ration: String, from: Int?, to: Int?) -> Bool {
+        guard let named = RationName.of(ration).grades, let from, let to else { return false }
+        return named.contains(from) && !named.contains(to)
+    }
+
+    func ofClasses(in tx: borrowing Transaction) throws {
+        let (id, school) = (change.changeID, change.schoolID)
+        let rows = try tx.records(
+            "select class_id, ration, shift, set_at from class_ration where school_id = \(school) order by class_id for update"
+        ) { row in
+            try (schoolClass: row["class_id", as: UUID.self], ration: ServedRation(row: row), setAt: row["set_at", as: Date.self])
+        }
+        let settled = try Set(
+            rows.filter { $0.setAt >= chosenBefore }.map(\.schoolClass)
+                + tx.rows("select class_id from carried_ration where change_id = \(id)", as: UUID.self))
+        let before = Dictionary(rows.filter { $0.setAt < chosenBefore }.map { ($0.schoolClass, $0.ration) }, uniquingKeysWith: { $1 })
+        let after = Self.carried(before, along: change.classes, grades: grades)
+        let changed = Set(before.keys).union(after.keys).subtracting(settled).filter { before[$0] != after[$0] }.sorted()
+        guard !changed.isEmpty else { return }
+        try tx.pipeline([
+            """
+            insert into carried_ration (change_id, class_id, ration_before, shift_before, ration_after, shift_after, set_by, set_at)
+            select \(id), t.class_id, r.ration, r.shift, t.ration, t.shift, coalesce(r.set_by, \(id)), coalesce(r.set_at, \(chosenBefore - 1))
+            from unnest(\(changed)::uuid[], \(changed.map { after[$0]?.ration })::text[], \(changed.map { after[$0]?.shift })::text[])
+                as t (class_id, ration, shift)
+            left join class_ration r on r.class_id = t.class_id
+            """,
+            "delete from class_ration where class_id = any(\(changed))",
+            """
+            insert into class_ration (class_id, school_id, ration, shift, set_by, set_at)
+            select class_id, \(school), ration_after, shift_after, set_by, set_at from carried_ration
+            where change_id = \(id) and class_id = any(\(changed)) and ration_after is not null
+            """,
+        ])
+    }
+
+    func ofChildren(in tx: borrowing Transaction) throws {
+        let own = try Dictionary(
+            tx.rows(
+                "select person_id, ration from child_ration where person_id = any(\(change.pupils.map(\.personID))) and set_at < \(chosenBefore)",
+                as: UUID.self, String.self), uniquingKeysWith: { $1 })
+        let outgrown = change.pupils.filter { step in
+            Self.isOutgrown(
+                own[step.personID] ?? "", from: step.fromClassID.flatMap { grades[$0] }, to: step.toClassID.flatMap { grades[$0] })
+        }
+        try tx.execute(
+            """
+            with ended as (
+                delete from child_ration where person_id = any(\(outgrown.map(\.personID))) and set_at < \(chosenBefore)
+                returning person_id, ration, set_by, set_at
+            )
+            insert into outgrown_ration (change_id, person_id, ration, set_by, set_at)
+            select \(change.changeID), person_id, ration, set_by, set_at from ended on conflict do nothing
+            """)
+    }
+
+    /// What somebody has chosen since stays.
+    static func takeBack(_ change: UUID, at school: UUID, in tx: borrowing Transaction) throws {
+        let untouched = try tx.rows(
+            """
+            select c.class_id from carried_ration c left join class_ration r on r.class_id = c.class_id
+            where c.change_id = \(change) and (r.ration, r.shift) is not distinct from (c.ration_after, c.shift_after)
+            """, as: UUID.self)
+        try tx.pipeline([
+            "delete from class_ration where class_id = any(\(untouched))",
+            """
+            with carried as (
+                delete from carried_ration where change_id = \(change) and class_id = any(\(untouched))
+                returning class_id, ration_before, shift_before, set_by, set_at
+            )
+            insert into class_ration (class_id, school_id, ration, shift, set_by, set_at)
+            select class_id, \(school), ration_before, shift_before, set_by, set_at from carried where ration_before is not null
+            on conflict do nothing
+            """,
+            """
+            with ended as (delete from outgrown_ration where change_id = \(change) returning person_id, ration, set_by, set_at)
+            insert into child_ration (person_id, ration, set_by, set_at) select person_id, ration, set_by, set_at from ended
+            on conflict do nothing
+            """,
+        ])
+    }
+}

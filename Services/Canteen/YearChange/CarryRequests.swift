@@ -1,0 +1,88 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// What a change of year does to standing requests.
+///
+/// They are stored by child and go with him. But a class's request for a meal that is free by grade is the grade's. It ends for whoever
+/// has outgrown the free meal, or his family would pay for what it never ordered. It begins for whoever comes to a free meal that most
+/// of his class's former pupils had. A family's own order is never touched.
+struct CarryRequests {
+    let change: YearChangeChanged
+    /// By class.
+    let grades: [UUID: Int]
+    /// The first day in the new classes.
+    let day: Day
+
+    private struct Word: Hashable {
+        let child: UUID
+        let meal: MealKind
+    }
+
+    /// Running it again adds only what new steps ask for.
+    ///
+    /// - Parameter first: from which day on; days that are over keep their requests.
+    func run(from first: Day, in tx: borrowing Transaction, at now: Date) throws {
+        let (school, children) = (change.schoolID, change.pupils.map(\.personID))
+        let byGrade = try MealCategory.all(of: school, in: tx).filter { $0.kind == .grade }
+        guard !byGrade.isEmpty else { return }
+        // The old year's category may have ended with it, and the new one's rate may begin only in September.
+        let (former, coming) = (byGrade.filter { ($0.validUntil ?? day) > day - 183 }, byGrade.filter { ($0.validUntil ?? first) >= first })
+        func free(_ categories: [MealCategory], in schoolClass: UUID?) -> Set<MealKind> {
+            guard let grade = schoolClass.flatMap({ grades[$0] }) else { return [] }
+            return Set(categories.filter { $0.grades.contains(grade) }.flatMap(\.meals))
+        }
+        func words(_ query: SQL) throws -> Set<Word> {
+            try Set(
+                tx.rows(query, as: UUID.self, String.self).compactMap { child, meal in
+                    MealKind(rawValue: meal).map { Word(child: child, meal: $0) }
+                })
+        }
+        let standing: SQL = "meal_wish where person_id = any(\(children)) and school_id = \(school) and side = 'class' and is_standing"
+        let wanted = try words(
+            """
+            select person_id, meal from (
+                select distinct on (person_id, meal) person_id, meal, is_wanted from \(standing) and from_on < \(day)
+                order by person_id, meal, from_on desc
+            ) latest where is_wanted
+            """)
+        let settled = try words("select person_id, meal from \(standing) and from_on >= \(day)")
+        let byDocument = try words(
+            """
+            select e.person_id, m.meal from entitled e join meal_category c on c.id = e.category_id cross join unnest(c.meals) as m (meal)
+            where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind = 'document'
+                and e.until_on >= \(first) and e.from_on <= \(max(first, Day(year: day.year, month: 9, day: 1) ?? first))
+            """)
+        let classmates = Dictionary(grouping: change.pupils, by: \.fromClassID)
+        var said: [(word: Word, isWanted: Bool)] = []
+        for step in change.pupils where step.toClassID != nil && step.toClassID != step.fromClassID {
+            let (had, has) = (free(former, in: step.fromClassID), free(coming, in: step.toClassID))
+            for meal in had.symmetricDifference(has) {
+                let word = Word(child: step.personID, meal: meal)
+                guard !settled.contains(word) else { continue }
+                if had.contains(meal) {
+                    if wanted.contains(word), !byDocument.contains(word) { said.append((word, false)) }
+                } else if !wanted.contains(word) {
+                    let before = classmates[step.toClassID] ?? []
+                    if before.count(where: { wanted.contains(Word(child: $0.personID, meal: meal)) }) * 2 > before.count {
+                        said.append((word, true))
+                    }
+                }
+            }
+        }
+        try tx.execute(
+            """
+            insert into meal_wish (person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at)
+            select child, \(school), meal, 'class', \(first), true, wanted, \(change.changeID), \(now)
+            from unnest(\(said.map(\.word.child))::uuid[], \(said.map(\.word.meal.rawValue))::text[], \(said.map(\.isWanted))::boolean[])
+                as said (child, meal, wanted)
+            order by child, meal on conflict do nothing
+            """)
+    }
+
+    /// A teacher who has ordered since has replaced the change's word by her own.
+    static func takeBack(_ change: UUID, at school: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("delete from meal_wish where school_id = \(school) and is_standing and said_by = \(change)")
+    }
+}

@@ -1,0 +1,71 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the kitchen should look at after the change of year, class by class.
+struct NewYearPage: Page {
+    struct Row: Encodable, Sendable, Equatable {
+        let name: String
+        let notes: [String]
+        let rations: String
+        let request: String
+    }
+
+    /// In days, from 1 July to the first week of September.
+    private static let summer = 70
+
+    static let template = "year/review"
+    let title: String
+    let section = "portions"
+    /// Nil while no change is applied.
+    let since: String?
+    let classes: [Row]
+    let isChecked: Bool
+    let address: String
+
+    init(for visit: Visit, _ database: Database) async throws {
+        let school = try visit.uuid("school")
+        let (review, days) = try await database.read { tx in
+            try (YearReview.of(school, in: tx), Directory.schoolDays(of: school, in: tx))
+        }
+        // In the summer today has no request to show.
+        let firstDay = (0...Self.summer).map { visit.today + $0 }.first { days.isSchoolDay($0) } ?? visit.today
+        title = visit.tr("Meals in the new school year")
+        since = review.map { visit.tr("Pupils are in their new classes since %@.", visit.format.date($0.changed.day)) }
+        classes = (review?.classes ?? []).map { one in
+            Row(
+                name: one.record.name.text, notes: one.notes(visit),
+                rations: Routes.address("/canteen/classes/{class}/rations", one.record.id),
+                request: Routes.address("/canteen/classes/{class}/meals", one.record.id, query: ["day": firstDay]))
+        }
+        isChecked = review?.changed.isChecked ?? false
+        address = Routes.address("/canteen/schools/{school}/year-change", school)
+    }
+}
+
+/// The same in one line: a fragment of the page of the change of year.
+struct NewYearLine: Page {
+    static let template = "year/line"
+    let title: String
+    let section = "school"
+    let text: String
+
+    init(for visit: Visit, _ database: Database) async throws {
+        let school = try visit.uuid("school")
+        let review = try await database.read { try YearReview.of(school, in: $0) }
+        title = visit.tr("Meals in the new school year")
+        guard let review, !review.classes.isEmpty else {
+            text = visit.tr("Rations and requests need no checking.")
+            return
+        }
+        let (ended, begun) = (review.classes.reduce(0) { $0 + $1.requestsEnded }, review.classes.reduce(0) { $0 + $1.requestsBegun })
+        let requests = visit.tr("Children whose request for a free meal has ended: %@, has begun: %@.", ended, begun)
+        let state =
+            review.changed.isChecked
+            ? visit.tr("The kitchen has checked rations and requests.")
+            : visit.tr("Classes for the kitchen to check: %@.", review.classes.count)
+        text = ended + begun == 0 ? state : "\(requests) \(state)"
+    }
+}

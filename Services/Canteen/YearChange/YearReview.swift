@@ -1,0 +1,103 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What the change of year has done to each class's meals, in counts. It names no child.
+struct YearReview: Sendable {
+    struct OfClass: Sendable {
+        let record: ClassRecord
+        var ration: ServedRation?
+        /// Whether the change has replaced its ration, and which it had.
+        var isCarried = false
+        var formerRation: String?
+        var requestsEnded = 0
+        var requestsBegun = 0
+        /// Children whose families still order a meal that was free.
+        var familyOrders = 0
+        var ownRationsEnded = 0
+
+        var needsLook: Bool { ration != nil || isCarried || requestsEnded + requestsBegun + familyOrders + ownRationsEnded > 0 }
+    }
+
+    let changed: ChangedYear
+    /// Those that the kitchen should look at.
+    let classes: [OfClass]
+
+    /// Nil while no change is applied.
+    static func of(_ school: UUID, in tx: borrowing Transaction) throws -> YearReview? {
+        guard let changed = try ChangedYear.of(school, in: tx) else { return nil }
+        let records = try Directory.classes(ofSchool: school, in: tx)
+        var found = Dictionary(records.map { ($0.id, OfClass(record: $0)) }, uniquingKeysWith: { $1 })
+        for (id, ration, shift) in try tx.rows(
+            "select class_id, ration, shift from class_ration where school_id = \(school)", as: UUID.self, String.self, String.self)
+        {
+            found[id]?.ration = ServedRation(ration: ration, shift: shift)
+        }
+        for (id, former) in try tx.rows(
+            """
+            select c.class_id, c.ration_before from carried_ration c left join class_ration r on r.class_id = c.class_id
+            where c.change_id = \(changed.id) and r.ration is not distinct from c.ration_after
+            """, as: UUID.self, String?.self)
+        {
+            found[id]?.isCarried = true
+            found[id]?.formerRation = former
+        }
+        for (id, what, count) in try tx.rows(counts(of: changed, at: school, in: records.map(\.id)), as: UUID.self, String.self, Int.self) {
+            switch what {
+            case "ended": found[id]?.requestsEnded = count
+            case "begun": found[id]?.requestsBegun = count
+            case "family": found[id]?.familyOrders = count
+            default: found[id]?.ownRationsEnded = count
+            }
+        }
+        return YearReview(changed: changed, classes: records.compactMap { found[$0.id] }.filter(\.needsLook))
+    }
+
+    private static func counts(of changed: ChangedYear, at school: UUID, in classes: [UUID]) -> SQL {
+        """
+        with free as materialized (
+            select e.person_id, m.meal, bool_or(e.kind = 'grade' and e.until_on < \(changed.day)) and not bool_or(e.until_on >= \(changed.day)) as is_lost
+            from entitled e join meal_category c on c.id = e.category_id cross join unnest(c.meals) as m (meal)
+            where e.school_id = \(school) and e.until_on > \(changed.day - 183) group by e.person_id, m.meal
+        )
+        select p.class_id, noted.what, count(distinct noted.person_id) as children
+        from (
+            select person_id, case when is_wanted then 'begun' else 'ended' end as what from meal_wish
+            where school_id = \(school) and is_standing and from_on >= \(changed.day) and said_by = \(changed.id)
+            union all
+            select f.person_id, 'family' from free f
+            where f.is_lost and (
+                select w.is_wanted and w.from_on < \(changed.day) from meal_wish w
+                where w.person_id = f.person_id and w.meal = f.meal and w.side = 'family' and w.is_standing and w.school_id = \(school)
+                order by w.from_on desc limit 1)
+            union all
+            select person_id, 'ration' from outgrown_ration where change_id = \(changed.id)
+        ) noted join \(Directory.pupilsInClasses) p on p.person_id = noted.person_id
+        where p.class_id = any(\(classes)) group by p.class_id, noted.what
+        """
+    }
+}
+
+extension YearReview.OfClass {
+    /// A sentence for each thing to look at.
+    func notes(_ visit: Visit) -> [String] {
+        var ofRation: String?
+        if isCarried, let name = ration?.ration, !name.isEmpty, name != formerRation {
+            ofRation = visit.tr("The ration «%@» has come with the pupils.", name)
+        } else if isCarried, let formerRation, formerRation != ration?.ration {
+            ofRation = visit.tr("«%@» was the former pupils' ration: the class eats by its grade.", formerRation)
+        } else if let ration {
+            ofRation = visit.tr("Chosen for this class: %@.", ration.title)
+        }
+        return [
+            ofRation,
+            requestsEnded == 0
+                ? nil : visit.tr("A free meal has ended, and the class's standing request with it (children: %@).", requestsEnded),
+            familyOrders == 0 ? nil : visit.tr("Families still order a meal that is not free any more (children: %@).", familyOrders),
+            requestsBegun == 0 ? nil : visit.tr("A standing request for a free meal has begun (children: %@).", requestsBegun),
+            ownRationsEnded == 0 ? nil : visit.tr("An own ration for the former grade has ended (children: %@).", ownRationsEnded),
+        ].compactMap(\.self)
+    }
+}
