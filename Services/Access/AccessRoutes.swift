@@ -36,6 +36,9 @@ struct AccessRoutes {
         LibraryRoutes(parts: parts).add(to: &book)
         WardrobeForm(database: database).add(to: &book)
         VisitorRoutes(parts: parts).add(to: &book)
+        let (ofSchool, export) = (RouteSubject.school(parameter: "school"), SchoolExport(database: database, outbox: outbox))
+        book.page("/access/schools/{school}/year-change/line", .changeYear, about: ofSchool) { try await YearChangeLine(for: $0, database) }
+        book.get("/access/schools/{school}/export.zip", .exportSchool, about: ofSchool, inputs: SchoolExport.year) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "access", in: parts.database)
         return book
     }

@@ -42,7 +42,7 @@ import Web
                 try WhenPupilsLeave.react(placed.pupils, in: tx, outbox: outbox)
             } daysChanged: { schools, tx, outbox in
                 try WhenSchoolDaysChange.react(schools, at: Date(), in: tx, outbox: outbox)
-            }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing, WhenHoursChange.hearing,
+            }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing, WhenHoursChange.hearing, WhenYearChanges.hearing,
             Hearing(
                 queue: "access.people",
                 [

@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import Kernel
 import Messaging
 import Postgres
 
@@ -40,7 +41,7 @@ enum WhenPupilsLeave {
         for card in try Card.these(cards, in: tx) {
             let others = try Card.alike(card.number, in: tx)
             let spare = try SpareCard.alike(card.number, in: tx)
-            if others.isEmpty, spare == nil {
+            if others.isEmpty, spare == nil, try !hasLeftWithAnother(card, in: tx) {
                 let changed = try tx.execute(
                     """
                     update card set status = left_as, left_as = null, version = version + 1, changed_at = now()
@@ -52,5 +53,17 @@ enum WhenPupilsLeave {
             }
         }
         return back
+    }
+
+    /// Whether it was given to somebody else who has left with it, as a newcomer has when a change of year is undone. It is in his
+    /// pocket, and must not spend its first owner's money.
+    private static func hasLeftWithAnother(_ card: Card, in tx: borrowing Transaction) throws -> Bool {
+        try tx.records(
+            """
+            select id, person_id, written, value, mask, kind, status, valid_until, version, is_lost from card
+            where status = 'ended' and low16 = \(card.number.low16) and left_as is not null and person_id <> \(card.personID)
+                and given_at > (select own.given_at from card own where own.id = \(card.id))
+            """, as: Card.self
+        ).contains { $0.number.matches(card.number) }
     }
 }

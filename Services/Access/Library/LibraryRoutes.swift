@@ -88,6 +88,9 @@ struct LibraryRoutes {
         book.page("/access/schools/{school}/library/overdue", .keepLibrary, about: school) {
             try await OverduePage(forSchool: $0, database)
         }
+        book.page("/access/schools/{school}/library/last-year", .keepLibrary, about: school) {
+            try await LeftoverBooksPage(for: $0, database)
+        }
         book.page("/access/schools/{school}/library/rules", .keepLibrary, about: school, inputs: RulesPage.done) {
             try await RulesPage(for: $0, database)
         }

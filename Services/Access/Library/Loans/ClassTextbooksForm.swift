@@ -39,12 +39,15 @@ struct ClassTextbooksForm {
     func takeBack(_ visit: Visit) async throws -> Answer {
         let record = try await record(visit)
         let (counter, loans) = (counter(record, visit), try await visit.formReader().read(Self.loans))
-        let count = try await database.transaction { tx in
+        let leftover = LeftoverBooks(school: record.schoolID, today: visit.today)
+        let (count, areOld) = try await database.transaction { tx -> (Int, Bool) in
             // Of this class alone, whatever a form says.
             let pupils = try Directory.pupils(of: record.id, in: tx).map(\.id)
-            let own = Set(try Loan.open(of: pupils, at: record.schoolID, in: tx).map(\.id))
-            return try counter.takeBack(loans.filter(own.contains), in: tx)
+            let ticked = Set(loans)
+            let own = try Loan.open(of: pupils, at: record.schoolID, in: tx).filter { ticked.contains($0.id) }
+            return (try counter.takeBack(own.map(\.id), in: tx), !own.isEmpty && own.allSatisfy(leftover.isOldTextbook))
         }
-        return .seeOther(Routes.address("/access/classes/{class}/textbooks", record.id, query: ["done": "back", "count": count]))
+        let done: ClassTextbooksPage.Done = areOld ? .old : .back
+        return .seeOther(Routes.address("/access/classes/{class}/textbooks", record.id, query: ["done": done.rawValue, "count": count]))
     }
 }

@@ -18,6 +18,8 @@ struct ClassTextbooksPage: Page {
         let id: String
         let title: String
         let isOverdue: Bool
+        /// While the class has old textbooks, only those are.
+        let isTicked: Bool
     }
 
     struct Pupil: Encodable, Sendable, Equatable {
@@ -33,6 +35,10 @@ struct ClassTextbooksPage: Page {
     let counter: String
     let catalogue: String
     let done: String?
+    /// Says that the class still has last year's pupils.
+    let awaited: String?
+    /// Whether the class has textbooks of two years.
+    let isOfTwoYears: Bool
     /// What is wrong with a refused form and has no field to stand beside.
     let alarm: String?
     /// Who has not brought everything, or did not get it: «Белова Маша: Алгебра».
@@ -51,6 +57,8 @@ struct ClassTextbooksPage: Page {
 extension ClassTextbooksPage {
     enum Done: String, CaseIterable {
         case lent, back
+        /// Only last year's textbooks came back.
+        case old
     }
 
     struct Query: Inputs {
@@ -67,6 +75,7 @@ extension ClassTextbooksPage {
         let loans: [Loan]
         /// The usual day on which textbooks come back.
         let due: Day
+        let awaited: Day?
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
@@ -79,20 +88,30 @@ extension ClassTextbooksPage {
                 record: record, pupils: pupils, books: try Book.textbooks(forGrade: record.name.grade, at: record.schoolID, in: tx),
                 loans: try Loan.open(of: pupils.map(\.id), at: record.schoolID, .textbook, in: tx),
                 due: try DueDays(school: record.schoolID, today: visit.today, in: tx)
-                    .due(LoanRules.of(record.schoolID, in: tx).due(.textbook, from: visit.today), .textbook, for: record.id))
+                    .due(LoanRules.of(record.schoolID, in: tx).due(.textbook, from: visit.today), .textbook, for: record.id),
+                awaited: try WhenYearChanges.awaited(at: record.schoolID, in: tx))
         }
         guard let read else { throw Problem.notFound }
         let have = Dictionary(grouping: read.loans, by: \.bookID).mapValues { Set($0.map(\.personID)) }
+        let old = read.loans.filter(LeftoverBooks(school: read.record.schoolID, today: visit.today).isOldTextbook)
+        let (oldIDs, oldByBook) = (Set(old.map(\.id)), Dictionary(grouping: old, by: \.bookID))
+        isOfTwoYears = !old.isEmpty && old.count < read.loans.count
+        awaited = read.awaited.map(visit.sentence(classesChangeOn:))
         title = visit.tr("Textbooks of %@", read.record.name.text)
         counter = Routes.address("/access/schools/{school}/library", read.record.schoolID)
         catalogue = Routes.address("/access/schools/{school}/books", read.record.schoolID)
         let ticked: [UUID]? = form.reader.map { $0[inputs.books] ?? [] }
         offers = read.books.compactMap { book in
             let need = read.pupils.count - (have[book.id]?.count ?? 0)
-            guard need > 0, book.copies > 0 else { return nil }
+            let kept = oldByBook[book.id]?.count ?? 0
+            guard need > 0 || kept > 0, book.copies > 0 else { return nil }
+            let detail = [
+                visit.tr("%@ need it, %@ are free", need, book.free),
+                kept > 0 ? visit.tr("%@ from last year will be prolonged", kept) : nil,
+            ]
             return Offer(
-                id: book.id.text, title: book.named, detail: visit.tr("%@ need it, %@ are free", need, book.free),
-                isTicked: book.free > 0 && ticked?.contains(book.id) != false)
+                id: book.id.text, title: book.named, detail: detail.compactMap(\.self).joined(separator: "; "),
+                isTicked: (book.free > 0 || kept > 0) && ticked?.contains(book.id) != false)
         }
         hasOffers = !offers.isEmpty
         nothing =
@@ -114,7 +133,7 @@ extension ClassTextbooksPage {
                     books: loans.map { loan in
                         Box(
                             id: loan.id.text, title: [loan.title, loan.number].compactMap(\.self).joined(separator: " № "),
-                            isOverdue: loan.isOverdue(on: visit.today))
+                            isOverdue: loan.isOverdue(on: visit.today), isTicked: oldIDs.isEmpty || oldIDs.contains(loan.id))
                     })
             }
         }
@@ -131,6 +150,12 @@ extension ClassTextbooksPage {
         case .back:
             done = visit.trn(count, "%d book is back", "%d books are back")
             missing = pupils.map { "\($0.name): \($0.books.map(\.title).joined(separator: ", "))" }
+        case .old:
+            done = visit.trn(count, "%d book is back", "%d books are back")
+            missing = read.pupils.compactMap { pupil in
+                let titles = old.filter { $0.personID == pupil.id }.map(\.title)
+                return titles.isEmpty ? nil : "\(pupil.name?.listed ?? pupil.pupilCode): \(titles.joined(separator: ", "))"
+            }
         case nil: (done, missing) = (nil, [])
         }
         hasMissing = !missing.isEmpty

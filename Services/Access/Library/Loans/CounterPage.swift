@@ -41,6 +41,9 @@ struct CounterPage: Page {
     let catalogue: String
     let overdue: String
     let rules: String
+    let lastYear: String
+    /// What has not come back from the years before; nil when everything has, and while somebody is served.
+    let leftover: String?
     let classes: [Somebody]
 }
 
@@ -66,6 +69,7 @@ extension CounterPage {
         var books: [Book] = []
         var last: Loan?
         var leavers: [Reader] = []
+        var leftover: LeftoverBooks.Counts?
         let classes: [ClassRecord]
     }
 
@@ -88,6 +92,7 @@ extension CounterPage {
             if case .several(let books) = try WantedBook.find(wanted, at: school, in: tx) { read.books = books }
             read.last = try last.flatMap { try Loan.loan($0, in: tx) }.flatMap { $0.schoolID == school ? $0 : nil }
             read.leavers = try Leavers.going(from: school, in: tx)
+            if found == nil { read.leftover = try LeftoverBooks(school: school, today: visit.today).counts(in: tx) }
             return read
         }
         let address = Routes.address("/access/schools/{school}/library", school)
@@ -133,6 +138,8 @@ extension CounterPage {
         catalogue = Routes.address("/access/schools/{school}/books", school)
         overdue = Routes.address("/access/schools/{school}/library/overdue", school)
         rules = Routes.address("/access/schools/{school}/library/rules", school)
+        lastYear = Routes.address("/access/schools/{school}/library/last-year", school)
+        leftover = read.leftover.flatMap { visit.sentence(of: $0) }
         classes = read.classes.map { Somebody(name: $0.name.text, address: Routes.address("/access/classes/{class}/textbooks", $0.id)) }
     }
 

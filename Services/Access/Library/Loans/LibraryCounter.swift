@@ -161,14 +161,26 @@ struct LibraryCounter: Sendable {
 // MARK: - A whole class
 
 extension LibraryCounter {
-    /// Gives textbooks to everybody of a class who has none of them yet, as far as they go; once more changes nothing.
+    /// Gives textbooks to everybody of a class who has none of them yet, as far as they go; once more changes nothing. Whoever has one
+    /// from last year, because it serves several grades or he repeats the year, keeps it until the new day.
     ///
-    /// - Returns: how many books were given out.
+    /// - Returns: how many books were given out or left with their readers.
     func lend(_ books: [UUID], toClass schoolClass: UUID, until: Day? = nil, in tx: borrowing Transaction) throws -> Int {
         let rules = try LoanRules.lock(school, in: tx)
         let pupils = try Directory.pupils(of: schoolClass, in: tx).map(\.id)
         let days = try DueDays(school: school, today: today, in: tx)
-        var count = 0
+        let leftover = LeftoverBooks(school: school, today: today)
+        let old = try Loan.open(of: pupils, at: school, .textbook, in: tx).filter {
+            leftover.isOldTextbook($0) && books.contains($0.bookID)
+        }
+        let renewed = try tx.rows(
+            """
+            update library_loan set due_on = \(days.due(until ?? rules.due(.textbook, from: today), .textbook, for: schoolClass)),
+                reminder = null, version = version + 1
+            where id = any(\(old.map(\.id))) returning id
+            """, as: UUID.self)
+        try outbox.publish(try Loan.these(renewed, in: tx).map(\.changed), in: tx)
+        var count = renewed.count
         for book in try Book.these(books, in: tx) where book.schoolID == school {
             let have: Set<UUID> = Set(
                 try tx.rows(

@@ -73,6 +73,11 @@ struct Loan: Sendable, Equatable {
             """, in: tx)
     }
 
+    /// The open loans of a school that meet a condition on loan `l` and book `b`, by title.
+    static func open(at school: UUID, where condition: SQL, in tx: borrowing Transaction) throws -> [Loan] {
+        try found("where l.school_id = \(school) and l.returned_on is null and (\(condition)) order by b.title, l.id", in: tx)
+    }
+
     /// The overdue loans of a school.
     static func overdue(at school: UUID, on today: Day, in tx: borrowing Transaction) throws -> [Loan] {
         try found(

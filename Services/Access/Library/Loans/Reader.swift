@@ -82,7 +82,8 @@ struct Reader: Sendable, Equatable {
 
     /// Finds a reader by card, class or name.
     ///
-    /// - Parameter byBook: whether the inventory number of a book also finds whoever has it. Only the library asks so.
+    /// - Parameter byBook: whether the inventory number of a book also finds whoever has it, and a name whoever has left with books.
+    ///   Only the library asks so.
     static func find(_ typed: String, at school: UUID, byBook: Bool = false, in tx: borrowing Transaction) throws -> Found {
         let typed = typed.trimmingCharacters(in: .whitespacesAndNewlines)
         if let id = UUID(uuidString: typed) { return try reader(id, at: school, in: tx).map(Found.reader) ?? .nobody }
@@ -103,7 +104,9 @@ struct Reader: Sendable, Equatable {
         let pupils = try Directory.pupils(ofSchool: school, in: tx).filter { isCalledSo($0.name) }.map { Reader($0, at: school) }
         let staff = try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: tx).filter { isCalledSo($0.name) }
             .map { Reader($0, hasLeft: false) }
-        let all = pupils + staff
+        // A graduate who brings his books has no card any more.
+        let gone = try byBook ? Leavers.all(of: school, in: tx).filter { $0.hasLeft && isCalledSo($0.name) } : []
+        let all = pupils + staff + gone
         return all.count == 1 ? .reader(all[0]) : all.isEmpty ? .nobody : .several(Array(all.prefix(maximumMatches)))
     }
 }

@@ -1,0 +1,46 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// What a library has not got back from the years before: every book of those who have left, and the others' old textbooks (MV-13).
+///
+/// It is read from loans and places each time, so it is right after a change of year and after its undoing alike.
+struct LeftoverBooks: Sendable {
+    let school: UUID
+    private let begin: Day
+
+    init(school: UUID, today: Day) {
+        self.school = school
+        begin = SchoolYear(of: today).firstDay
+    }
+
+    /// The end of September. A textbook that is due later was given out, or prolonged, for this year.
+    private var lastDue: Day { begin + 91 }
+
+    func isOldTextbook(_ loan: Loan) -> Bool { loan.kind == .textbook && loan.lentOn < begin && loan.dueOn <= lastDue }
+
+    /// The same of loan `l` of book `b`.
+    private var isOldTextbook: SQL { "(b.kind = 'textbook' and l.lent_on < \(begin) and l.due_on <= \(lastDue))" }
+
+    private var isHere: SQL { "(l.person_id in (select p.person_id from \(Directory.peopleOfSchools) p where p.school_id = \(school)))" }
+
+    func loans(in tx: borrowing Transaction) throws -> [Loan] {
+        try Loan.open(at: school, where: "\(isOldTextbook) or not \(isHere)", in: tx)
+    }
+
+    struct Counts: Sendable, Equatable {
+        let ofLeavers: Int
+        let oldTextbooks: Int
+    }
+
+    func counts(in tx: borrowing Transaction) throws -> Counts {
+        let counted = try tx.first(
+            """
+            select count(*) filter (where not lent.is_here), count(*) filter (where lent.is_here and lent.is_old) from (
+                select \(isHere) as is_here, \(isOldTextbook) as is_old from library_loan l join library_book b on b.id = l.book_id
+                where l.school_id = \(school) and l.returned_on is null) lent
+            """, as: Int.self, Int.self)
+        return Counts(ofLeavers: counted?.0 ?? 0, oldTextbooks: counted?.1 ?? 0)
+    }
+}

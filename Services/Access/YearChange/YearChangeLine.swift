@@ -1,0 +1,41 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What is left to do about cards and books, in counts: a line of Identity's page of the change of year.
+struct YearChangeLine: Page {
+    static let template = "year-change/line"
+    let title: String
+    let section = "cards"
+    let withoutCard: Int
+    let firstGradersWithoutCard: Int
+    let booksOfLeavers: Int
+    let oldTextbooks: Int
+    /// Empty at a school that has neither cards nor a library.
+    let text: String
+
+    init(for visit: Visit, _ database: Database) async throws {
+        let id = try visit.uuid("school")
+        let leftover = LeftoverBooks(school: id, today: visit.today)
+        let (school, pupils, books) = try await database.read { tx in
+            try (Directory.school(id, in: tx), FindCards(school: id).pupils(in: tx), leftover.counts(in: tx))
+        }
+        guard let school else { throw Problem.notFound }
+        let without = pupils.filter(\.hasNone)
+        let youngest = without.count { $0.className?.grade == 1 }
+        var parts: [String] = []
+        if school.has(module: "entrance") || school.has(module: "canteen") {
+            parts.append(
+                without.isEmpty
+                    ? visit.tr("Every pupil has a card.")
+                    : visit.tr("Pupils without a card: %@, first-graders among them: %@.", without.count, youngest))
+        }
+        if school.has(module: "library") { parts.append(visit.sentence(of: books) ?? visit.tr("Last year's books are back") + ".") }
+        title = visit.tr("Cards and books")
+        (withoutCard, firstGradersWithoutCard) = (without.count, youngest)
+        (booksOfLeavers, oldTextbooks) = (books.ofLeavers, books.oldTextbooks)
+        text = parts.joined(separator: " ")
+    }
+}
