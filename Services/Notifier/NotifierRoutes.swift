@@ -29,6 +29,9 @@ struct NotifierRoutes {
             try await DecisionLines(for: $0, database, pages.catalogue)
         }
         book.page("/notifier/arrivals", .seeArrivals, about: .anySchool) { try await ArrivalsPage(for: $0, database, pages.catalogue) }
+        book.page("/notifier/schools/{school}/year-change/line", .changeYear, about: .school(parameter: "school")) {
+            try await YearChangeLine(for: $0, database)
+        }
         book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved) {
             try await LettersPage(for: $0, database)
         }

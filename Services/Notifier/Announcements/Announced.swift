@@ -18,9 +18,9 @@ extension Audience {
         return try all.union(ofStaff(reader.personID, Directory.roles(of: reader.personID, in: tx), at: now, in: tx))
     }
 
-    /// Those of a child's family.
+    /// Those of a child's family; by his own name they keep what was said to his classes of earlier years.
     static func of(_ people: People, _ child: ChildRecord) -> [Audience] {
-        [child.schoolID, child.classID].compactMap(\.self).map { Audience(people, $0) }
+        [child.schoolID, child.classID, child.id].compactMap(\.self).map { Audience(people, $0) }
     }
 
     /// Those of somebody who works at a school; a subject teacher belongs to the classes whose pupils he teaches.

@@ -20,6 +20,8 @@ struct Announcement: Sendable, Equatable {
     /// When the reader opened it.
     let readAt: Date?
     let confirmedAt: Date?
+    /// The classes as its author chose them, once a change of year has readdressed it to their people.
+    var saidTo: Set<Audience>?
 }
 
 // MARK: - Found
@@ -30,7 +32,7 @@ extension Announcement: Record {
             id: row["id"], schoolID: row["school_id"], writtenBy: row["written_by"], title: row["title"], text: row["body"],
             audiences: Set(row["audiences", as: [String].self].compactMap(Audience.init(key:))), asksConfirmation: row["asks_confirmation"],
             publishedAt: row["published_at"], lastDay: row["last_on"], isWithdrawn: row["is_withdrawn"], readAt: row["read_at"],
-            confirmedAt: row["confirmed_at"])
+            confirmedAt: row["confirmed_at"], saidTo: row["said_to", as: [String]?.self].map { Set($0.compactMap(Audience.init(key:))) })
     }
 }
 
@@ -39,7 +41,7 @@ extension Announcement {
         try tx.records(
             """
             select a.id, a.school_id, a.written_by, a.title, a.body, a.audiences, a.asks_confirmation, a.published_at, a.last_on,
-                a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at
+                a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at, a.said_to
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
             where \(condition) order by a.published_at desc, a.id limit 200
             """, as: Announcement.self)

@@ -72,7 +72,8 @@ extension AnnouncementPage {
             guard isTold || isOwn else { throw Problem.notFound }
             announcement = found
             isWoman = try Directory.person(reader, in: tx)?.gender == .female
-            people = try AudienceNames(of: found.audiences, in: tx).line(found.audiences, visit)
+            let chosen = found.saidTo ?? found.audiences
+            people = try AudienceNames(of: chosen, in: tx).line(chosen, visit)
             authors = try AuthorNames(of: [found], in: tx)
         }
     }

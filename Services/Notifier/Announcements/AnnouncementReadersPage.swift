@@ -65,10 +65,22 @@ extension AnnouncementReadersPage {
             return classes.map { Audience(audience.people, $0.id) }
         }
         let told = try AudienceMembers(of: Set(audiences), on: visit.today, in: tx)
-        let names = try AudienceNames(at: told.places, in: tx)
         let people = try Directory.people(audiences.flatMap(told.of).flatMap { [$0.personID, $0.childID].compactMap(\.self) }, in: tx)
-        return audiences.compactMap { audience in
-            let members = told.of(audience).filter { $0.personID != announcement.writtenBy }
+        // After a change of year families are named child by child: they stand by his present class.
+        var shown: [(audience: Audience, parts: [Audience])] = []
+        for audience in audiences {
+            let child = told.places.children[audience.place]
+            if let child, child.hasLeft || child.schoolID != announcement.schoolID { continue }
+            let heading = child.map { Audience(audience.people, $0.classID ?? $0.schoolID) } ?? audience
+            if let place = shown.firstIndex(where: { $0.audience == heading }) {
+                shown[place].parts.append(audience)
+            } else {
+                shown.append((heading, [audience]))
+            }
+        }
+        let names = try AudienceNames(of: Set(shown.map(\.audience)), in: tx)
+        return shown.compactMap { audience, parts in
+            let members = parts.flatMap(told.of).filter { $0.personID != announcement.writtenBy }
             guard !members.isEmpty else { return nil }
             let named = members.map { member -> (UUID, String) in
                 let child = member.childID.flatMap { people[$0]?.name.listed }

@@ -100,7 +100,7 @@ struct LetterContent: Sendable, Codable {
             case nil: continue
             case .day(let days):
                 guard !changed.isEmpty else { continue }
-                let next = days.days(of: child.record.classID).first { $0.day > day }
+                let next = days.days(of: child.record).first { $0.day > day }
                 var kid = Kid(ChildDay(child.record, for: child.sharing, at: now, from: days), changed, homeworkFor: next?.day, own)
                 if let next, child.sharing.diary {
                     kid.cancelled = days.own(next.lessons, of: child.record.id).filter { lesson in

@@ -47,6 +47,11 @@ struct HelpPage: Page {
         let messages: Bool
         let certificateDesk: Bool
         let municipalStaff: Bool
+        let library: Bool
+        let orders: Bool
+        let yearChange: Bool
+        let archive: Bool
+        let export: Bool
 
         init(for visit: Visit) {
             let menu = visit.menuSections
@@ -70,6 +75,11 @@ struct HelpPage: Page {
             messages = menu.contains("messages")
             certificateDesk = menu.contains("certificate-desk")
             municipalStaff = menu.contains("municipal-staff")
+            library = menu.contains("library-desk")
+            orders = menu.contains("orders")
+            yearChange = menu.contains("year-change")
+            archive = menu.contains("periods")
+            export = menu.contains("export")
         }
     }
 

@@ -162,7 +162,8 @@ struct ChildDay: Sendable {
     var hasStatistics: Bool { isToday && sharing.diary && child.classID != nil }
 
     init(_ child: ChildRecord, on day: Day, for sharing: Sharing, at now: Date, in tx: borrowing Transaction) throws {
-        self.init(child, for: sharing, at: now, from: try DayMaterial(of: [child], on: day, looksBack: true, in: tx))
+        let isPast = try day < Directory.zone(of: child.schoolID, in: tx).day(of: now)
+        self.init(child, for: sharing, at: now, from: try DayMaterial(of: [child], on: day, looksBack: true, isPast: isPast, in: tx))
     }
 
     init(_ child: ChildRecord, for sharing: Sharing, at now: Date, from material: DayMaterial) {
@@ -178,7 +179,7 @@ struct ChildDay: Sendable {
         earlier = material.earlier(of: child.id).filter(sharing.shows).map(sharing.told)
         absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
         comingAbsence = sharing.attendance && !sharing.isPupil ? material.comingAbsence(of: child.id) : nil
-        let days = material.days(of: child.classID)
+        let days = material.days(of: child)
         let today = days.first { $0.day == day }
         // A child's clubs are part of his diary.
         let clubs = sharing.diary ? material.clubs(of: child, atSchool: true) : []

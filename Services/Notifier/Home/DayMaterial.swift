@@ -59,6 +59,8 @@ struct DayMaterial: Sendable {
     private let groups: [UUID: [UUID: String]]
     /// By group, the day's meetings of clubs, courses and programmes, and the school or organisation that holds them.
     private let clubs: [UUID: (school: UUID?, meetings: [LessonSlot])]
+    /// By child, his class on that day.
+    private let homes: [UUID: UUID]
     private let standings: [UUID: Standing]
     private let zones: [UUID: SchoolZone]
     private let modules: [UUID: ConnectedModules]
@@ -66,9 +68,18 @@ struct DayMaterial: Sendable {
     /// - Parameter lowSince: from which day on a low balance counts for `thresholds`, and a prolongation for `waitingContracts`;
     ///   from the day itself unless one is named.
     /// - Parameter looksBack: whether `earlier(of:)` is filled.
-    init(of children: [ChildRecord], on day: Day, lowSince: Day? = nil, looksBack: Bool = false, in tx: borrowing Transaction) throws {
+    /// - Parameter isPast: a child may have been in another class then, and his present one may have held other children.
+    init(
+        of children: [ChildRecord], on day: Day, lowSince: Day? = nil, looksBack: Bool = false, isPast: Bool = false,
+        in tx: borrowing Transaction
+    ) throws {
         let ids = Array(Set(children.map(\.id)))
-        let classes = Array(Set(children.compactMap(\.classID)))
+        let places: [(UUID, UUID)] =
+            try isPast
+            ? Directory.stays(ofPupils: ids, in: tx).filter { $0.includes(day) }.map { ($0.personID, $0.classID) }
+            : children.compactMap { child in child.classID.map { (child.id, $0) } }
+        homes = Dictionary(places) { $1 }
+        let classes = Array(Set(places.map(\.1)))
         self.day = day
         let told = try Notice.of(ids, on: day, lowSince: lowSince ?? day, looksBack: looksBack, in: tx)
         earlier = Dictionary(grouping: told.earlier, by: \.childID)
@@ -182,10 +193,10 @@ struct DayMaterial: Sendable {
     func earlier(of child: UUID) -> [Notice] { earlier[child] ?? [] }
     func absences(of child: UUID) -> [WhenAbsenceIsTold.Lessons] { standings[child]?.absences ?? [] }
     func comingAbsence(of child: UUID) -> Day? { standings[child]?.comingAbsence }
-    func days(of schoolClass: UUID?) -> [ClassDay] { schoolClass.flatMap { days[$0] } ?? [] }
+    func days(of child: ChildRecord) -> [ClassDay] { homes[child.id].flatMap { days[$0] } ?? [] }
     /// What his class writes in the next days, as far as he learns there.
     func works(of child: ChildRecord) -> [(day: Day, lesson: LessonSlot)] {
-        (child.classID.flatMap { works[$0] } ?? []).filter { !$0.lesson.isCancelled && !own([$0.lesson], of: child.id).isEmpty }
+        (homes[child.id].flatMap { works[$0] } ?? []).filter { !$0.lesson.isCancelled && !own([$0.lesson], of: child.id).isEmpty }
     }
     /// What of his class's lessons a child has: of a divided class those of his group, and of all groups where he is in none yet.
     func own(_ lessons: [LessonSlot], of child: UUID) -> [LessonSlot] {
@@ -202,13 +213,13 @@ struct DayMaterial: Sendable {
     ///
     /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
     func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
-        let places = [child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        let places = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
         return places.compactMap { homework[$0]?[subject] }.filter { !isTaughtToday || $0.day == day }.max { $0.day < $1.day }?.text
     }
 
     /// What was set beside that for a day: to everybody who learns with him, or to him.
     func tasks(of child: ChildRecord, on due: Day) -> [Task] {
-        let places = [child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        let places = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
         return tasks.filter { task in task.due == due && (task.isForAll ? places.contains(task.group) : task.pupils.contains(child.id)) }
     }
 

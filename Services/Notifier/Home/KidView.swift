@@ -231,7 +231,8 @@ extension HomePage {
                 let powers = try Directory.powers(of: visit.viewer, about: Set(children.map(\.id)), at: visit.now, on: today, in: tx)
                 let sharing = Sharing(of: visit.viewer, for: child.id, by: powers)
                 // Children of one family mostly live in one zone: one reading for all of them.
-                let material = try materials[day] ?? DayMaterial(of: children, on: day, lowSince: visit.today - 14, looksBack: true, in: tx)
+                let material =
+                    try materials[day] ?? DayMaterial(of: children, on: day, lowSince: visit.today - 14, looksBack: true, isPast: day < today, in: tx)
                 materials[day] = material
                 return ChildDay(child, for: sharing, at: visit.now, from: material)
             }

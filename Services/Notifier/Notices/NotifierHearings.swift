@@ -8,7 +8,7 @@ import Postgres
 /// What Notifier listens to: everything that happens to a child, and who is who.
 enum NotifierHearings {
     static func all(_ access: AccessLetters) -> [Hearing] {
-        [directory, feed, letters(access), WhatIsKept.hearing]
+        [directory, feed, letters(access), WhatIsKept.hearing, WhenYearChanges.hearing]
     }
 
     private static let directory = DirectoryParts.hearing(
@@ -78,6 +78,7 @@ enum NotifierHearings {
             .batch(AbsenceNoteChanged.self) { received, tx, _ in try WhenAbsenceIsTold.remember(received, in: tx) },
             .batch(ConsentChanged.self) { received, tx, _ in try WhenConsentIsDecided.remember(received, in: tx) },
             .batch(TransferChanged.self) { received, tx, _ in try WhenPupilMoves.react(to: received, in: tx) },
+            .each(YearChangeChanged.self) { heard, tx, _ in try WhenYearChanges.follow(heard, in: tx) },
             .batch(ChargeAccepted.self) { received, tx, _ in
                 try remember(accounts: received.map { ($0.event.account, $0.epoch) }, in: tx)
             },
