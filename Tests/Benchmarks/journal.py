@@ -29,6 +29,8 @@ from stack.servers import wait_until  # isort: skip
 #: Of 30 pupils each. Fewer make a quick trial of the benchmark itself, whose figures mean nothing.
 CLASSES = int(os.environ.get("ZVONOK_BENCH_CLASSES", "40"))
 RATE, SECONDS, WARM, GOAL, REPORT_GOAL = CLASSES * 5 // 2, 15, CLASSES * 4, 60, 1000
+#: Pages a second that leave the cores room: where the full rate queues up, this shows what a page itself takes.
+CALM_RATE = CLASSES
 #: With their lessons in a week of thirty; the class is divided for the last.
 SUBJECTS = {
     "Русский язык": 5, "Математика": 5, "Литература": 3, "История": 2, "Биология": 2, "География": 2, "Физика": 2, "Физкультура": 2,
@@ -67,29 +69,31 @@ class School(NamedTuple):
 def journal(context: Context) -> list[Row]:
     with EmptySystem(context) as system:
         school = prepare(system)
-        return [_pages(system, school, context.rounds), *_reports(system, school, context.rounds)]
+        pages = [_pages(system, school, context.rounds, rate) for rate in (RATE, CALM_RATE)]
+        return pages + _reports(system, school, context.rounds)
 
 
-def _pages(system: System, school: School, rounds: int) -> Row:
+def _pages(system: System, school: School, rounds: int, rate: int) -> Row:
     chance = random.Random(41)
     waits: dict[str, list[list[float]]] = {"pages": [], "nothing": []}
     by_page: dict[str, list[float]] = {}
     for number in range(rounds):
         # A token holds for minutes.
         cookies = {who: _cookies(system, school, who) for one in school.classes for who in (one.teacher, one.mother)}
-        asked = [_page(school, place, chance) for place in range(WARM + RATE * SECONDS)]
+        asked = [_page(school, place, chance) for place in range(WARM + rate * SECONDS)]
         sides = {"pages": ([(address, cookies[who], None) for _, who, address in asked], 200)}
         sides["nothing"] = ([(NOTHING, sent, None) for _, sent, _ in sides["pages"][0]], 404)
         for name in [*sides][number % 2:] + [*sides][:number % 2]:
-            waits[name].append(_waits(system, *sides[name], RATE, WARM))
+            waits[name].append(_waits(system, *sides[name], rate, WARM))
         for (page, _, _), wait in zip(asked[WARM:], waits["pages"][-1], strict=True):
             by_page.setdefault(page, []).append(wait)
     late, limit = (statistics.median(percentile(one, 0.99) for one in waits[name]) for name in ("pages", "nothing"))
     marks = system.number("select count(*) from journal.mark")
     middles = ", ".join(f"{page} {percentile(own, 0.5):.1f}" for page, own in by_page.items())
     return Row(
-        "diary, gradebook, report card and class report, p99", "ms", late, f"under {GOAL} ms", late < GOAL, "do-nothing page", limit,
-        f"{CLASSES * 30:,} pupils, {marks:,} marks, {RATE} pages a second for {SECONDS} s over HTTPS; p50 in ms: {middles}")
+        f"diary, gradebook, report card and class report, {rate} a second, p99", "ms", late, f"under {GOAL} ms", late < GOAL,
+        "do-nothing page", limit,
+        f"{CLASSES * 30:,} pupils, {marks:,} marks, for {SECONDS} s over HTTPS; p50 in ms: {middles}")
 
 
 def _page(school: School, place: int, chance: random.Random) -> tuple[str, str, str]:
