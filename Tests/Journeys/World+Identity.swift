@@ -18,6 +18,9 @@ extension World {
         let session = UUID.v7()
         let upload = UUID.v7()
         let list = UUID.v7()
+        let bookList = UUID.v7()
+        let order = UUID.v7()
+        let orderLine = UUID.v7()
         /// The first of the texts that every installation begins with.
         let text = UUID(uuidString: "00000000-0000-7000-8000-000000000c01") ?? UUID.v7()
 
@@ -29,7 +32,8 @@ extension World {
                     "person": path.contains("/merging") ? this.world.mother : this.world.child, "other": this.secondAccount,
                     "merging": this.merging, "transfer": this.transfer, "terminal": this.terminal, "role": this.role,
                     "session": this.session, "text": this.text, "upload": this.upload, "adult": this.world.mother,
-                    "parent": this.world.mother, "child": this.world.child, "member": this.world.school, "list": this.list,
+                    "parent": this.world.mother, "child": this.world.child, "member": this.world.school,
+                    "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
                     "municipality": this.world.municipality,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
@@ -40,6 +44,23 @@ extension World {
             let this = OfIdentity(world: world)
             try await database.transaction { try this.settle(in: $0) }
             return this
+        }
+
+        private func settleOrders(by curator: UUID, in tx: borrowing Transaction) throws {
+            try tx.pipeline([
+                "select enter_in_book(array_agg(school_id), array_agg(person_id)) from pupil",
+                "insert into pupil_order (id, school_id, number, signed_on, made_at) values (\(order), \(world.school), '1', current_date, now())",
+                """
+                insert into order_line (id, school_id, person_id, kind, effective_on, order_id, from_class_id, to_class_id, state)
+                values (\(orderLine), \(world.school), \(world.child), 'otherClass', current_date + 30, \(order), \(world.ownClass),
+                    \(world.otherClass), 'ahead')
+                """,
+                """
+                insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content)
+                values (\(bookList), '/identity/schools/{school}/book-lists', \(world.school), \(curator), now(), 'Тайнова.csv',
+                    \(Data("ФИО;Личное дело\nТайнова Секретина;Т-7\n".utf8)))
+                """,
+            ])
         }
 
         private func settle(in tx: borrowing Transaction) throws {
@@ -106,6 +127,7 @@ extension World {
                 values (\(list), '/identity/schools/{school}/certificate-lists', \(world.school), \(curator), now(), 'Тайнова.csv',
                     \(Data("ФИО;Дата рождения;Сертификат\nТайнова Секретина;14.05.2013;0123456789\n".utf8)))
                 """)
+            try settleOrders(by: curator, in: tx)
             try person(world.otherClassTeacher, "staff")
             try tx.execute(
                 """

@@ -301,6 +301,12 @@ extension World {
                 values (\(copy), \(world.school), 2026, '1', 7, \(colleague), now(), now(),
                     '{"school": "", "reports": [{"key": "sheet", "title": "Секретина", "period": "", "body": {"notices": [], "parts": []}}]}')
                 """)
+            let volume = UUID.v7()
+            try await database.execute(
+                """
+                insert into archive_volume (id, school_id, year, class_id, kind, edition, made_at, wording, sha256, content)
+                values (\(volume), \(world.school), 2025, \(world.ownClass), 'book', 1, now(), '', '', 'Секретина')
+                """)
             let (achievement, diploma) = (UUID.v7(), UUID.v7())
             try await database.transaction { tx in
                 try tx.execute(
@@ -404,7 +410,7 @@ extension World {
                     "programme": programme, "group": programmeGroup, "organisation": world.school, "quiz": quiz, "question": question, "assigned": assigned, "attempt": attempt,
                     "offer": offer, "copy": copy,
                     "list": list, "achievement": achievement, "remark": remark, "task": task, "person": world.child, "work": work, "note": note,
-                    "link": link,
+                    "link": link, "volume": volume,
                     "pupil": world.child, "lesson": lesson, "absence": absence, "line": line, "release": release,
                     "file": path.contains("/achievements/")
                         ? diploma : path.contains("/absence/") ? certificate : path.contains("homework/") ? sheet

@@ -3,7 +3,7 @@
 import datetime
 from urllib.request import OpenerDirector
 
-from school import LISTS, Demo, rows
+from school import Demo
 from sign_ins import signed_in_once
 
 #: How many are ill in other classes than the family's; one of them has the flu going round.
@@ -25,7 +25,14 @@ def release(demo: Demo, teacher: OpenerDirector, klass: str, pupil: str) -> list
 
 def illnesses(demo: Demo, name: str) -> list[tuple[OpenerDirector, str, dict[str, str]]]:
     """What the class teacher of another class writes down."""
-    teacher = signed_in_once(demo, next(line["staff_number"] for line in rows(LISTS / "staff.csv") if line["class"] == name))
+    leading = demo.ask(
+        "select p.roster_number from journal.directory_role r join journal.directory_person p on p.id = r.person_id"
+        f" join journal.directory_class c on c.id = r.class_id where r.role = 'classTeacher' and c.grade || c.letter = '{name}'"
+        " and p.roster_number like 'S%' order by 1")
+    # A change of year may leave a class empty, or bring the family's class here, whose teacher must keep her password.
+    if not leading or leading[0][0] in {person["number"] for person in demo.facts["signIns"]}:
+        return []
+    teacher = signed_in_once(demo, leading[0][0])
     pupils = demo.ask(
         "select u.id, u.class_id from journal.directory_pupil u join journal.directory_class c on c.id = u.class_id"
         f" where c.grade || c.letter = '{name}' and u.roster_number like 'P%' and not u.ended order by u.roster_number desc")

@@ -86,7 +86,7 @@ def keep(demo: Demo) -> str:
         books.append([title, author, 2019, "Художественная", "", "", "", f"{number}-{number + COPIES - 1}"])
     bring(demo, librarian, f"/access/schools/{school}/book-lists", "Книги.csv", books)
     summer = datetime.date(demo.today.year, 5, 31)
-    year_end = summer if demo.today < summer - datetime.timedelta(days=14) else summer.replace(year=summer.year + 1)
+    year_end = summer if demo.today < summer - datetime.timedelta(days=4) else summer.replace(year=summer.year + 1)
     classes_of_school = demo.ask("select id, grade from access.directory_class where not ended order by grade, letter")
     for klass, grade in classes_of_school:
         found = demo.ask(

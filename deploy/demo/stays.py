@@ -12,6 +12,8 @@ from school import LISTS, Demo, rows, write
 
 #: One pupil in so many stays away without a word.
 TRUANTS = 70
+#: The lessons of a class that the timetable's list does not have.
+USUAL = 6
 
 
 @dataclass(frozen=True)
@@ -44,10 +46,14 @@ def of_today(demo: Demo, chance: random.Random) -> dict[str, Stay]:
     for_note = {pupil: int(first) - 1 for pupil, first in demo.ask(
         "select p.roster_number, coalesce(n.first_lesson, 1) from journal.absence_note n"
         f" join journal.directory_pupil p on p.id = n.person_id where '{today}' between n.from_on and n.until_on and not n.ended")}
-    pupils = rows(LISTS / "pupils.csv")
+    # After a change of year the lists name last year's classes, and some who have left.
+    homes = dict(demo.ask("select p.roster_number, c.grade || c.letter from journal.directory_pupil p"
+                          " join journal.directory_class c on c.id = p.class_id where not p.ended"))
+    pupils = [line | {"class": homes[line["pupil_number"]]} for line in rows(LISTS / "pupils.csv") if line["pupil_number"] in homes]
     older = [line["pupil_number"] for line in pupils if grade(line["class"]) > 5]
     away = set(random.Random(str(today)).sample(older, len(pupils) // TRUANTS))
-    lessons = {line["pupil_number"]: min(last[line["class"]], for_note.get(line["pupil_number"], max(BELLS))) for line in pupils}
+    lessons = {line["pupil_number"]: min(last.get(line["class"], USUAL), for_note.get(line["pupil_number"], max(BELLS)))
+               for line in pupils}
     return {number: stay(number, line["class"], lessons[number], chance)
             for line in pupils if (number := line["pupil_number"]) not in away and lessons[number] > 0}
 

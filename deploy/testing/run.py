@@ -19,7 +19,7 @@ LONG = {"Year": "Tests/Deploy/year.py", "Packages": "Tests/Deploy/packages.py", 
 #: Tests that start an installation of their own, from the six programs.
 INSTALLED = {"Browser": parts.browser, "Released": parts.released, "Operations": parts.operations, "Cost": parts.cost}
 #: What is no module of Swift.
-OTHERS = [*INSTALLED, "Deploy", "Checks", "Gates", *LONG]
+OTHERS = [*INSTALLED, "Deploy", "Checks", "Gates", "Summer", *LONG]
 
 
 def is_green(run: Run) -> bool:
@@ -129,8 +129,8 @@ def main() -> None:
     what = next((other for other in OTHERS if other.lower() == arguments.what.lower()), arguments.what)
     if arguments.running and (what not in ("Browser", "Gates") or arguments.at):
         parser.error("--running goes with Browser or Gates, and without --at")
-    if what == "Gates" and arguments.at:
-        parser.error("Gates takes no --at")
+    if what in ("Gates", "Summer") and arguments.at:
+        parser.error(f"{what} takes no --at")
     if what in ("Checks", *LONG) and (arguments.at or arguments.words):
         parser.error(f"{what} takes no --at and no names")
     refuse_unknown(what, arguments.words)
@@ -140,8 +140,8 @@ def main() -> None:
     if subprocess.run([ROOT / "deploy" / "install", needs]).returncode != 0:
         sys.exit("deploy/test: deploy/install failed")
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
-    if what == "Gates":
-        trial = [str(ROOT / "Tests" / "Gates" / "trial.py"), *arguments.words, *["--running"] * arguments.running]
+    if what in ("Gates", "Summer"):
+        trial = [str(ROOT / "Tests" / what / "trial.py"), *arguments.words, *["--running"] * arguments.running]
         os.execv(parts.PYTHON, [str(parts.PYTHON), *trial])
     if what in LONG:
         os.chdir(ROOT)

@@ -88,6 +88,12 @@ import Testing
                                 values (\(CertificateAccountChanged.example.personID), 'pupil', 'Ветрова', 'Анна', 'female', 'sea')
                                 """)
                         }
+                        if hearing.queue == "identity.years" {
+                            let results = YearResultsChanged.example
+                            try tx.execute("insert into school (id, code, name) values (\(results.schoolID), 'demo', 'Школа')")
+                            try tx.execute(
+                                "insert into year_change (id, school_id, year) values (\(results.changeID), \(results.schoolID), 2026)")
+                        }
                         if hearing.queue == "journal.meals" {
                             let note = AbsenceNoteChanged.example
                             try tx.execute(

@@ -1,0 +1,49 @@
+"""A few orders about pupils: first-graders admitted, a boy who came and went, a slip that was cancelled, and a line that waits."""
+
+import datetime
+
+from school import LISTS, Demo, rows
+
+GUEST = "Перелётов Артём Игоревич"
+
+
+def write(demo: Demo) -> str:
+    """Everything by the pages that people use. Nobody of the lists changes his class: the day is played by those lists."""
+    # The programs of an earlier version, with which `deploy/bench drawing` loads the school, know no orders.
+    if demo.ask("select to_regclass('identity.pupil_order') is not null") != [["t"]] or demo.ask("select id from identity.pupil_order"):
+        return "orders: as before"
+    today, curator, pupils = demo.today, demo.signed_in("curator"), rows(LISTS / "pupils.csv")
+    first = min(datetime.date(today.year - (today.month < 9), 9, 1), today - datetime.timedelta(days=14))
+
+    def day(days: int) -> str:
+        return str(first + datetime.timedelta(days=days))
+
+    def place(pupil: dict[str, str]) -> list[str]:
+        return demo.ask("select u.person_id, u.school_id, u.class_id from identity.pupil u join identity.person p on p.id = u.person_id"
+                        f" where p.roster_number = '{pupil['pupil_number']}'")[0]
+
+    for pupil in pupils[:4]:
+        person, school, _ = place(pupil)
+        demo.send(curator, f"/identity/people/{person}/data", {
+            "surname": pupil["surname"], "given": pupil["given_name"], "patronymic": pupil["patronymic"],
+            "gender": "male" if pupil["gender"] == "m" else "female", "since": day(0)})
+    office = f"/identity/schools/{school}"
+    waiting = [line["id"] for line in demo.send(curator, f"{office}/waiting-lines")["lines"]]
+    demo.send(curator, f"{office}/waiting-lines", {"line": waiting[:3], "order": "101-у", "signed": day(-4)})
+
+    elder = next(pupil for pupil in reversed(pupils) if pupil["class"].startswith("8"))
+    person, _, eighth = place(elder)
+    demo.send(curator, f"{office}/orders/new", {
+        "kind": "enrolment", "surname": GUEST, "birth": elder["birth_date"], "class": eighth, "effective": day(0),
+        "elsewhere": "Кострома, лицей № 17", "order": "102-у", "signed": day(-3)})
+    guest = demo.ask(f"select id from identity.person where surname = '{GUEST.split()[0]}'")[0][0]
+    demo.send(curator, f"{office}/orders/new", {
+        "kind": "leaving", "pupil": guest, "effective": day(10), "reason": "familysWish", "elsewhere": "Тверь, школа № 12",
+        "order": "108-у", "signed": day(9)})
+
+    demo.send(curator, f"{office}/orders/new", {
+        "kind": "leaving", "pupil": person, "effective": str(today + datetime.timedelta(days=20)), "reason": "familyEducation",
+        "order": "114-у", "signed": str(today)})
+    slip = demo.ask("select id from identity.pupil_order where number = '114-у'")[0][0]
+    demo.send(curator, f"{office}/orders/{slip}/cancellation", {"keep": ""})
+    return "orders: three stand, one is cancelled, one line waits"
