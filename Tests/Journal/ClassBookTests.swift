@@ -224,6 +224,29 @@ import Web
         }
     }
 
+    @Test("papers of a period that is closed before its last day is out do not call it unfinished") func closed() async throws {
+        let school = School()
+        try await school.story { client in
+            let head = try await school.reader(school.director, client)
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let ofClass = "/journal/classes/\(school.schoolClass.text)/"
+            func unfinished() async throws -> [Bool] {
+                var texts = [try await head.get(ofClass + "papers").body]
+                for (reader, path) in [
+                    (head, ofClass + "report-cards.pdf"), (head, ofClass + "book.pdf"),
+                    (mother, "/journal/children/\(school.masha.text)/results.pdf"), (head, ofClass + "report-cards.pdf?period=2026"),
+                ] {
+                    texts.append(try await PrintedText.pages(of: try await reader.bytes(path)).joined())
+                }
+                return texts.map { $0.contains("не завершён") }
+            }
+            #expect(try await unfinished() == [true, true, true, true, true])
+            #expect(try await head.post("/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7").status == .seeOther)
+            // The year goes on.
+            #expect(try await unfinished() == [false, false, false, false, true])
+        }
+    }
+
     @Test("a birthday follows the newest message, and comes with a republished one") func birthdays() async throws {
         let (database, id, day) = (TestDatabase.current.database, UUID.v7(), try SeededYear.day("2013-03-07"))
         func after(_ told: (version: Int64, born: Day?)...) async throws -> Day? {

@@ -16,7 +16,7 @@ struct ClassPapersPage: Page {
     let periods: LinkRow
     /// Nil for a school that has only one.
     let years: Pager?
-    /// Says that the period goes on; nil after its end.
+    /// Says that the period goes on; nil after its end or its closing.
     let unfinished: String?
     let gaps: [BookGaps]
     let gapCount: Int
@@ -30,9 +30,10 @@ struct ClassPapersPage: Page {
 
 extension ClassPapersPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (shown, gaps, volume) = try await database.read { tx in
+        let (shown, gaps, volume, goesOn) = try await database.read { tx in
             let shown = try ClassPeriod(visit, in: tx)
-            return (shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx))
+            let goesOn = try PaperHead.isUnfinished(shown.period, for: shown.record, today: visit.today, in: tx)
+            return (shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx), goesOn)
         }
         let (id, key) = (shown.record.id, shown.period.key)
         func address(_ key: String) -> String { Routes.address("/journal/classes/{class}/papers", id, query: ["period": key]) }
@@ -48,7 +49,7 @@ extension ClassPapersPage {
         let all = shown.periods.all.filter(\.isYear)
         years = all.count > 1 ? PeriodSwitch.pager(StudyPeriods(joining: all), shown.parts.year, visit, address: address) : nil
         unfinished =
-            visit.today <= shown.period.lastDay
+            goesOn
             ? visit.tr("The period lasts until %@: every sheet says that it is not over.", visit.format.date(shown.period.lastDay)) : nil
         self.gaps = gaps
         gapCount = gaps.flatMap(\.gaps).reduce(0) { $0 + $1.count }

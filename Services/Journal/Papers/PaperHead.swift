@@ -15,15 +15,15 @@ struct PaperHead: Sendable {
 
     /// - Parameter isIssuedToday: whether today's staff signs, also about a past year.
     init(
-        school id: UUID, schoolClass: UUID?, _ shown: StudyPeriods.Period, of parts: ResultParts, isIssuedToday: Bool = false,
+        school id: UUID, schoolClass: ClassRecord?, _ shown: StudyPeriods.Period, of parts: ResultParts, isIssuedToday: Bool = false,
         _ visit: Visit, in tx: borrowing Transaction
     ) throws {
         let isNamed = isIssuedToday || StudyPeriods.year(of: visit.today) <= parts.year.year
         let signers = try ReportSigners(school: id, isNamed: isNamed, visit, in: tx)
-        let (teacher, head) = (schoolClass.flatMap { signers.only(.classTeacher, of: $0) }, signers.only(.director))
+        let (teacher, head) = (schoolClass.flatMap { signers.only(.classTeacher, of: $0.id) }, signers.only(.director))
         let names = TeacherNames(try Directory.people([teacher, head].compactMap(\.self), in: tx)).byID
         let goesOn = shown.isYear ? visit.tr("the year is not over") : visit.tr("the period is not over")
-        let unfinished = visit.today <= shown.lastDay ? goesOn : nil
+        let unfinished = try Self.isUnfinished(shown, for: schoolClass, today: visit.today, in: tx) ? goesOn : nil
         school = try Directory.school(id, in: tx)?.name ?? ""
         period = [shown.isYear ? nil : visit.format.term(shown.name), parts.year.title(visit), unfinished].compactMap(\.self).joined(
             separator: ", ")
@@ -32,7 +32,17 @@ struct PaperHead: Sendable {
     }
 
     init(_ shown: ClassPeriod, _ visit: Visit, in tx: borrowing Transaction) throws {
-        try self.init(school: shown.record.schoolID, schoolClass: shown.record.id, shown.period, of: shown.parts, visit, in: tx)
+        try self.init(school: shown.record.schoolID, schoolClass: shown.record, shown.period, of: shown.parts, visit, in: tx)
+    }
+
+    /// A period is over after its last day, or once it is closed: report cards are handed out on the last day.
+    static func isUnfinished(_ period: StudyPeriods.Period, for schoolClass: ClassRecord?, today: Day, in tx: borrowing Transaction) throws
+        -> Bool
+    {
+        guard today <= period.lastDay else { return false }
+        guard let schoolClass else { return true }
+        let locks = try SchoolLocks(of: schoolClass.schoolID, years: [period.year], today: today, in: tx)
+        return !locks.lock(schoolClass, year: period.year, period.part).isShut
     }
 
     func paper(_ title: String, binding: Paper.Binding = .loose, _ parts: [Paper.Part], _ visit: Visit) -> Paper {

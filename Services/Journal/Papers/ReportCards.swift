@@ -49,13 +49,14 @@ struct ReportCards {
         let end = period.countingDay(today: visit.today)
         let stay = end < visit.today ? try Directory.stays(ofPupils: [id], in: tx).first { $0.includes(end) } : nil
         let (school, home) = (stay?.schoolID ?? child.schoolID, stay?.classID ?? child.classID)
-        let className = try home.flatMap { $0 == child.classID ? nil : try Directory.schoolClass($0, in: tx)?.name } ?? shown.className
+        let record = try home.flatMap { try Directory.schoolClass($0, in: tx) }
+        let className = (home == child.classID ? nil : record?.name) ?? shown.className
         var subjects: [String] = []
         if shown.periods.goesOn(period, today: visit.today), let home {
             subjects = ClassPlan.subjects(of: home, try SchoolTimetable.of(school: school, only: home, in: tx), today: visit.today)
         }
         let parts = ResultParts(shown.periods, year: period.year, grade: className?.grade ?? 0)
-        let head = try PaperHead(school: school, schoolClass: home, period, of: parts, visit, in: tx)
+        let head = try PaperHead(school: school, schoolClass: record, period, of: parts, visit, in: tx)
         let cards = ReportCards(className: className, parts: parts, period: period, head: head, subjects: subjects, visit: visit)
         let sheets = try cards.sheets(of: [child], school: school, withAbsences: powers.may(.seeAttendance, id), in: tx)
         return Printed(paper: head.paper(visit.tr("Report card"), sheets, visit), whose: child.listedName)
