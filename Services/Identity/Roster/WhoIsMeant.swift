@@ -179,7 +179,8 @@ struct WhoIsMeant: Sendable {
                 guard found.count == 1, let number = found.first else {
                     understood.bad.append(
                         found.isEmpty
-                            ? line.refused("there is no pupil %@", name.listed)
+                            ? line.refused(
+                                "there is no pupil %@: check the name, or bring the child first, in a list with birth dates", name.listed)
                             : line.refused("several pupils are called %@: write the class or the number", name.listed))
                     continue
                 }
