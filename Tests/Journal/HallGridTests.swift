@@ -166,6 +166,27 @@ extension FileTimetable {
         #expect(file.told == ["5А 3/1 Химия", "5А 3/2 Право"] && file.left == [.init(place: 4, reason: .noDay, what: "5А Этика")])
     }
 
+    @Test("A day that stands twice does not divide the class in silence") func repeatedDay() throws {
+        let (usual, changed) = ("Среда\n№;5А;5Б\n1;Химия;Право", "Замены на среду\n№;5А;5В\n1;Этика;Хор\n2;Логика;")
+        let file = try read(usual + "\n" + changed)
+        #expect(file.told == ["5А 3/1 Химия", "5Б 3/1 Право", "5В 3/1 Хор"])
+        for words in ["Этика", "Логика", "A table above has this day"] { #expect(file.said.contains(words), "\(words)") }
+        let sheets = try FileTimetable(SampleBook([.init("Осень", usual), .init("Зима", changed)]).xlsx)
+        #expect(sheets.said.contains("5А has lessons at the same hour on several sheets"))
+    }
+
+    @Test("A table that begins beside another's lessons is not given to the class above", arguments: ["6Б", "Расписание на пятницу"])
+    func shiftedTable(title: String) throws {
+        let file = try read("Среда\n№;5А;№;5Б\n1;Химия;1;Право\n2;Труд;2;\n3;Хор;;\(title)\n4;Этика;7;Логика")
+        #expect(file.told == ["5А 3/1 Химия", "5А 3/2 Труд", "5А 3/3 Хор", "5А 3/4 Этика", "5Б 3/1 Право"])
+        #expect(file.said.contains("Логика") && file.said.contains("Another table begins here"))
+    }
+
+    @Test("What may be one room with a slash is named") func roomWithSlash() throws {
+        let file = try read("День;№;8А;каб.\nСреда;1;Химия;214/2\n;2;Труд;101/102")
+        #expect(file.said.contains("«214/2» is read as the rooms of several groups") && !file.said.contains("101/102"))
+    }
+
     @Test("An error cell, a signature and a sheet of teachers are named") func unused() throws {
         let book = SampleBook([
             .init("Уроки", "День;№;5А;5Б\nСреда;1;Химия;#REF!\n\nСоставил завуч"), .init("Учителя", "Ольхова;химия\nЯсенев;право"),

@@ -138,9 +138,23 @@ struct FileTimetable: Codable, Sendable, Equatable {
             account.add(grid.account)
             left += grid.left.map { Left(place: $0.place, reason: $0.reason, what: (grids.count > 1 ? "«\(sheet.name)» " : "") + $0.what) }
         }
+        noteOverlaps(of: grids.map { $0.grid?.lessons ?? [] })
         add(grids.flatMap { $0.grid?.lessons ?? [] }, bells: bells)
         joinWeeks()
         nameParts()
+    }
+
+    private mutating func noteOverlaps(of sheets: [[FoundLesson]]) {
+        var filled: Set<FoundLesson.Slot> = []
+        for lessons in sheets {
+            if let twice = lessons.first(where: { filled.contains($0.slot) }) {
+                account.guess(
+                    Sentence(
+                        "%@ has lessons at the same hour on several sheets: they are read as groups. If a sheet is out of date, delete it.",
+                        twice.classes.joined(separator: ", ")))
+            }
+            filled.formUnion(lessons.map(\.slot))
+        }
     }
 
     private typealias Grid = (lessons: [FoundLesson], left: [Left], account: CellAccount)

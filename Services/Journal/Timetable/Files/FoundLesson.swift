@@ -63,6 +63,18 @@ struct FoundLesson {
     var weeks = NamedWeeks.mask(.everyWeek)
     /// Nil where the file names none.
     var shift: Int?
+
+    /// Whose hour a lesson fills.
+    struct Slot: Hashable {
+        let schoolClass: String?
+        let group: String?
+        let weekday: Int?
+        let hour: LessonHour?
+        let weeks: NamedWeeks
+        let shift: Int?
+    }
+
+    var slot: Slot { Slot(schoolClass: classes.first, group: group, weekday: weekday, hour: hour, weeks: weeks, shift: shift) }
 }
 
 extension FileTimetable {

@@ -12,6 +12,8 @@ struct HallGrid {
     /// Whether any row so far had the number or the time of its lesson.
     private var isNumbered = false
     private var cells: [[[String]]: HallCell?] = [:]
+    /// The hours that the blocks above have filled.
+    private var filled: Set<FoundLesson.Slot> = []
 
     /// What the side columns say of some rows that are one hour.
     private struct Hour {
@@ -48,12 +50,13 @@ struct HallGrid {
         let counted = isNumbered ? [] : Set(rows.filter { row in columns.lanes.contains { isSubject(grid.rows[row][$0.column]) } })
         for lane in columns.lanes {
             var (day, schoolClass, shift) = (firstDay, lane.schoolClass, lane.shift)
-            for (index, run) in Self.runs(hours(of: lane, rows: rows, columns.sides, head.labels)).enumerated() {
+            let own = ownRows(of: lane, among: rows, columns.sides)
+            for (index, run) in Self.runs(hours(of: lane, rows: own, columns.sides, head.labels)).enumerated() {
                 // Where the numbers begin anew and nothing says why, the day or the class of the rows above no longer holds.
                 let isExplained = index == 0 || run.contains { $0.schoolClass != nil || $0.shift != nil || $0.weeks != nil }
                 day = run.lazy.compactMap(\.day).first ?? (isExplained ? day : nil)
                 schoolClass = run.lazy.compactMap(\.schoolClass).first ?? (isExplained || lane.day == nil ? schoolClass : nil)
-                var count = 0
+                var (count, isRepeated) = (0, false)
                 for var hour in run {
                     if counted.contains(hour.rows[0]) {
                         count += 1
@@ -61,13 +64,18 @@ struct HallGrid {
                     }
                     (schoolClass, shift) = (hour.schoolClass ?? schoolClass, hour.shift ?? shift)
                     (hour.day, hour.schoolClass, hour.shift) = (lane.day ?? day, schoolClass, shift)
-                    take(hour, of: lane, among: columns.lanes)
+                    let slot = FoundLesson.Slot(
+                        schoolClass: schoolClass, group: lane.group, weekday: hour.day, hour: hour.hour,
+                        weeks: hour.weeks ?? lane.weeks ?? .mask(.everyWeek), shift: shift)
+                    isRepeated = isRepeated || filled.contains(slot)
+                    if isRepeated { skip(hour.rows, of: lane, why: Self.repeatedDay) } else { take(hour, of: lane, among: columns.lanes) }
                     guard lessons.count + left.count <= FileTimetable.maximumLessons else { throw .tooManyLessons }
                 }
             }
             if lane.column == columns.lanes.first?.column { head.day = day }
         }
         lessons[start...] = ArraySlice(lessons[start...].sorted { $0.place < $1.place })
+        filled.formUnion(lessons[start...].map(\.slot))
         if !isNumbered, lessons.count > start {
             grid.account.guess(Sentence("The rows have no numbers: each day's lessons are counted from 1."))
         }
@@ -81,6 +89,35 @@ struct HallGrid {
             grid.account.add(account)
             for row in spare { grid.use(row, column) }
         }
+    }
+
+    private static let repeatedDay = Sentence("A table above has this day of the class already, and only that one is read.")
+    private static let shiftedTable = Sentence(
+        "Another table begins here, and this column of it is not read. Put its title in one row with its neighbours' titles.")
+
+    /// The rows of a lane down to the title of another table, which stands beside the lessons of its neighbours. The rest is named.
+    private func ownRows(of lane: HallHead.Lane, among rows: Range<Int>, _ sides: [Int]) -> Range<Int> {
+        guard let side = sides.last(where: { $0 < lane.column }) else { return rows }
+        for row in rows where grid.rows[row][side].isEmpty && sides.contains(where: { grid.words(row, $0).hour != nil }) {
+            let words = grid.words(row, lane.column)
+            // Right below a subject, `11а` is a room.
+            let isBelowSubject = row > 0 && grid.rows[row - 1].number + 1 == grid.rows[row].number && beginsSubject(row - 1, lane.column)
+            guard words.isHeading || words.schoolClass != nil && !isBelowSubject else { continue }
+            skip(Array(row..<rows.upperBound), of: lane, why: Self.shiftedTable)
+            return rows.lowerBound..<row
+        }
+        return rows
+    }
+
+    private func skip(_ rows: [Int], of lane: HallHead.Lane, why: Sentence) {
+        var texts: [String] = []
+        for row in rows {
+            for column in [lane.column] + lane.rooms + lane.teachers where !grid.rows[row][column].isEmpty {
+                texts.append(grid.rows[row][column])
+                grid.use(row, column)
+            }
+        }
+        if !texts.isEmpty { grid.account.skip(row: grid.rows[rows[0]].number, of: grid.sheet.name, cells: texts, why: why) }
     }
 
     private func isSubject(_ cell: String) -> Bool {

@@ -146,6 +146,11 @@ final class HallSheet {
     func explain(_ cell: HallCell, _ text: String, _ row: Int, _ column: Int) {
         if cell.hasGuessedRoom { account.guess(Sentence("The last number of «%@» is read as the room.", text)) }
         if Set(cell.parts.map(\.subject)).count > 1 { account.guess(Sentence("«%@» is read as several subjects.", text)) }
+        let rooms = cell.parts.flatMap(\.rooms)
+        if rooms.count > 1, rooms.last?.count == 1, Set(cell.parts.map(\.subject)).count == 1 {
+            let written = rooms.joined(separator: "/")
+            account.guess(Sentence("«%@» is read as the rooms of several groups. If it is one room, write it without a slash.", written))
+        }
         if cell.hasEmptyHalf {
             account.guess(Sentence("One half of «%@» is empty. If only one group or week has the lesson, write «1 гр» or «чёт».", text))
         }
