@@ -127,6 +127,19 @@ import Testing
         #expect(try await opens(SchoolWithLibrary.card) == newcomer)
     }
 
+    @Test("MV-13: a graduate's family sees her book and cannot prolong it") func noProlongation() async throws {
+        try await school.story { client in
+            try await openClasses()
+            let loan = try await school.lend(.book(school.book("Каштанка", copies: 1)), to: school.masha)
+            for step in steps(2) { try await place(step) }
+            let mother = try await school.browser(client, school.mother)
+            let page = try await mother.get("/access/library").body
+            #expect(page.contains("Каштанка") && !page.contains("/prolongation"))
+            #expect(try await mother.post("/access/library-loans/\(loan.id.text)/prolongation").location == "/access/library")
+            #expect(try await school.open(of: school.masha).map(\.dueOn) == [loan.dueOn])
+        }
+    }
+
     @Test("MV-13, EX-3: the librarian finds what is not back and gives the new set; the director counts it and takes the data away")
     func booksAndExport() async throws {
         try await school.story { client in

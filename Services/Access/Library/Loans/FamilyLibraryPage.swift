@@ -58,7 +58,9 @@ extension FamilyLibraryPage {
                 head: KidHead(
                     id: "kid-\(child.id.text)", name: child.name?.given ?? child.pupilCode, className: child.className?.text,
                     state: loans.isEmpty ? nil : visit.trn(loans.count, "%d book", "%d books")),
-                accent: child.accent.rawValue, loans: loans.map { LoanRow($0, for: .family, visit) }, hasLoans: !loans.isEmpty)
+                accent: child.accent.rawValue,
+                loans: loans.map { LoanRow($0, for: .family, hasLeft: child.isGone(from: $0.schoolID), visit) },
+                hasLoans: !loans.isEmpty)
         }
         isEmpty = kids.isEmpty
         nothing = .empty(visit.tr("No child to show"), visit.tr("Add a child by the code on the invitation, in your profile."))

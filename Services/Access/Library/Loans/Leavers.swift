@@ -44,3 +44,8 @@ enum Leavers {
             .sorted { ($0.name?.listed ?? "", $0.id.text) < ($1.name?.listed ?? "", $1.id.text) }
     }
 }
+
+extension ChildRecord {
+    /// Whether he has left a school, also for another one here.
+    func isGone(from school: UUID) -> Bool { hasLeft || schoolID != school }
+}

@@ -131,7 +131,7 @@ struct LibraryCounter: Sendable {
         try Self.move(known, to: max(known.dueOn, due), isByFamily: false, outbox, in: tx)
     }
 
-    /// A family prolongs a book without going there, once.
+    /// A family prolongs a book without going there, once, and not after the pupil has left its school.
     ///
     /// - Returns: whether it has more time now; also when it had been prolonged before by this very wish.
     static func prolong(_ loan: UUID, on today: Day, _ outbox: Outbox, in tx: borrowing Transaction) throws -> Bool {
@@ -139,6 +139,7 @@ struct LibraryCounter: Sendable {
         let rules = try LoanRules.lock(school, in: tx)
         guard let known = try Loan.loan(loan, in: tx), known.returnedOn == nil else { return false }
         guard known.mayFamilyProlong else { return known.isProlonged }
+        if try Directory.child(known.personID, in: tx)?.isGone(from: school) == true { return false }
         let due = try DueDays(school: school, today: today, in: tx)
             .due(max(known.dueOn, today) + rules.days, known.kind, reader: known.personID, in: tx)
         try move(known, to: due, isByFamily: true, outbox, in: tx)

@@ -22,7 +22,8 @@ struct LoanRow: Encodable, Sendable, Equatable {
     /// Who reads it: a reader sees his own books, a family those of its children.
     enum For { case librarian, teacher, family, reader }
 
-    init(_ loan: Loan, for side: For, _ visit: Visit) {
+    /// - Parameter hasLeft: the reader is no longer at the school that lent it.
+    init(_ loan: Loan, for side: For, hasLeft: Bool = false, _ visit: Visit) {
         let day = visit.format.date(loan.dueOn, thisYear: visit.today.year)
         title = loan.title
         author = loan.author
@@ -36,7 +37,7 @@ struct LoanRow: Encodable, Sendable, Equatable {
             side == .reader
             ? Routes.address("/access/my-books/{loan}/prolongation", loan.id)
             : Routes.address("/access/library-loans/{loan}/prolongation", loan.id)
-        prolongAddress = isAtHome && loan.mayFamilyProlong ? prolongation : nil
+        prolongAddress = isAtHome && !hasLeft && loan.mayFamilyProlong ? prolongation : nil
         note = isAtHome && loan.isProlonged ? visit.tr("prolonged") : nil
         loss =
             side == .librarian

@@ -19,12 +19,13 @@ struct OwnBooksPage: Page {
 extension OwnBooksPage {
     init(for visit: Visit, _ database: Database) async throws {
         let viewer = visit.viewer
-        let (loans, schools) = try await database.read { tx in
-            (try Loan.open(of: [viewer.personID], in: tx), try Directory.schools(of: viewer, .searchLibrary, in: tx))
+        let (loans, schools, pupil) = try await database.read { tx in
+            let pupil: ChildRecord? = viewer.isPupil ? try Directory.child(viewer.personID, in: tx) : nil
+            return (try Loan.open(of: [viewer.personID], in: tx), try Directory.schools(of: viewer, .searchLibrary, in: tx), pupil)
         }
         title = visit.tr("My books")
         done = visit.isAsked(ProlongForm.done) ? visit.tr("Prolonged.") : nil
-        self.loans = loans.map { LoanRow($0, for: .reader, visit) }
+        self.loans = loans.map { LoanRow($0, for: .reader, hasLeft: pupil?.isGone(from: $0.schoolID) == true, visit) }
         hasLoans = !loans.isEmpty
         nothing = .empty(visit.tr("You have no books of the library"), visit.tr("What you borrow at the library stands here with its day."))
         catalogues = schools.map { FamilyLibraryPage.Catalogue($0, isOne: schools.count == 1) }
