@@ -265,6 +265,7 @@ private struct ChangingSchool: Sendable {
             for (child, number) in [(school.masha, 1), (school.timur, 3)] {
                 try await year.place(school.pupil(child, number: number, version: 2, ended: true), at: now)
             }
+            #expect(try await cabinet.mother().get("/ledger/money").body.contains("Остаток можно вернуть"))
             #expect(try await accountant.get("/ledger/desk").body.contains("href=\"/ledger/leavers\""))
             let page = try await accountant.get("/ledger/leavers?code=0270000001").body
             #expect(

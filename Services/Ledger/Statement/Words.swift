@@ -94,6 +94,8 @@ extension Visit {
             sentences.append(tr("The account is in debt: lunches were given out without a connection. The next top-up covers it."))
         } else if account.balance == .zero {
             sentences.append(tr("The account is empty."))
+        } else if !account.isOpen {
+            sentences.append(tr("The pupil has left the school. The family can ask for the rest to be paid back."))
         } else if let lunch, lunch > .zero {
             let count = Int(max(.zero, account.free).kopecks / lunch.kopecks)
             sentences.append(
