@@ -57,11 +57,11 @@ import Web
             let found = try await school.database.read { tx in
                 let record = try #require(try Directory.schoolClass(schoolClass, in: tx))
                 let calendar = try SchoolCalendar.of(school: record.schoolID, in: tx)
-                return try ["2026-11-20", "2026-12-20"].map { day in
+                return try ["2026-11-20", "2026-12-20", "2027-08-25"].map { day in
                     try TermRisks.of([masha, egor], in: record, calendar, today: try #require(Day(day)), in: tx).byPupil
                 }
             }
-            #expect(found[0].isEmpty)
+            #expect(found[0].isEmpty && found[2].isEmpty)
             #expect(found[1] == [egor: [.init(subject: "Биология", count: 1, average: nil)]])
         }
     }

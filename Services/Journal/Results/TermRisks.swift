@@ -24,6 +24,8 @@ struct TermRisks: Sendable {
         _ pupils: [UUID], in record: ClassRecord, _ calendar: SchoolCalendar, today: Day, in transaction: borrowing Transaction
     ) throws -> TermRisks {
         let period = StudyPeriods(calendar, grade: record.name.grade, today: today).period(on: today)
+        // The summer counts to the last period, but from July on the class may hold next year's pupils, and nothing is left to save.
+        if today > period.lastDay, today.year > period.year, today.month >= 7 { return TermRisks(period: period, byPupil: [:]) }
         let rules = try AssessmentRules.of(school: record.schoolID, in: transaction)
         let releases = try Releases(of: pupils, from: today, to: today, in: transaction)
         let marks = try WorkMark.of(pupils, from: period.starts, to: today, today: today, in: transaction)
