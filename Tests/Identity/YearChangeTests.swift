@@ -43,6 +43,8 @@ import Testing
         }
         #expect(applied == 1)
         #expect(log.statements.count < 200)
+        let unled = try await school.database.read { try YearDesk(of: turning.id, on: turning.september, in: $0).classesWithoutTeacher }
+        #expect(unled.contains(ClassName(grade: 1, letter: "А")) && !unled.contains(ClassName(grade: 8, letter: "Б")))
         try await turning.confirm(on: turning.september)
 
         let places = try await turning.places()

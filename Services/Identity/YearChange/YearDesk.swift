@@ -19,6 +19,8 @@ struct YearDesk: Sendable {
     let change: YearChange
     /// Nil once it is applied: the places are the new year's then.
     let plan: YearPlan?
+    /// The open classes that have no class teacher now; read only once the change is applied.
+    private let unled: [ClassName]
 
     init(of school: UUID, on today: Day, in tx: borrowing Transaction) throws {
         guard let name = try tx.first("select name from school where id = \(school) and not is_municipality", as: String.self) else {
@@ -27,6 +29,17 @@ struct YearDesk: Sendable {
         schoolName = name
         change = try YearChange.current(at: school, on: today, in: tx)
         plan = change.state == .applied ? nil : try YearPlan.read(change, in: tx)
+        unled = change.state == .applied ? try Self.unledClasses(of: school, in: tx) : []
+    }
+
+    private static func unledClasses(of school: UUID, in tx: borrowing Transaction) throws -> [ClassName] {
+        try tx.rows(
+            """
+            select c.grade, c.letter from class c
+            where c.school_id = \(school) and not c.ended and not exists (
+                select from role_held r where r.school_id = c.school_id and r.class_id = c.id and r.role = 'classTeacher' and not r.ended)
+            """, as: Int.self, String.self
+        ).map { grade, letter in ClassName(grade: grade, letter: letter) }
     }
 
     var school: UUID { change.schoolID }
@@ -43,8 +56,8 @@ struct YearDesk: Sendable {
 
     /// Next year's classes that get pupils and have no class teacher.
     var classesWithoutTeacher: [ClassName] {
-        guard let plan, let tally else { return [] }
-        return tally.classes.filter { $0.after > 0 && plan.teachers(of: $0.name).isEmpty }.map(\.name)
+        let filled: [ClassName] = tally?.classes.filter { $0.after > 0 }.map(\.name) ?? []
+        return filled.filter { plan?.teachers(of: $0).isEmpty ?? unled.contains($0) }
     }
 }
 

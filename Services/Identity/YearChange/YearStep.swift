@@ -60,7 +60,14 @@ struct YearStep: Encodable, Sendable {
     private static func classes(_ desk: YearDesk, _ visit: Visit) -> YearStep {
         let (results, unled) = (desk.change.results, desk.classesWithoutTeacher)
         var sentences = [visit.tr("Classes in the new year: %@.", desk.tally?.classes.count { $0.after > 0 } ?? 0)]
-        if !unled.isEmpty { sentences.append(visit.tr("Classes without a class teacher: %@.", unled.count)) }
+        var address = Routes.address("/identity/schools/{school}/year-change/classes", desk.school)
+        if !unled.isEmpty, desk.plan == nil {
+            // The plan can no longer be edited: a class teacher is appointed as on any other day.
+            sentences.append(visit.tr("Without a class teacher: %@.", unled.map(\.compact).joined(separator: ", ")))
+            if visit.sections.contains("staff") { address = "/identity/staff" }
+        } else if !unled.isEmpty {
+            sentences.append(visit.tr("Classes without a class teacher: %@.", unled.count))
+        }
         if let first = results?.nextFirstDay {
             sentences.append(visit.tr("Lessons begin on %@.", visit.format.date(first, thisYear: 0)))
         } else if results != nil {
@@ -68,8 +75,7 @@ struct YearStep: Encodable, Sendable {
         }
         let isDone = unled.isEmpty && results?.nextFirstDay != nil
         return YearStep(
-            title: visit.tr("Next year's calendar and classes"),
-            address: Routes.address("/identity/schools/{school}/year-change/classes", desk.school),
+            title: visit.tr("Next year's calendar and classes"), address: address,
             sentence: sentences.joined(separator: " "), isDone: isDone, isOpen: results != nil && !isDone)
     }
 
