@@ -49,6 +49,7 @@ import Web
             let before = try await teacher.get("/journal/gradebook").body
             #expect(before.contains("осталось записать: тему, домашнее задание, кого не было"))
             #expect(before.contains("href=\"/journal/assets/gradebook.webmanifest\"") && before.contains("каб. 12"))
+            #expect(before.contains("-й урок, "))
             #expect(try await teacher.get("/journal/assets/gradebook.webmanifest").body.contains("Звонок: журнал"))
             // Nobody was absent: that is known as soon as somebody has saved the lesson.
             #expect(try await teacher.post(school.lesson, ["topic": "Листья"]).status == .seeOther)

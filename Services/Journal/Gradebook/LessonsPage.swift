@@ -83,7 +83,8 @@ extension LessonsPage {
         today = own.lessons.filter { $0.key.day == day }.map { lesson in
             let slot = lesson.slot
             let time = lesson.bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? ""
-            let detail = ["\(slot.number). \(time)", slot.room.map { visit.tr("room %@", $0) }, ChangeNote(slot, on: day, visit)?.words]
+            let number = visit.tr("Lesson %@", String(slot.number))
+            let detail = [number, time, slot.room.map { visit.tr("room %@", $0) }, ChangeNote(slot, on: day, visit)?.words]
             let words = detail.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")
             return Self.shown(lesson, words, own.missing(in: lesson), visit)
         }
