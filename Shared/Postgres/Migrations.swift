@@ -119,14 +119,14 @@ public struct Migrations: Sendable {
         var done: [String] = []
         // Each file in a transaction of its own: what one makes (a value of an enum, say) the next may use.
         while true {
-            let names = try await database.transaction { try applyNext(of: series, in: $0) }
+            let names = try await database.transaction { [isFirst = done.isEmpty] in try applyNext(of: series, isFirst: isFirst, in: $0) }
             guard !names.isEmpty else { return done }
             done += names
         }
     }
 
     /// Applies the first file that is missing, and when no other is all living texts; gives the names of what was applied.
-    private static func applyNext(of series: [Migrations], in transaction: borrowing Transaction) throws -> [String] {
+    private static func applyNext(of series: [Migrations], isFirst: Bool, in transaction: borrowing Transaction) throws -> [String] {
         // A big table's index takes its time, and so does waiting for another copy that makes it.
         try transaction.setStatementTimeout(nil)
         // Held to the end of the transaction. The schema's own lock: another service's migration need not wait.
@@ -143,8 +143,9 @@ public struct Migrations: Sendable {
         let applied = try applied(in: transaction)
         // All are looked at before one is applied: what is refused is refused with nothing done.
         let missing = try series.flatMap { one in try one.missing(from: applied).map { (one.name, $0) } }
-        let functions = try missingFunctions(of: series, in: transaction)
-        guard let (name, file) = missing.first else { return try apply(functions, in: transaction) }
+        guard let (name, file) = missing.first else { return try apply(missingFunctions(of: series, in: transaction), in: transaction) }
+        // Reading the living texts costs more than most files do, so it is done before the first file and after the last.
+        if isFirst { _ = try missingFunctions(of: series, in: transaction) }
         try run(file.text, of: "\(name)/\(file.name)", in: transaction)
         try transaction.execute(
             """
