@@ -8,7 +8,7 @@ import signal
 import subprocess
 import sys
 
-from stack.layout import ROOT, demo_layout
+from stack.layout import POSTGRES_PROGRAMS, ROOT, demo_layout
 from stack.supervisor import is_alive
 
 from testing import names, parts
@@ -140,6 +140,8 @@ def main() -> None:
     if subprocess.run([ROOT / "deploy" / "install", needs]).returncode != 0:
         sys.exit("deploy/test: deploy/install failed")
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
+    # Debian's `psql` is a Perl script that looks for the real one, which takes longer than most of the tests' questions.
+    os.environ["PATH"] = f"{POSTGRES_PROGRAMS}:{os.environ['PATH']}"
     if what in ("Gates", "Summer"):
         trial = [str(ROOT / "Tests" / what / "trial.py"), *arguments.words, *["--running"] * arguments.running]
         os.execv(parts.PYTHON, [str(parts.PYTHON), *trial])
