@@ -117,6 +117,11 @@ extension QuestionList {
         #expect(list.account.guesses == [Sentence(QuestionDraft.answerInBrackets.text, "1")])
     }
 
+    @Test("a text in which no answer is found does not become essays in silence") func unknownFormat() throws {
+        let list = try QuestionList.read(text: "Какая река длиннее?\n\nЛена\nНева\n\nКакое озеро глубже?\n\nБайкал\nИльмень")
+        #expect(list.questions.allSatisfy { $0.kind == .essay } && list.said.contains("taken as an essay"))
+    }
+
     @Test("numbered options end where the next question begins") func numbered() throws {
         let list = try QuestionList.read(text: "2. Раз?\n1. x\n2. y +\n3. Два?\n1. x +\n2. y\n3. z\n4. Три?\n= 3")
         #expect(list.told == ["choice 1 Раз?: -x | +y", "choice 1 Два?: +x | -y | -z", "typed 1 Три?: +3"])

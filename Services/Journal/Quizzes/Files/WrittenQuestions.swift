@@ -59,6 +59,8 @@ struct WrittenQuestions {
         let isNumbered = questions.count { $0.number != nil } * 2 >= questions.count
         // Among answers behind signs, a paragraph without any is an essay, as the page teaches.
         let hasKeys = zip(questions, drafts).contains { $0.signed.isEmpty && !$1.answers.isEmpty }
+        // A text in which no answer was found may have a format that we do not know.
+        let hasNoAnswers: Bool = drafts.allSatisfy { $0.answers.isEmpty }
         for (place, question) in questions.enumerated() {
             var draft = drafts[place]
             let isTitle = place + 1 < questions.count && questions[place + 1].number?.value == 1
@@ -71,7 +73,7 @@ struct WrittenQuestions {
                 // A title or a teacher's note, which may tell an answer.
                 list.skip(draft.text, line: question.line, why: Sentence("It has neither a number nor an answer, as the questions have."))
             } else {
-                if isLoose, isNumbered {
+                if isLoose, isNumbered || hasNoAnswers && questions.count > 1 {
                     draft.guesses.append(Sentence("A text without a number and answers is taken as an essay. Rows: %@."))
                 }
                 list.add(draft)
