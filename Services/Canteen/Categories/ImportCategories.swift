@@ -140,7 +140,10 @@ struct ImportCategories {
     private func day(_ column: String, of row: Table.Row) throws -> Day? {
         if let why = row.refusal(of: column) { throw Bad(why: why) }
         guard !row[column].isEmpty else { return nil }
-        guard let day = try? WrittenDay(row[column]).day else {
+        let words: [String] = row[column].foldedLine.split(separator: " ", maxSplits: 1).map(String.init)
+        let prepositions: [String] = column == "from" ? ["с", "от"] : ["до", "по"]
+        let written: String = words.count == 2 && prepositions.contains(words[0]) ? words[1] : row[column]
+        guard let day = try? WrittenDay(written).day else {
             throw Bad(why: Sentence("«%@» is no last day: write it like 31.08.2027, or «бессрочно».", row[column]))
         }
         guard DocumentInputs.days.contains(today.days(until: day)) else {
