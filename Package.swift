@@ -172,7 +172,7 @@ let executables: [Target] = [
             "Family/Statistics/stamp_marks", "Supplementary/Contracts/take_place_in_group", "Supplementary/Organisations/keep_school_words",
             "Timetable/stamp_timetable",
         ],
-        manuals: ["Lessons", "Results", "Supplementary"]),
+        manuals: ["Lessons", "Results", "Results/Keeping", "Supplementary"]),
     .service("Notifier", ["Curl", "Files", "Mail", .crypto], manuals: ["Alerts", "Digests", "Mailing"]),
     .executableTarget(
         name: "Contracts", dependencies: ["Kernel", "Events", "Messaging", .argumentParser], path: "Shared/Contracts",

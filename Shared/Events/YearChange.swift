@@ -152,7 +152,8 @@ public struct YearResultsChanged: VersionedEvent {
 
     public static var example: YearResultsChanged {
         YearResultsChanged(
-            changeID: Example.yearChange, version: 3, schoolID: Example.school, lastDay: Example.lastDay, nextFirstDay: Example.lastDay + 93,
+            changeID: Example.yearChange, version: 3, schoolID: Example.school, lastDay: Example.lastDay,
+            nextFirstDay: Example.lastDay + 93,
             openGrades: [9, 11], standings: [YearStanding(personID: Example.child, debts: ["Алгебра"], missingResults: 1)])
     }
 }
