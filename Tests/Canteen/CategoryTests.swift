@@ -139,6 +139,19 @@ extension CanteenOfTests {
         #expect(try await settled(ledger) == [70, 90])
     }
 
+    @Test("The budget is not promised for a meal that was bought before the category") func boughtEarlier() async throws {
+        let ledger = try await open(balance: 100)
+        try await canteen.sell([.lunch])
+        #expect(try await settled(ledger) == [0, 20])
+        try await canteen.category("Начальная школа", .grade, 1...4, [.breakfast, .lunch], roubles: 200)
+        let places = try await canteen.database.read { [canteen] tx -> [Place] in
+            let classes = try Directory.classes(ofSchool: canteen.school, in: tx)
+            return try classes.flatMap { try Places(of: $0, on: canteen.today, in: tx).all }
+        }
+        let promised = places.filter { $0.child.id == canteen.masha && $0.awaitsBudget }.map(\.meal)
+        #expect(promised == [.breakfast])
+    }
+
     @Test("A child eats his category's ration on the days of his document") func ration() async throws {
         _ = try await open(balance: 0)
         let health = try await canteen.category("ОВЗ", .document, 1...11, [.lunch], roubles: 168)

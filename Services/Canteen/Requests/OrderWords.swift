@@ -17,7 +17,7 @@ extension Place {
     /// Who paid for it, or will; nil where the budget has no part in it.
     func shares(_ visit: Visit) -> String? {
         guard let bill, bill.isPaid else {
-            return isCovered ? visit.tr("A free meal: the budget pays for it up to the day's rate.") : nil
+            return awaitsBudget ? visit.tr("A free meal: the budget pays for it up to the day's rate.") : nil
         }
         guard bill.fromBudget > .zero else { return nil }
         return visit.tr(

@@ -43,6 +43,8 @@ struct Place: Sendable {
     var bill: Bill? { bills.last }
     /// He could not pay with the class, and has not paid at a till either.
     var isUnpaid: Bool { bill?.state == .refused && atTill == nil }
+    /// Whether the budget is still to pay. A meal from a till stays as it was paid, also when the category came later.
+    var awaitsBudget: Bool { isCovered && atTill == nil && bill?.isPaid != true }
     /// The kitchen cooks for him; also for one whose absence it heard of too late.
     var isOrdered: Bool { order.isWanted && absence?.isInTime != true }
     /// The meal is ordered and the child is not known to be away for the day.
