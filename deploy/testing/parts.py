@@ -18,6 +18,7 @@ BUILT = ROOT / ".build" / "debug"
 NOTHING = re.compile(r"(?!)")
 #: What services under test say of the faults they are given would bury what a reader looks for: it stays in the log.
 VERDICTS = re.compile(r"^✘ |^↳ |^✔ Suite |^✔ Test run |^error: |Fatal error|unexpected signal")
+NOT_PASSED = re.compile(r"^(?!.* PASSED +\[)")
 #: All but the compiler's progress and what it says at every build.
 BUILD_NEWS = re.compile(r"^(?!\[\d+/\d+\] |warning: ('swift-|prohibited flag)|remark: Incremental compilation|.*/CMakeLists\.txt$)")
 
@@ -42,7 +43,9 @@ def checks(run: Run) -> None:
 
 
 def pytest(run: Run, name: str, choice: list[str], environment: dict[str, str] | None = None) -> None:
-    run.phase(name, [PYTHON, "-m", "pytest", "-q", "-rfEs", "-p", "no:cacheprovider", *choice], environment)
+    """Each test ends with a line of its own: a line of 72 dots can take longer than a phase may be silent."""
+    options = ["-q", "-o", "verbosity_test_cases=1", "-rfEs", "-p", "no:cacheprovider"]
+    run.phase(name, [PYTHON, "-m", "pytest", *options, *choice], environment, None if sys.stdout.isatty() else NOT_PASSED)
 
 
 def build(run: Run, modules: list[str] | None) -> None:
@@ -100,8 +103,8 @@ def operations(run: Run, choice: list[str]) -> None:
 
 
 def cost(run: Run, choice: list[str]) -> None:
-    """On the same ports. Its few tests are long, so each ends with a line of its own: silence ends a phase."""
-    pytest(run, "cost of pages", ["-vv", *choice], installation(run, "cost", run.ports))
+    """On the same ports."""
+    pytest(run, "cost of pages", choice, installation(run, "cost", run.ports))
 
 
 def browser(run: Run, choice: list[str]) -> None:
