@@ -94,6 +94,13 @@ import Testing
                             try tx.execute(
                                 "insert into year_change (id, school_id, year) values (\(results.changeID), \(results.schoolID), 2026)")
                         }
+                        if hearing.queue == "canteen.years" {
+                            let change = YearChangeChanged.example
+                            for id in change.classes.compactMap(\.toClassID) {
+                                let next = ClassChanged(classID: id, schoolID: change.schoolID, version: 1, grade: 8, letter: "Б")
+                                try Directory.apply([Told(next)], in: tx)
+                            }
+                        }
                         if hearing.queue == "journal.meals" {
                             let note = AbsenceNoteChanged.example
                             try tx.execute(
