@@ -141,8 +141,7 @@ struct ImportCategories {
         if let why = row.refusal(of: column) { throw Bad(why: why) }
         guard !row[column].isEmpty else { return nil }
         let words: [String] = row[column].foldedLine.split(separator: " ", maxSplits: 1).map(String.init)
-        let prepositions: [String] = column == "from" ? ["с", "от"] : ["до", "по"]
-        let written: String = words.count == 2 && prepositions.contains(words[0]) ? words[1] : row[column]
+        let written: String = words.count == 2 && ["до", "по"].contains(words[0]) ? words[1] : row[column]
         guard let day = try? WrittenDay(written).day else {
             throw Bad(why: Sentence("«%@» is no last day: write it like 31.08.2027, or «бессрочно».", row[column]))
         }
