@@ -9,10 +9,11 @@ import Testing
 @testable import Journal
 @testable import Postgres
 
-/// The schema in which no money moved for a contract.
+/// The schema in which no money moved for a contract. It has plans (450) and changes of year (510), for today's program opens its school.
 private let before = JournalService.migrations.map { series in
     guard series.name == "journal" else { return series }
-    return Migrations(series.name, files: series.files.filter { $0.number < 380 }.map { ($0.name, $0.text) })
+    let files = series.files.filter { $0.number < 380 || [450, 510].contains($0.number) }
+    return Migrations(series.name, files: files.map { ($0.name, $0.text) })
 }
 
 @Suite("Contracts of before", .database(before)) struct InheritedContractTests {

@@ -201,11 +201,11 @@ import Testing
     }
 }
 
-/// The schema before the register.
+/// The schema before the register. Accounts know when their pupils left (530), for today's program opens them.
 private let beforeRegister = LedgerService.migrations.map { series in
     series.name == "ledger"
         ? Migrations(
-            series.name, files: series.files.filter { $0.number < 380 }.map { ($0.name, $0.text) },
+            series.name, files: series.files.filter { $0.number < 380 || $0.number == 530 }.map { ($0.name, $0.text) },
             functions: series.functions.filter { $0.name == "follow_school" }.map { ($0.name, $0.text) })
         : series
 }
