@@ -68,9 +68,11 @@ def start_servers(run: Run, modules: list[str]) -> dict[str, str]:
     return {found[1]: found[2] for line in said if (found := re.fullmatch(r'export (\w+)="(.*)"', line))}
 
 
-def swift_tests(run: Run, servers: dict[str, str], chosen: str | None) -> None:
+def swift_tests(run: Run, servers: dict[str, str], chosen: str | None, without: str | None = None) -> None:
     # `DoomedProcesses` are no tests: `CrashTests` start them as processes that die.
     command: list[str | Path] = [BUILT / "ZvonokPackageTests.xctest", "--testing-library", "swift-testing", "--skip", "DoomedProcesses"]
+    if without:
+        command += ["--skip", without]
     # All tests at once would only wait for each other, and for their time to be over.
     width = {"SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH": str(4 * len(os.sched_getaffinity(0)))}
     run.phase("Swift tests", command + (["--filter", chosen] if chosen else []), servers | width, VERDICTS)

@@ -16,6 +16,9 @@ from testing.phases import Run
 
 #: Trials that are not part of everything, each with its file.
 LONG = {"Year": "Tests/Deploy/year.py", "Packages": "Tests/Deploy/packages.py", "Restore": "Tests/Operations/restore.py"}
+#: Long walks that are not part of everything; `deploy/test Journeys` and `deploy/test Browser` have them.
+LONG_SUITES = r"^JourneysTests\.(ListFormsTests|NeighbourTests|TopicSecrecyTests)/"
+LONG_IN_BROWSER = "Tests/Browser/test_pages.py"
 #: Tests that start an installation of their own, from the six programs.
 INSTALLED = {"Browser": parts.browser, "Released": parts.released, "Operations": parts.operations, "Cost": parts.cost}
 #: What is no module of Swift.
@@ -47,9 +50,10 @@ def everything(run: Run) -> None:
     parts.side_by_side(run, lambda: parts.build(run, []), beside_the_compiler)
     if not is_green(run):
         return
-    parts.swift_tests(run, servers, None)
+    parts.swift_tests(run, servers, None, without=LONG_SUITES)
+    in_browser = ["Tests/Browser", "--ignore", LONG_IN_BROWSER]
     # The Swift tests keep every core busy. These wait for brokers and services to start.
-    parts.side_by_side(run, lambda: parts.released(run, ["Tests/Released"]), lambda: parts.browser(run, ["Tests/Browser"]))
+    parts.side_by_side(run, lambda: parts.released(run, ["Tests/Released"]), lambda: parts.browser(run, in_browser))
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
