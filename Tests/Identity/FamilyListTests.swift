@@ -86,6 +86,32 @@ import Testing
         #expect(said(list).contains("89160000009") && said(list).contains("rows 2 and 3"))
     }
 
+    @Test("Of two phones in a cell the first is stored and the other named", arguments: [", ", " ", "/", " или "])
+    func twoPhones(separator: String) throws {
+        let list = try roster(
+            "Класс;ФИО;Дата рождения;ФИО отца;Телефон отца\n"
+                + "7Б;Лосев Ян Ильич;02.03.2013;Лосев Илья;8 916 000-00-01\(separator)89160000002\n")
+        #expect(adults(list) == ["отец, Лосев Илья, +7 916 000-00-01"])
+        #expect(said(list).contains("(89160000002): Only the first"))
+        #expect(PhoneCell.read("8 916 000-00-01 23")?.others == nil)
+    }
+
+    @Test("A signature is named as not used, and a row that could be a person's stays refused") func signatures() throws {
+        let list = try roster(
+            """
+            Класс;ФИО;Дата рождения
+            7Б;Лосев Ян Ильич;02.03.2013
+            7Б;Директор Лев Ильич;
+            ;Котов Я.И.;
+            ;Классный руководитель Громова А.И.;
+            Директор ______ Зуева
+            """)
+        #expect(list.bad.map(\.line) == [3, 4])
+        #expect(said(list).contains("Громова А.И.): It is a signature.") && said(list).contains("Зуева): It is a signature."))
+        let staff = try roster("Должность;ФИО\nУчитель;Кедрова Юлия Олеговна\nКлассный руководитель;Громова А.И.\n")
+        #expect(staff.bad.map(\.line) == [3])
+    }
+
     @Test("A surname alone tells no sex, and nobody at school was born in the future, this year or a century ago")
     func refused() throws {
         let year = SchoolZone.moscow.day(of: Date()).year

@@ -33,6 +33,13 @@ import Testing
         #expect(Set(orlov.roles.map(\.role)) == [.classTeacher, .subjectTeacher])
     }
 
+    @Test("Among several schools a row that names none is told which column it needs")
+    func withoutSchool() async throws {
+        try await TwoSchools(school: school).open()
+        let report = try await school.open([("list.csv", "Класс;ФИО;Дата рождения\n7Б;Лосев Ян Ильич;02.03.2013\n")])
+        #expect(report.badLines.map(\.reason) == ["the row names no school: write the school's code in a column «school»"])
+    }
+
     @Test("The same lists a second time change nothing and say nothing")
     func repeated() async throws {
         try await school.open()

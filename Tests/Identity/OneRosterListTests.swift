@@ -91,6 +91,19 @@ import Testing
             let counts = try await curator.get(again + ".json", accept: "application/json").body
             let values = counts.matches(of: /"value":(\d+)/).prefix(3).map { String($0.output.1) }
             #expect(values == ["0", "0", "6"], "new, changed, as before")
+
+            // The mother's row is refused once for each of her children, who have no class.
+            let users = """
+                sourcedId,role,givenName,familyName,middleName,agentSourcedIds
+                q1,student,Ян,Дубов,Ильич,b1
+                q2,student,Лев,Дубов,Ильич,b1
+                b1,parent,Инна,Дубова,Марковна,
+                """
+            let manifest = Self.files["manifest.csv"] ?? ""
+            let bad = try await ZipWriter.zip([("manifest.csv", Data(manifest.utf8)), ("users.csv", Data(users.utf8))])
+            let address = try #require(try await curator.post(lists, [:], file: "file", named: "bad.zip", bad).location)
+            let refused = try await curator.get(address).body
+            #expect(refused.contains("id=\"bad\">3 ") && !refused.contains("/group-lists"))
         }
     }
 }

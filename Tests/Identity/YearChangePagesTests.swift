@@ -63,11 +63,13 @@ import Testing
         try await story { browser, school, id in
             let place = "/identity/schools/\(id.text)"
             let people = try await school.database.rows("select count(*) from person", as: Int.self)
-            let child = ["surname": "Лосева Ада Ильинична", "birth": "14.05.2020", "class": "1 а"]
+            let child = ["surname": "лосева ада ильинична", "birth": "14.05.2020", "class": "1 а"]
             for parent in ["Лосева Инна Марковна", "Лосев Илья Петрович"] {
                 #expect(
                     try await browser.post("\(place)/year-change/newcomers", child.merging(["parent": parent]) { $1 }).status == .seeOther)
             }
+            let typed = PersonName(surname: "ван Дейк", given: "анна-мария", patronymic: "расул кызы")
+            #expect(typed.withCapitals.full == "ван Дейк Анна-Мария Расул кызы")
             let known = ["surname": "Ветрова Анна Михайловна", "birth": "07.03.2013", "class": "8Б"]
             #expect(try await browser.post("\(place)/year-change/newcomers", known).body.contains("уже учится в школе"))
 

@@ -111,7 +111,7 @@ struct RosterContact: Equatable, Sendable {
         if row[phoneColumn].isEmpty {
             phone = nil
         } else {
-            guard let number = PhoneNumber(row[phoneColumn]) else { throw row.noPhone(at: phoneColumn) }
+            guard let number = PhoneCell.read(row[phoneColumn])?.first else { throw row.noPhone(at: phoneColumn) }
             phone = number.text
         }
         if row[emailColumn].isEmpty {
@@ -279,7 +279,7 @@ struct SchoolContactLine: Equatable, Sendable {
         school = row["school"]
         var phone = row["phone"]
         if !phone.isEmpty {
-            guard let number = PhoneNumber(phone) else { throw row.noPhone(at: "phone") }
+            guard let number = PhoneCell.read(phone)?.first else { throw row.noPhone(at: "phone") }
             phone = number.text
         }
         contact = SchoolContact(question: try row.required("question"), name: try row.required("name"), phone: phone)

@@ -42,6 +42,10 @@ struct WhoIsMeant: Sendable {
                 understood.bad.append(line.refused("this is a line of another school: %@", written))
                 continue
             }
+            guard !found.isEmpty else {
+                understood.bad.append(line.refused("the row names no school: write the school's code in a column «school»"))
+                continue
+            }
             line.content[keyPath: school] = found
             understood.lines.append(line)
         }

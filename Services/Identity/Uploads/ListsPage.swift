@@ -127,6 +127,8 @@ struct ListPage: Page {
     struct GroupList: Encodable, Sendable {
         /// Nil for a reader who keeps no groups.
         let address: String?
+        /// Whether all people of the ZIP are refused, so that its groups would have nobody.
+        let isAllRefused: Bool
     }
 
     struct Leaving: Encodable, Sendable {
@@ -198,7 +200,8 @@ struct ListPage: Page {
         liveAddress = Routes.address("/identity/schools/{school}/lists/{upload}/loading", school.id, upload.id)
         columns = Routes.address("/identity/schools/{school}/lists/{upload}/columns", school.id, upload.id)
         let groupAddress = visit.sections.contains("groups") ? Routes.address("/journal/schools/{school}/group-lists", school.id) : nil
-        groupList = roster.isOneRoster ? GroupList(address: groupAddress) : nil
+        let isAllRefused = !report.badLines.isEmpty && ImportStep(report: report).people == 0
+        groupList = roster.isOneRoster ? GroupList(address: groupAddress, isAllRefused: isAllRefused) : nil
         kinds = roster.tables.map { table in
             let title = RosterKind(rawValue: table.kind.name).map { visit.tr($0.title) } ?? table.kind.name
             return "\(title): \(visit.trn(table.rows.count + table.damage.count, "%d row", "%d rows"))"
@@ -236,12 +239,14 @@ struct ListPage: Page {
         }
         (firstBad, otherBad) = (Array(bad.prefix(4)), Array(bad.dropFirst(4)))
         badOpener = otherBad.isEmpty ? nil : visit.tr("Show the other %@", otherBad.count)
+        // One row may be refused for each of its posts, children or adults.
+        let badRows = Set(lines.map(\.line)).count
         badHeading =
             lines.isEmpty
             ? nil
             : isDone
-                ? visit.trn(lines.count, "%d row was not loaded", "%d rows were not loaded")
-                : visit.trn(lines.count, "%d row cannot be loaded", "%d rows cannot be loaded")
+                ? visit.trn(badRows, "%d row was not loaded", "%d rows were not loaded")
+                : visit.trn(badRows, "%d row cannot be loaded", "%d rows cannot be loaded")
         badMore = lines.count > Self.shownLines ? visit.tr("These are the first %@. All of them are in the file.", Self.shownLines) : nil
         refused = lines.isEmpty ? nil : Routes.address("/identity/schools/{school}/lists/{upload}/refused", school.id, upload.id)
         leaving = tried.flatMap { visit.leaving($0, form) }

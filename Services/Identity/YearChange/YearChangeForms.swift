@@ -158,7 +158,7 @@ struct YearChangeForms: Sendable {
         let (written, relation) = (reader.read(inputs.parent, noting: &errors), reader.read(inputs.relation, noting: &errors))
         let contact = RosterContact(phone: reader.read(inputs.phone, noting: &errors), email: reader.read(inputs.email, noting: &errors))
         guard written != nil || relation != nil || contact != RosterContact() else { return nil }
-        guard let name = written.flatMap({ PersonName(written: $0) }) else {
+        guard let name = written.flatMap({ PersonName(written: $0)?.withCapitals }) else {
             if errors[inputs.parent] == nil { errors[inputs.parent] = visit.tr("Write the parent's surname and name.") }
             return nil
         }

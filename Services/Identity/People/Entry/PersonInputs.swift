@@ -33,7 +33,7 @@ struct PersonInputs: Inputs {
             if word.contains(where: { $0.isNumber || "@;,<>".contains($0) }) { errors[input] = visit.tr("Only letters stand in a name.") }
             if word.count > Self.maximumNameLength { errors[input] = visit.tr("This is too long for a name.") }
         }
-        return name
+        return name.withCapitals
     }
 
     /// The one that was chosen, else the one that the name says.
