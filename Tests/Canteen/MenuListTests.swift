@@ -10,7 +10,7 @@ import Testing
     private static let header = "Дата;Приём пищи;Блюдо;Выход;Калорийность;Цена\n"
 
     private static func menu(_ data: Data) throws -> ImportMenu {
-        ImportMenu(try NamedRows(data, name: "menu", as: MenuLists.menu), school: .v7())
+        ImportMenu(try TitledMenu.rows(data, name: "menu"), school: .v7())
     }
 
     private static func prices(_ data: Data) throws -> ImportProducts {
@@ -43,6 +43,22 @@ import Testing
         #expect(menu.days.values.flatMap { $0.map(\.shift) } == ["1 смена", "2 смена"] && menu.bad.map(\.line) == [5])
         #expect(menu.account.lines.joined().contains("The menu of 05.03.2027 (Плов)"))
         #expect(menu.beginning(try #require(Day("2027-03-05"))).account.lines.joined().contains("(Щи · Уха): The day is over"))
+    }
+
+    @Test("The date may stand in the title alone, unless the list could be of several days") func titled() throws {
+        let list = "\nПриём пищи;Блюдо;Цена\nОбед;Щи;24\nОбед;Чай;5"
+        for title in ["Меню на 2 февраля 2027 г.", "Меню на вторник, 02.02.2027", "Дата:;02.02.2027"] {
+            let menu = try Self.menu(SampleBook(title + list).xlsx)
+            let days: [String] = menu.days.keys.map { $0.iso }
+            #expect(days == ["2027-02-02"], "\(title)")
+            #expect(menu.days.values.first?.first?.price == Money(kopecks: 2_900))
+            #expect(menu.account.lines.joined().contains("дата 02.02.2027"))
+        }
+        let twoDays = "Меню на 02.02.2027\(list)\n3 февраля 2027\nОбед;Уха;30"
+        for text in ["Меню с 1 по 5 февраля 2027\(list)", "Утверждено 11.01.2027\(list)", twoDays] {
+            let file = try TableFile(text: text)
+            #expect(TitledMenu.dated(file)?.name == nil, "\(text)")
+        }
     }
 
     @Test("A product's second row is refused and names its first; a column that is not stored is named") func sameName() throws {

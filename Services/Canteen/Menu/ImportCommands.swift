@@ -17,7 +17,7 @@ struct ImportMenuCommand: AsyncParsableCommand {
     @Option(help: "Days to add to every date.") var moveDays = 0
 
     func run() async throws {
-        let table = try NamedRows(contentsOfFile: file, as: MenuLists.menu)
+        let table = try TitledMenu.rows(try TableFile.bytes(atPath: file), name: URL(filePath: file).lastPathComponent)
         let (name, days) = (school, moveDays)
         let (report, account) = try await withParts(of: CanteenService.self, options) { parts in
             let menu = ImportMenu(table, school: try await chosenSchool(name, parts.database), movedBy: days)

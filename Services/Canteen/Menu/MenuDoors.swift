@@ -14,7 +14,7 @@ extension ListDoor {
         .init(
             title: "Load menus", field: "Menus by day",
             hint: "A row for each dish with its day, meal and price. A day is loaded whole or not at all, and families see it at once."),
-        kind: MenuLists.menu,
+        kind: MenuLists.menu, reading: ListDoor.Reading(converting: { TitledMenu.dated($0) }),
         example: [
             ("Рацион", "1-4 классы"), ("Дата", "14.05.2026"), ("Приём пищи", "Завтрак"), ("Блюдо", "Каша гречневая"), ("Выход, г", "150"),
             ("Калорийность", "220,5"), ("Цена", "16,13"),
