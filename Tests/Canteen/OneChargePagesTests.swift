@@ -109,6 +109,37 @@ import Testing
             #expect(ledger.balances[masha] == Money(roubles: 100))
             let purchases = try await counter.mother().get("/canteen/children/\(masha.text)/purchases")
             #expect(purchases.body.contains("Списание отменено: отмечено по ошибке"))
+            let menu = try await counter.mother().get("/canteen/meals").body
+            #expect(menu.contains("Списание отменено.") && !menu.contains("Заказано вместе"))
+        }
+    }
+
+    @Test("A meal that was refunded in full reads so on the family's menu, whether a till or the class charged it")
+    func refundedMeal() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            try await canteen.order(canteen.today, at: canteen.morning)
+            let ledger = LedgerOfTests(canteen, [canteen.masha: Money(roubles: 500)])
+            let mother = try await counter.mother()
+            func refundByHalves(_ sale: UUID, paid: String) async throws {
+                for isWhole in [false, true] {
+                    try await canteen.database.execute(
+                        """
+                        insert into known_refund (id, charge_id, person_id, amount_kopecks, posted_at)
+                        values (\(UUID.v7()), \(Attempt.chargeID(of: sale, number: 1)), \(canteen.masha), 4000, \(canteen.now))
+                        """)
+                    let menu = try await mother.get("/canteen/meals").body
+                    #expect(menu.contains("Оформлен возврат.") == isWhole)
+                    #expect(menu.contains(paid) != isWhole)
+                    #expect(!menu.contains("Заказано вместе"))
+                }
+            }
+            let sold = try await canteen.sell([.lunch], to: canteen.masha)
+            try await ledger.answerAll()
+            try await refundByHalves(sold.id, paid: "Куплено на кассе")
+            try await canteen.confirm()
+            try await ledger.answerAll()
+            try await refundByHalves(ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today), paid: "Съедено")
         }
     }
 

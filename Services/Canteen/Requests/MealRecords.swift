@@ -15,6 +15,7 @@ struct MealRecords: Sendable {
     let orders: MealOrders
     let absences: [UUID: Absence]
     let diets: [UUID: [Diet]]
+    /// Refunded ones too.
     let servings: [UUID: [Serving]]
     private let charged: [UUID: [Charged]]
 
@@ -40,7 +41,7 @@ struct MealRecords: Sendable {
             return try Charged(child: row["person_id"], school: row["school_id"], meal: row["meal"], bill: bill)
         }
         charged = Dictionary(grouping: bills, by: \.child)
-        servings = try Serving.of(children, on: day, in: transaction)
+        servings = try Serving.of(children, on: day, withRefunded: true, in: transaction)
     }
 
     /// The charges of a school's classes for a child's meal, oldest first.

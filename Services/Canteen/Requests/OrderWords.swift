@@ -17,7 +17,7 @@ extension Place {
     /// Who paid for it, or will; nil where the budget has no part in it.
     func shares(_ visit: Visit) -> String? {
         guard let bill, bill.isPaid else {
-            return awaitsBudget ? visit.tr("A free meal: the budget pays for it up to the day's rate.") : nil
+            return awaitsBudget && !isReturned ? visit.tr("A free meal: the budget pays for it up to the day's rate.") : nil
         }
         guard bill.fromBudget > .zero else { return nil }
         return visit.tr(
@@ -27,6 +27,11 @@ extension Place {
 
     /// What the family reads about a meal of its child: whether it is ordered, and what a note of absence did to it (BY-06).
     func state(_ day: Day, _ rules: OrderRules?, hidesAbsence: Bool = false, _ visit: Visit) -> String? {
+        if isReturned {
+            if atTill != nil { return visit.tr("Bought at the till.") }
+            if visit.viewer.isPupil { return nil }
+            return bill?.isTakenBack == true ? visit.tr("The charge was taken back.") : visit.tr("The meal was refunded.")
+        }
         // Money is no business of the child's own (AC-06).
         if visit.viewer.isPupil {
             if box == nil || isUnpaid { return visit.tr("Eaten with the class.") }

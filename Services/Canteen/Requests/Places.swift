@@ -36,6 +36,8 @@ struct Place: Sendable {
     let bills: [Bill]
     /// The same meal, sold to him at a till.
     let atTill: Serving?
+    /// Whether a till's sale of this meal was refunded in full.
+    let isRefundedAtTill: Bool
     /// Whether a category of his pays for this meal, in part or in full.
     let isCovered: Bool
 
@@ -43,6 +45,11 @@ struct Place: Sendable {
     var bill: Bill? { bills.last }
     /// He could not pay with the class, and has not paid at a till either.
     var isUnpaid: Bool { bill?.state == .refused && atTill == nil }
+    /// Whether the class's last charge was taken back or refunded in full; without one, whether a till's sale was refunded.
+    var isReturned: Bool {
+        guard let bill else { return isRefundedAtTill }
+        return bill.isTakenBack || bill.isRefunded
+    }
     /// Whether the budget is still to pay. A meal from a till stays as it was paid, also when the category came later.
     var awaitsBudget: Bool { isCovered && atTill == nil && bill?.isPaid != true }
     /// The kitchen cooks for him; also for one whose absence it heard of too late.
@@ -124,11 +131,12 @@ struct Places: Sendable {
             if own.isEmpty { unserved.append(child) }
             all += own.map { one in
                 let kind = one.meal.kind
+                let sold: [Serving] = records.servings[child.id]?.filter { $0.meal == kind && $0.till != nil } ?? []
                 return Place(
                     child: child, schoolClass: classes[child.id], served: one, order: records.orders[child.id, kind, at: school],
                     absence: records.absences[child.id], diets: records.diets[child.id] ?? [],
                     bills: records.bills(of: child.id, for: kind, at: school),
-                    atTill: records.servings[child.id]?.first { $0.meal == kind && $0.till != nil },
+                    atTill: sold.first { !$0.wasRefunded }, isRefundedAtTill: sold.contains { $0.wasRefunded },
                     isCovered: eaters[child.id]?.covered.contains(kind) ?? false)
             }
         }

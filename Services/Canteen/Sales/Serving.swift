@@ -13,6 +13,8 @@ struct Serving: Sendable, Equatable {
     /// The till's name; nil for a meal with the class.
     let till: String?
     let soldAt: Date
+    /// In full. Such a serving is read only on request.
+    var wasRefunded = false
 
     /// Makes everybody else who charges these children for a meal wait until the transaction ends. Call it before locking any sale.
     static func lock(_ children: [UUID], in transaction: borrowing Transaction) throws {
@@ -24,15 +26,23 @@ struct Serving: Sendable, Equatable {
 
     /// Each child's servings of a day, oldest first. A sale counts while it is paid or may still be: not once it is refused, given up,
     /// taken back or refunded in full.
-    static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [Serving]] {
+    ///
+    /// - Parameter withRefunded: whether those that were paid and then refunded in full are read too.
+    static func of(
+        _ children: [UUID], on day: Day, withRefunded: Bool = false, in transaction: borrowing Transaction
+    ) throws -> [UUID: [Serving]] {
+        let (never, hasPrice, stands): (SQL, SQL, SQL) = ("false", "s.amount_kopecks > 0", "not \(isRefunded)")
+        let refunded: SQL = withRefunded ? isRefunded : never
+        let counts: SQL = withRefunded ? hasPrice : stands
         let found = try transaction.records(
             """
-            select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till
+            select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till,
+                \(refunded) as was_refunded
             from \(sales(of: children, on: day))
             where s.meal <> 'buffet' and s.undone_because is null
                 and (s.state = 'completed'
                     or s.state = 'pending' and exists (select from attempt a where a.sale_id = s.id and a.state = 'asked'))
-                and not \(isRefunded)
+                and \(counts)
             order by s.sold_at, s.id
             """
         ) { row in
@@ -41,7 +51,9 @@ struct Serving: Sendable, Equatable {
             let first = try MealKind(rawValue: row["meal"])
             let inBasket = try meals(among: row["items", as: JSON<[SoldItem]>.self].value)
             let kinds = MealKind.allCases.filter { $0 == first || inBasket.contains($0) }
-            return try (row["person_id", as: UUID.self], kinds.map { Serving(sale: sale, meal: $0, till: till, soldAt: soldAt) })
+            let wasRefunded: Bool = try row["was_refunded"]
+            let servings = kinds.map { Serving(sale: sale, meal: $0, till: till, soldAt: soldAt, wasRefunded: wasRefunded) }
+            return try (row["person_id", as: UUID.self], servings)
         }
         return Dictionary(found, uniquingKeysWith: +)
     }
