@@ -238,6 +238,26 @@ import Web
         }
     }
 
+    @Test("a document for free meals waits through its last day, for those who read the child's money") func endingDocument() async throws {
+        try await school.open()
+        let school = school
+        let told = [("Многодетные", 14), ("Малоимущие", 15)].map { (title: String, daysAgo: Int) -> Notice in
+            let day: Day = school.day - daysAgo
+            let ending = MealEntitlementEnding(
+                entitlementID: .v7(), personID: school.masha, schoolID: school.school, title: title, lastDay: day + 14, at: school.at(9))
+            return WhenSomethingHappens.notice(of: ending, day: day, version: 1)
+        }
+        try await school.database.transaction { try Notice.tell(told, in: $0) }
+        try await school.withClient { client in
+            let page = try await school.get(client, "/notifier/home", school.mother).1
+            #expect(page.contains("Маша</b>: истекает документ") && page.contains("Многодетные") && !page.contains("Малоимущие"))
+            for reader in [school.masha, school.aunt] {
+                let other = try await school.get(client, "/notifier/home", reader).1
+                #expect(!other.contains("Многодетные"))
+            }
+        }
+    }
+
     @Test("money that does not reach stands above with the way to top up") func money() async throws {
         try await school.open()
         let school = school

@@ -41,8 +41,8 @@ struct DayMaterial: Sendable {
     let day: Day
     /// By child, what his guardians wanted to be told of, where the account has fallen below it.
     let thresholds: [UUID: Money]
-    /// Prolongations that can still be refused, and splits that wait for a parent's yes.
-    let waitingContracts: [Notice]
+    /// Prolongations that can still be refused, splits that wait for a parent's yes, and documents that end.
+    let waitingNotices: [Notice]
     /// Newest first.
     private let notices: [UUID: [Notice]]
     /// Remarks and unexplained absences of the days before, newest first.
@@ -65,7 +65,7 @@ struct DayMaterial: Sendable {
     private let zones: [UUID: SchoolZone]
     private let modules: [UUID: ConnectedModules]
 
-    /// - Parameter lowSince: from which day on a low balance counts for `thresholds`, and a prolongation for `waitingContracts`;
+    /// - Parameter lowSince: from which day on a low balance counts for `thresholds`, and a prolongation or document for `waitingNotices`;
     ///   from the day itself unless one is named.
     /// - Parameter looksBack: whether `earlier(of:)` is filled.
     /// - Parameter isPast: a child may have been in another class then, and his present one may have held other children.
@@ -85,7 +85,7 @@ struct DayMaterial: Sendable {
         earlier = Dictionary(grouping: told.earlier, by: \.childID)
         notices = Dictionary(grouping: told.ofDay, by: \.childID)
         thresholds = told.thresholds
-        waitingContracts = told.waiting
+        waitingNotices = told.waiting
         standings = try Self.standings(of: ids, on: day, in: tx)
         groups = try Directory.groups(beside: ids, on: day, in: tx)
         let groupIDs = Set(groups.values.flatMap(\.keys))

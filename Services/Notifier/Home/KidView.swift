@@ -215,7 +215,7 @@ extension HomePage {
         var unreached = Unreached()
         /// What the guardians wanted to be told of, where the account has fallen below it.
         var low: [UUID: Money] = [:]
-        var contracts: [Notice] = []
+        var waiting: [Notice] = []
         var work: [WaitsForReader] = []
     }
 
@@ -243,16 +243,19 @@ extension HomePage {
             return Read(
                 days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
                 unreached: try Unreached.of(reader.personID, in: tx), low: materials.values.first?.thresholds ?? [:],
-                contracts: materials.min { $0.key < $1.key }?.value.waitingContracts ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
+                waiting: materials.min { $0.key < $1.key }?.value.waitingNotices ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
         }
         let days = read.days
         let kids = days.map { KidView($0, visit.words(catalogue, zone: $0.zone)) }
         let words = visit.words(catalogue, zone: days.first?.zone)
         let day = days.first?.day ?? visit.today
         let menu = visit.menuSections
+        let papers: [WaitsForReader] =
+            WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
+            + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
         let waits =
             WaitsForReader.all(of: zip(days, kids), low: read.low, read.unreached.address, words, visit)
-            + WaitsForReader.contracts(read.contracts, of: zip(days, kids), words) + read.unreached.linesOfDevices(visit) + read.work
+            + papers + read.unreached.linesOfDevices(visit) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty,

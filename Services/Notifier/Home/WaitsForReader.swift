@@ -82,6 +82,28 @@ extension WaitsForReader {
             headline: headline, detail: detail)
     }
 
+    /// Documents for free meals that end soon, the newest warning of each category. Notifier does not hear of the next document, so a
+    /// line stays through the last day.
+    static func documents(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {
+        var lines: [WaitsForReader] = []
+        for (day, kid) in children where day.isToday {
+            var categories: Set<String> = []
+            for notice in waiting.reversed() where notice.childID == day.child.id && notice.schoolID == day.child.schoolID {
+                guard case .documentEnds(let category, let lastDay) = notice.facts, day.sharing.shows(notice), day.modules.tells(notice),
+                    categories.insert(category).inserted
+                else { continue }
+                let headline = words.tr("the document for free meals ends")
+                let detail = words.tr("«%@», until %@: bring a new one if you have not yet", category, words.format.date(lastDay))
+                lines.append(
+                    WaitsForReader(
+                        text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Whom to ask about it"),
+                        address: Routes.address("/canteen/children/{child}/menu", day.child.id), child: kid.named, headline: headline,
+                        detail: detail))
+            }
+        }
+        return lines
+    }
+
     /// Contracts that wait for the family: a split without a parent's yes, and a prolongation that silence accepts (CE-7, SE-17).
     static func contracts(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {
         children.flatMap { day, kid in

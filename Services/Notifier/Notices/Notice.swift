@@ -123,7 +123,7 @@ struct Notice: Sendable, Equatable {
     // The next three write their kind out, for a plan that is kept can use a partial index only so.
 
     /// The notices of one day; the sum below which each child's account was last said to have fallen since another; and, the oldest
-    /// first, those of contracts that wait for the family on that day.
+    /// first, those of contracts and ending documents that wait for the family on that day.
     ///
     /// - Parameter looksBack: whether `earlier` gets the remarks of the three days before, which reach over a weekend, and the lessons
     ///   of the six days before that were missed without a reason or a note.
@@ -145,6 +145,8 @@ struct Notice: Sendable, Equatable {
             union all
             \(theirs) and kind = 'enrolment' and day <> \(day)
                 and (\(StoredFacts.isWaitingSplit) or \(StoredFacts.isProlongation) and day >= \(since))
+            union all
+            \(theirs) and day between \(since) and \(day - 1) and \(StoredFacts.isEndingDocument)
             \(looksBack ? earlier : "")
             order by happened_at desc, id
             """, in: transaction
@@ -157,6 +159,7 @@ struct Notice: Sendable, Equatable {
             switch notice.facts {
             case .certificate(.splitWaits): true
             case .enrolment(.prolonged, _, let until?): until >= day
+            case .documentEnds(_, let lastDay): lastDay >= day
             default: false
             }
         }

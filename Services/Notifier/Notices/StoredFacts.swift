@@ -247,6 +247,8 @@ extension StoredFacts {
 
     static let isWaitingSplit: SQL = "(kind = 'enrolment' and facts ->> 'certificate' = 'splitWaits')"
 
+    static let isEndingDocument: SQL = "(kind = 'service' and facts ->> 'category' is not null)"
+
     static let isShrinkingCertificate: SQL = "(kind = 'enrolment' and facts ->> 'below' is not null)"
 
     /// Removes the teachers' initials that earlier versions stored in `by`. In a discrepancy that key is a time, and stays.
