@@ -36,6 +36,8 @@ import Testing
             var rows: [String: [Int64]] = [:]
             for address in sheets.classes?.rows.compactMap(\.address) ?? [] {
                 for row in try await director.monthPage(address, as: MonthPages.Sheet.self).rows { rows[row.title] = row.figures }
+                let sheet = try await director.get(address).body
+                #expect(sheet.contains("прокрутите таблицу") && sheet.contains("прокручивается вбок"))
             }
             #expect(rows == ["Яшина Анна": [15, 106_635, 0], "Орлова Анна": [17, 285_668, 0], "Белова Анна": [10, 82_000, 105_000]])
             let month = Month(of: School.october(1))
@@ -201,6 +203,9 @@ import Testing
             school.setClock(School.november(1), hour: 0)
             #expect(try await refusal(closing, ["month": "2026-10"]).contains("Сначала укажите"))
             try await school.sign(accountant)
+            // Until Canteen's fragment replaces its placeholder, the step and the question say that the check is missing.
+            let unchecked = try await accountant.get(school.ledger("month?month=2026-10")).body
+            #expect(unchecked.contains("Проверка пока не загрузилась") && unchecked.contains("Открыть проверку"))
             #expect(try await refusal(closing, ["month": "2026-10", "kopecks": "100"]).contains("только что изменилась"))
             for _ in 1...2 { try await school.close("2026-10", accountant) }
             day["from"] = "2026-10-07"
