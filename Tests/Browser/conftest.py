@@ -140,6 +140,13 @@ def submit(page, name, within="main"):
         page.locator(within).get_by_role("button", name=name, exact=True).first.click()
 
 
+def fits(page):
+    """Nothing sticks out at the side. A click on a link returns before the style sheets have come, and without them a page is wide."""
+    page.wait_for_load_state()
+    width, room = page.evaluate("[document.documentElement.scrollWidth, document.documentElement.clientWidth]")
+    assert width <= room, f"{page.url} is {width} px wide"
+
+
 def open_part(page, title):
     """Opens the folded part of a page that has this heading, and gives it."""
     part = page.locator("details", has=page.locator("summary").get_by_role("heading", name=title, exact=True)).last

@@ -4,15 +4,11 @@ import random
 import re
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, reloaded, sign_in, submit
+from conftest import DESK, PASSWORD, PHONE, fits, reloaded, sign_in, submit
 from playwright.sync_api import expect
 
 ROBOTICS, SWIMMING = "Робототехника: от шестерёнки до робота", "Плавание для начинающих"
 GROUP = "Утренняя группа"
-
-
-def fits(page):
-    assert page.evaluate("document.documentElement.scrollWidth") <= page.viewport_size["width"]
 
 
 def comes(page, locator):

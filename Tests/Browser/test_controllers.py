@@ -4,7 +4,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, ROOT, sign_in, submit, wait_for
+from conftest import DESK, PASSWORD, PHONE, ROOT, fits, sign_in, submit, wait_for
 from playwright.sync_api import expect
 from school import SCHOOL
 
@@ -101,7 +101,7 @@ def test_a_card_lost_at_night_is_refused_and_a_temporary_one_opens_in_the_mornin
     gate.tell_all()
     refusal = page.get_by_role("listitem").filter(has_text=name).filter(has_text="Карта заблокирована").first
     expect(refusal).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(page)
     with page.expect_navigation():
         refusal.get_by_role("link", name="Карты").click()
     submit(page, "Выдать временную карту")

@@ -2,12 +2,8 @@
 import subprocess
 import uuid
 
-from conftest import PHONE, submit, wait_for
-from playwright.sync_api import Page, expect
-
-
-def fits(page: Page) -> bool:
-    return page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+from conftest import PHONE, fits, submit, wait_for
+from playwright.sync_api import expect
 
 
 def test_an_installer_tries_a_new_device_with_the_commands_of_its_page(visitor):
@@ -18,7 +14,8 @@ def test_an_installer_tries_a_new_device_with_the_commands_of_its_page(visitor):
     page.get_by_label("Место").fill("Проба")
     submit(page, "Зарегистрировать")
     lines = page.locator("pre").all_inner_texts()
-    assert [line.split()[0] for line in lines] == ["mosquitto_pub", "amqp-publish"] and fits(page)
+    assert [line.split()[0] for line in lines] == ["mosquitto_pub", "amqp-publish"]
+    fits(page)
     for line in lines:
         # An empty batch, so that the guard of other tests meets no unknown card.
         subprocess.run(["sh", "-c", line.replace('"direction":"in"', '"readings":[]')], check=True, timeout=30)
@@ -26,7 +23,7 @@ def test_an_installer_tries_a_new_device_with_the_commands_of_its_page(visitor):
     expect(page.get_by_role("heading", name="Последние сообщения")).to_be_visible()
     wait_for(lambda: page.reload() and page.get_by_text("Пакет «readings» пуст.").count() == 2, "both messages")
     page.get_by_text("Как подключить").click()
-    assert fits(page)
+    fits(page)
     page.locator("summary", has_text="Вывести из работы").click()
     submit(page, "Вывести из работы", within="form[action$='/end']")
     expect(page.get_by_role("link", name="gate-1", exact=True)).to_be_visible()

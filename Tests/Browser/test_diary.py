@@ -5,7 +5,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PHONE, submit
+from conftest import DESK, PHONE, fits, submit
 from icalendar import Calendar
 from playwright.sync_api import expect
 
@@ -14,7 +14,7 @@ BOTH = pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 
 def expect_to_fit(page, size):
     """Nothing sticks out of the side of the page."""
-    assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
+    fits(page)
 
 
 @BOTH

@@ -1,8 +1,6 @@
 """Permissions to leave before lessons end."""
-from conftest import PHONE, submit
+from conftest import PHONE, fits, submit
 from playwright.sync_api import expect
-
-FITS = "document.documentElement.scrollWidth <= innerWidth"
 
 
 def test_a_parent_permits_leaving_early_and_the_guard_reads_it(visitor, family):
@@ -20,7 +18,8 @@ def test_a_parent_permits_leaving_early_and_the_guard_reads_it(visitor, family):
         desk = visitor("guard", PHONE).go("/access/early-leave")
         given = desk.get_by_role("listitem").filter(has_text=family[0]["given"]).filter(has_text="сегодня с 11:30")
         expect(given).to_have_count(1)
-        assert all(page.evaluate(FITS) for page in (head, mother, desk))
+        for page in (head, mother, desk):
+            fits(page)
 
         with mother.expect_navigation():
             mother.get_by_role("button", name="Отозвать").click()

@@ -2,7 +2,7 @@
 
 import re
 
-from conftest import DESK, PHONE, sign_in, submit, wait_for
+from conftest import DESK, PHONE, fits, sign_in, submit, wait_for
 from playwright.sync_api import expect
 
 KEPT = "Список сохранён на этом устройстве"
@@ -42,7 +42,7 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     teacher.reload()
     expect(teacher.get_by_role("list", name="Вышли").get_by_role("checkbox", checked=True)).to_have_count(2)
     expect(teacher.get_by_text("Ждут отправки: 3")).to_be_visible()
-    assert teacher.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(teacher)
 
     guard.reload()
     guard.get_by_role("button", name="Начать перекличку").click()

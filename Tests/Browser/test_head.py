@@ -1,6 +1,6 @@
 """The head's first page: the parts of four services, and its search."""
 import pytest
-from conftest import DESK, PHONE
+from conftest import DESK, PHONE, fits
 from playwright.sync_api import expect
 
 
@@ -9,7 +9,7 @@ def test_the_fragments_come_and_the_search_finds_a_gradebook(visitor, who, size)
     page = visitor(who, size).go("/journal/school")
     expect(page.locator(".unloaded")).to_have_count(0)
     assert page.locator(".decisions li:visible").count() <= 4
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+    fits(page)
     page.get_by_role("searchbox").fill("7б алг")
     page.get_by_role("button", name="Найти").click()
     page.get_by_role("link", name="Алгебра").first.click()

@@ -3,7 +3,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PHONE, submit
+from conftest import DESK, PHONE, fits, submit
 from playwright.sync_api import expect
 
 
@@ -37,7 +37,7 @@ def test_a_book_is_lent_by_card_prolonged_at_home_and_comes_back(visitor, family
     with page.expect_navigation():
         page.keyboard.press("Enter")
     expect(page.get_by_role("status").filter(has_text="Выдано")).to_contain_text(title)
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(page)
 
     mother = visitor("guardian", size).go("/access/library")
     kid = mother.get_by_role("article").filter(has=mother.get_by_role("heading", name=re.compile(child["given"])))
@@ -49,7 +49,7 @@ def test_a_book_is_lent_by_card_prolonged_at_home_and_comes_back(visitor, family
     expect(row).to_contain_text("уже продлена")
     expect(row.get_by_role("button")).to_have_count(0)
     assert row.inner_text() != before
-    assert mother.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(mother)
 
     # Everybody of the school sees what is free.
     mother.get_by_label("Найти книгу в библиотеке").fill(number)
@@ -100,4 +100,4 @@ def test_a_teacher_finds_her_own_books(visitor, size):
         page.locator("main").get_by_role("link", name=re.compile("^Мои книги")).click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Мои книги")
     expect(page.locator("main .rows > li").first).to_contain_text(re.compile("до|нужно было вернуть"))
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(page)

@@ -2,7 +2,7 @@
 import re
 import uuid
 
-from conftest import DESK, PHONE, submit
+from conftest import DESK, PHONE, fits, submit
 from playwright.sync_api import expect
 
 
@@ -43,7 +43,7 @@ def test_a_list_is_dropped_looked_at_and_loaded(visitor, tmp_path):
     expect(page.get_by_role("heading", name="Что изменит список")).to_be_visible()
     expect(page.get_by_text("03/04/2014")).to_be_visible()
     expect(page.get_by_text(f"{surname} Илья Олегович")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+    fits(page)
     page.get_by_role("button", name="Загрузить", exact=True).click()
     expect(page.get_by_role("heading", name="Список загружен")).to_be_visible()
     with page.expect_download() as download:
@@ -66,7 +66,7 @@ def test_columns_are_asked_about_once(visitor, tmp_path):
             page.get_by_label(f"Дитя {sign}").select_option("full_name")
             page.get_by_label(f"Появилось {sign}").select_option("birth_date")
             page.get_by_label(f"Учится {sign}").select_option("class")
-            assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+            fits(page)
             page.get_by_role("button", name="Дальше").click()
         expect(page.get_by_role("heading", name="Что изменит список")).to_be_visible()
         expect(page.get_by_text(f"{surname} Илья Олегович")).to_be_visible()
@@ -83,7 +83,7 @@ def test_a_list_of_cards_says_whom_nobody_knows(visitor, tmp_path):
     page.get_by_label("Список карт").set_input_files(file)
     expect(page.get_by_role("heading", name="Что изменит список")).to_be_visible()
     expect(page.get_by_text("нет человека с таким именем")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+    fits(page)
     with page.expect_download() as download:
         page.get_by_role("link", name=re.compile("Скачать эти строки")).click()
     assert download.value.suggested_filename == "not-loaded.xlsx"
@@ -101,7 +101,7 @@ def test_the_deputy_head_loads_bells_as_a_list(visitor, tmp_path):
     expect(page.get_by_role("heading", name="Что изменит список")).to_be_visible()
     expect(page.get_by_text("В это время идёт урок 1")).to_be_visible()
     expect(page.get_by_role("button", name="Загрузить", exact=True)).to_have_count(0)
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+    fits(page)
 
 
 def test_an_operator_looks_at_a_terminals_log(visitor, tmp_path):
@@ -114,7 +114,7 @@ def test_an_operator_looks_at_a_terminals_log(visitor, tmp_path):
     page.get_by_label("Файл, который сохранил терминал").set_input_files(file)
     page.get_by_role("button", name="Посмотреть список").click()
     expect(page.get_by_text("Сначала загрузите список его пользователей")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+    fits(page)
 
 
 def test_an_accountant_looks_at_a_register(visitor, demo, tmp_path):
@@ -131,4 +131,4 @@ def test_an_accountant_looks_at_a_register(visitor, demo, tmp_path):
     submit(page, "Посмотреть список")
     expect(page.get_by_text("по строкам получается")).to_be_visible()
     expect(page.get_by_role("button", name="Загрузить", exact=True)).to_have_count(0)
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+    fits(page)

@@ -4,7 +4,7 @@ import subprocess
 
 import openpyxl
 import pytest
-from conftest import DESK, PHONE, reloaded, submit
+from conftest import DESK, PHONE, fits, reloaded, submit
 from playwright.sync_api import expect
 
 
@@ -74,6 +74,6 @@ def test_from_the_first_of_the_month_to_the_signed_papers(visitor, tmp_path):
 
     director = visitor("director", PHONE).go(sheet)
     pupil = director.get_by_role("rowheader").get_by_role("link").first.inner_text()
-    assert director.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(director)
     named = printed(saved(director, "PDF", tmp_path))
     assert pupil.split()[0] in named and "Классный руководитель" in named and not re.search(r"\d{10}", named)

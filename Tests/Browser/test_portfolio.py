@@ -3,7 +3,7 @@ import datetime
 import re
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, sign_in, submit
+from conftest import DESK, PASSWORD, PHONE, fits, sign_in, submit
 from playwright.sync_api import expect
 
 
@@ -43,12 +43,12 @@ def test_an_achievement_counts_as_soon_as_a_teacher_has_confirmed_it(visitor, de
     expect(row.locator("summary").nth(1)).to_contain_text("2")
     for cell in row.locator("summary").all():
         assert min(cell.bounding_box()[side] for side in ("width", "height")) >= 44
-    assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
+    fits(page)
 
     teacher = teacher_of(child.school_class, size).go(f"/journal/classes/{child.school_class}/achievements")
     waiting = teacher.locator("main li", has_text="Конкурс юных изобретателей").filter(has_text=child.surname)
     expect(waiting).to_contain_text("диплом.xyz")
-    assert teacher.evaluate("document.documentElement.scrollWidth") <= size["width"]
+    fits(teacher)
     with teacher.expect_navigation():
         waiting.get_by_role("button", name=re.compile("^Подтвердить")).click()
     expect(teacher.get_by_text("Подтверждено, баллы начислены.")).to_be_visible()
@@ -77,4 +77,4 @@ def test_the_deputy_head_says_what_counts_how_much(visitor, demo):
     with page.expect_navigation():
         section.get_by_role("button", name="Сохранить").click()
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
+    fits(page)

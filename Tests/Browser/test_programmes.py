@@ -3,12 +3,8 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PHONE, submit
+from conftest import DESK, PHONE, fits, submit
 from playwright.sync_api import expect
-
-
-def fits(page):
-    assert page.evaluate("document.documentElement.scrollWidth") <= page.viewport_size["width"]
 
 
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])

@@ -3,7 +3,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PHONE, submit
+from conftest import DESK, PHONE, fits, submit
 from playwright.sync_api import expect
 
 LIST = """1. Какая часть растения образует сахар? (2 балла)
@@ -13,10 +13,6 @@ LIST = """1. Какая часть растения образует сахар?
 2. Сколько ног у паука?
 = 8
 = восемь"""
-
-
-def fits(page):
-    assert page.evaluate("document.documentElement.scrollWidth") <= page.viewport_size["width"]
 
 
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])

@@ -1,7 +1,7 @@
 """From a mark to the report card, as a mother, a teacher and the deputy head see it."""
 import re
 
-from conftest import PHONE, mean_it, press, submit
+from conftest import PHONE, fits, mean_it, press, submit
 from playwright.sync_api import expect
 
 
@@ -33,7 +33,7 @@ def test_one_press_leads_to_all_that_happened_to_a_mark(visitor, demo, family):
     expect(page.locator("main")).to_contain_text(re.compile("оценка|исправлено"))
     page.get_by_role("link", name="Все оценки по предмету").click()
     expect(page.get_by_role("heading", name="История оценок")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
+    fits(page)
 
 
 def test_a_teacher_sets_the_marks_of_a_period_by_keyboard(visitor, demo, family):
@@ -88,7 +88,7 @@ def test_a_test_beside_the_classwork_is_entered_with_a_thumb(visitor):
     for cell, text in zip(cells, ["4/3", "2→5", "•"], strict=False):
         expect(cell).to_have_value(text)
         assert cell.bounding_box()["width"] >= 44
-    assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
+    fits(page)
 
 
 def year(demo):

@@ -1,7 +1,7 @@
 """The cards of a school: one is forgotten, one is lost (AX-02, AX-04, AX-06)."""
 import re
 
-from conftest import PASSWORD, PHONE, press, sign_in, submit, wait_for
+from conftest import PASSWORD, PHONE, fits, press, sign_in, submit, wait_for
 from playwright.sync_api import expect
 
 
@@ -19,7 +19,7 @@ def test_whoever_forgot_his_card_gets_one_for_the_day(visitor, demo, guardian, g
         page.get_by_role("link", name=f"{child.surname} {child.given}").click()
     submit(page, "Выдать временную карту")
     expect(page.get_by_role("status").filter(has_text="Выдайте карту №")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(page)
     lent = demo.ask(f"select written from access.card where person_id = '{child.id}' and kind = 'temporary' and status = 'active'")[0][0]
     gate(lent, "in")
     wait_for(

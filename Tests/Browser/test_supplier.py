@@ -4,7 +4,7 @@ import re
 import uuid
 from pathlib import Path
 
-from conftest import PHONE, submit
+from conftest import PHONE, fits, submit
 from playwright.sync_api import expect
 
 DETAILS = {
@@ -63,7 +63,7 @@ def test_the_kitchen_writes_a_cycle_for_another_age_group_and_deletes_it(visitor
     expect(page.get_by_role("status").filter(has_text="Сохранено в цикличном меню")).to_be_visible()
     page.goto(cycle)
     expect(page.get_by_text("Запеканка с изюмом")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(page)
     page.locator("#delete summary").click()
     submit(page, "Удалить", within="body")
     expect(page.get_by_role("link", name=ration)).to_have_count(0)

@@ -4,15 +4,10 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PHONE, reloaded, submit, unfold
+from conftest import DESK, PHONE, fits, reloaded, submit, unfold
 from playwright.sync_api import expect
 
 SIZES = pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
-
-
-def fits(page):
-    """Nothing stands beside the page."""
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
 
 
 @SIZES

@@ -4,7 +4,7 @@ import json
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, sign_in
+from conftest import DESK, PASSWORD, PHONE, fits, sign_in
 from playwright.sync_api import expect
 
 #: What a browser's push service would give. None is asked, and the school speaks to none of this name.
@@ -30,7 +30,7 @@ def test_a_browser_asks_and_shows(visitor, size):
     phone.context.grant_permissions(["notifications"])
     phone.context.add_init_script(GIVEN)
     page = phone.go("/notifier/subscription")
-    assert page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+    fits(page)
     expect(page.get_by_role("columnheader", name="на телефон").first).to_be_visible()
     page.get_by_role("button", name="Включить на этом устройстве").click()
     expect(page.get_by_text("через службу, с которой школа не работает")).to_be_visible()

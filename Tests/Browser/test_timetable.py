@@ -3,17 +3,12 @@ import datetime
 import re
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, give_login, sign_in, submit
+from conftest import DESK, PASSWORD, PHONE, fits, give_login, sign_in, submit
 from playwright.sync_api import expect
 
 
 def ids(demo, number):
     return demo.ask(f"select id from journal.directory_person where roster_number = '{number}'")[0][0]
-
-
-def fits(page):
-    """Nothing sticks out at the side."""
-    return page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
 
 
 def sheets(page):
@@ -46,7 +41,7 @@ def test_a_teacher_is_ill_for_three_days(visitor, demo, size):
             pick.select_option(free.nth(place % free.count()).get_attribute("value"))
     submit(page, "Сохранить")
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
-    assert fits(page)
+    fits(page)
 
     gone = demo.ask(f"select held_on from journal.lesson_change where is_cancelled and '{ill}' = any(was_teacher_ids) order by 1")[0][0]
     day = deputy.go(deputy.go("/journal/substitutions").url + f"?day={gone}")
@@ -57,7 +52,7 @@ def test_a_teacher_is_ill_for_three_days(visitor, demo, size):
     expect(day.get_by_role("button", name="Записать отсутствие")).to_be_hidden()
     assert sheets(day) == 1
     day.emulate_media(media="screen")
-    assert fits(day)
+    fits(day)
 
     # A pupil of the second group has one lesson of English at that hour: with the other group.
     group, joined = demo.ask(f"""
@@ -72,7 +67,7 @@ def test_a_teacher_is_ill_for_three_days(visitor, demo, size):
     english = own.locator("main tbody tr", has_text="Английский язык")
     expect(english.filter(has_text="группы вместе").first).to_be_visible()
     assert set(re.findall(r"\d группа", " ".join(english.all_inner_texts()))) == {"2 группа"}
-    assert fits(own)
+    fits(own)
 
 
 @pytest.mark.parametrize(("size", "later"), [(DESK, 0), (PHONE, 1)], ids=["desk", "phone"])
@@ -106,13 +101,13 @@ def test_lessons_change_places_and_one_is_added(visitor, demo, guardian, size, l
     page = deputy.page
     swaps.first.click()
     expect(page.get_by_label("Поменять уроки местами")).to_be_checked()
-    assert fits(page)
+    fits(page)
     submit(page, "Сохранить")
     expect(page.get_by_role("status").filter(has_text="Сохранено")).to_be_visible()
 
     deputy.go(address).get_by_role("navigation", name="Свободные часы этого дня").get_by_role("link").first.click()
     page.get_by_label("Предмет", exact=True).fill(added)
-    assert fits(page)
+    fits(page)
     submit(page, "Добавить")
     expect(page.locator("main table")).to_contain_text(added)
 
@@ -121,7 +116,7 @@ def test_lessons_change_places_and_one_is_added(visitor, demo, guardian, size, l
     seen = own.go(f"/journal/timetable?week={day}")
     expect(seen.locator("main tbody tr").filter(has_text=added)).to_contain_text("дополнительный")
     expect(seen.locator("main tbody tr").filter(has_text="перенесён с").first).to_be_visible()
-    assert fits(seen)
+    fits(seen)
 
 
 def test_hours_of_substitution_add_up(visitor, demo):
@@ -140,7 +135,7 @@ def test_a_lesson_changes_from_a_day_on(visitor, demo):
     page = visitor("deputyHead", PHONE).go(f"/journal/timetable?of=class-{school_class}")
     page.get_by_role("link", name="Изменить расписание").click()
     expect(page.locator("main h1")).to_have_text("Изменить расписание")
-    assert fits(page)
+    fits(page)
     cell = page.locator(".week-plan tbody td").first
     lesson = cell.locator("a").first
     name = lesson.locator("b").inner_text()
@@ -151,7 +146,7 @@ def test_a_lesson_changes_from_a_day_on(visitor, demo):
     number.select_option(str(int(usual) + 1))
     submit(page, "Сохранить")
     expect(page.get_by_role("alert").filter(has_text="другой урок")).to_be_visible()
-    assert fits(page)
+    fits(page)
     page.get_by_label("Урок", exact=True).select_option(usual)
     page.get_by_label("Кабинет").fill("Библиотека")
     submit(page, "Сохранить")

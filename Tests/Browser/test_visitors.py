@@ -3,7 +3,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PHONE, press, reloaded, submit
+from conftest import DESK, PHONE, fits, press, reloaded, submit
 from playwright.sync_api import expect
 
 
@@ -17,7 +17,7 @@ def test_a_visitor_is_announced_let_in_by_his_number_and_noted_when_he_goes(visi
     page.get_by_label("Цель визита").fill("поговорить о поездке")
     submit(page, "Выписать пропуск")
     number = page.locator(".sheet-number").inner_text().strip()
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(page)
 
     desk = visitor("guard", size).go("/access/inside")
     desk.get_by_role("link", name="Посетители", exact=True).first.click()
@@ -28,7 +28,7 @@ def test_a_visitor_is_announced_let_in_by_his_number_and_noted_when_he_goes(visi
     expect(desk.get_by_role("status").filter(has_text=name)).to_be_visible()
     inside = desk.get_by_role("list", name="Сейчас в школе").get_by_role("listitem").filter(has_text=name)
     expect(inside).to_have_count(1)
-    assert desk.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(desk)
 
     # Whoever he comes to reads it above everything else.
     for page in reloaded(teacher.go("/notifier/announcements")):
@@ -81,4 +81,4 @@ def test_a_child_without_a_card_is_written_down_and_the_family_reads_it(visitor,
     with mother.expect_navigation():
         month.get_by_role("link", name="Предыдущий месяц").click()
     expect(mother.locator("details.calendar table").first).to_be_visible()
-    assert mother.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    fits(mother)

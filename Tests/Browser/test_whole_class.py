@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 import pytest
-from conftest import DESK, PHONE, mean_it, press
+from conftest import DESK, PHONE, fits, mean_it, press
 from playwright.sync_api import Locator, Page, expect
 
 #: Of the lesson's first work: the demo school's have another one.
@@ -143,7 +143,7 @@ def test_a_whole_class_is_written_down_with_a_thumb(visitor: Any) -> None:
     is_saved(page)
     for place, text in enumerate(TYPED):
         expect(cells.nth(place)).to_have_value("5" if place == 1 else text)
-    assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
+    fits(page)
 
 
 @pytest.mark.parametrize("size", [PHONE, DESK])
