@@ -105,7 +105,9 @@ import Testing
         let lines = try await school.database.read { try $0.rows("select a::text from audit a", as: String.self) }
         #expect(lines.count > 3)
         for line in lines {
-            for secret in ["Ветров", "Савин", "olga", "o.vetrova", "example.org", "7916"] { #expect(!line.contains(secret), "\(line)") }
+            for secret in ["Ветров", "Савин", "olga", "o.vetrova", "example.org", "7916"] {
+                #expect(!String(line).withoutRandomDigits.contains(secret), "\(line)")
+            }
         }
     }
 }

@@ -53,7 +53,7 @@ import Web
             // Another guardian of the same child has particulars of his own; the curator, the pupil and strangers have none.
             let father = try await browser(client, "misha")
             let his = try await father.get(path + ".json")
-            #expect(his.status == .ok && !his.body.contains("Набережная, 7") && !his.body.contains("4510"))
+            #expect(his.status == .ok && !his.body.contains("Набережная, 7") && !his.body.withoutRandomDigits.contains("4510"))
             for login in ["irina", "anna", "savina"] {
                 let stranger = try await browser(client, login)
                 #expect(try await stranger.get(path).status == .notFound, "\(login)")

@@ -75,7 +75,8 @@ import Testing
         let anna = try await school.id("P1")
         let child = try await school.database.read { try PersonalExport.read(anna, in: $0) }
         let childShown = String(decoding: try JSONEncoder().encode(child), as: UTF8.self)
-        #expect(childShown.contains("Ветров Михаил") && !childShown.contains("misha@example.org") && !childShown.contains("7916"))
+        #expect(childShown.contains("Ветров Михаил") && !childShown.contains("misha@example.org"))
+        #expect(!childShown.withoutRandomDigits.contains("7916"))
         // How somebody is reached and comes in is not for whoever answers for him.
         let byParent = try await school.database.read { try PersonalExport.read(olga, isOwn: false, in: $0) }
         let parentShown = String(decoding: try JSONEncoder().encode(byParent), as: UTF8.self)

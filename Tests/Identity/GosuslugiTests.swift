@@ -369,7 +369,8 @@ struct PortalStory: Sendable {
             #expect(after.body.contains("Номер сохранён") && after.body.contains("03 00"))
             // It is shown whole nowhere, to programs neither.
             let json = try await browser.get("/identity/people/\(misha)/snils", accept: "application/json")
-            #expect(!after.body.contains("087") && !json.body.contains("654") && json.body.contains("03 00"))
+            #expect(!after.body.withoutRandomDigits.contains("087") && !json.body.withoutRandomDigits.contains("654"))
+            #expect(json.body.contains("03 00"))
             _ = try await browser.post("/identity/people/\(misha)/snils/removal")
             #expect(try await !browser.get("/identity/people/\(misha)/snils").body.contains("03 00"))
             // Nobody opens himself a way into the operator's account.

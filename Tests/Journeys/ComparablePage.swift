@@ -9,11 +9,16 @@ enum ComparablePage {
         while let start = bytes.range(of: Data(#" data-pocket=""#.utf8)), let end = bytes[start.upperBound...].firstIndex(of: 0x22) {
             bytes.removeSubrange(start.lowerBound...end)
         }
+        var from = 0
+        while let day = bytes.range(of: Data("Данные на ".utf8), in: from..<bytes.count)?.upperBound {
+            if let comma = bytes[day...].prefix(24).firstIndex(of: 0x2C) { bytes.removeSubrange(day..<comma) }
+            from = day
+        }
         for identifier in path.split(separator: "/") where UUID(uuidString: String(identifier.prefix(36))) != nil {
             while let found = bytes.range(of: Data(identifier.prefix(36).utf8)) { bytes.replaceSubrange(found, with: "-".utf8) }
         }
         func isDigit(_ place: Int) -> Bool { bytes.indices.contains(place) && (0x30...0x39).contains(bytes[place]) }
-        var from = 0
+        from = 0
         while let colon = bytes.range(of: Data(":".utf8), in: from..<bytes.count)?.lowerBound {
             from = colon + 1
             guard isDigit(colon - 1), isDigit(colon + 1), isDigit(colon + 2) else { continue }
@@ -29,5 +34,7 @@ enum ComparablePage {
         let (asked, other) = (UUID().uuidString.lowercased(), UUID().uuidString.lowercased())
         let page = #"<body data-pocket="a1" id="b">9:05, 14:30; счёт 3:2 \#(asked) \#(other):"#
         #expect(ComparablePage.text(of: page, at: "/children/\(asked)/diary") == #"<body id="b">, ; счёт 3:2 - \#(other):"#)
+        let aroundMidnight = ["Данные на 30 сентября, 23:59.", "Данные на 1 октября, 0:00."]
+        #expect(aroundMidnight.map { ComparablePage.text(of: $0, at: "/") } == ["Данные на , .", "Данные на , ."])
     }
 }

@@ -272,7 +272,7 @@ private struct ChangingSchool: Sendable {
                 page.contains("0270\u{a0}000\u{a0}003") && page.contains(school.egor.text) && !page.contains("Маша") && !page.contains("[[")
             )
             #expect(try await accountant.bytes("/ledger/leavers.xlsx").starts(with: Data("PK".utf8)))
-            let line = try await cabinet.reader(head).get(path + "/year-change/line").body
+            let line = try await cabinet.reader(head).get(path + "/year-change/line").body.withoutRandomDigits
             #expect(line.contains("500") && line.contains("70") && !line.contains("0270") && !line.contains("<html"))
 
             var transfer = ["id": UUID.v7().text, "code": "0270000001", "amount": "200", "to": school.timur.text]
