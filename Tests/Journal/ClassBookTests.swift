@@ -240,10 +240,14 @@ import Web
                 }
                 return texts.map { $0.contains("не завершён") }
             }
+            let summary = "/journal/schools/\(school.school.text)/reports/view?kind=summary"
             #expect(try await unfinished() == [true, true, true, true, true])
+            #expect(try await head.get(summary).body.contains("четверть (идёт)"))
             #expect(try await head.post("/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7").status == .seeOther)
             // The year goes on.
             #expect(try await unfinished() == [false, false, false, false, true])
+            let report = try await head.get(summary).body
+            #expect(!report.contains("четверть (идёт)") && report.contains("Год (идёт)"))
         }
     }
 

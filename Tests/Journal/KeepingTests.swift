@@ -200,7 +200,7 @@ import Web
             let result = ["subject": "Биология", "year": "2026", "part": "1", "cell-\(school.egor.text)": "4 зачёт сдан"]
             #expect(try await teacher.post(home + "/results", result).status == .seeOther)
             let first = try await Self.text(teacher, "/journal/gradebook")
-            let list = String(try #require(first.firstMatch(of: /href="([^"]*)">мало текущих для 1 оценки/)?.output.1))
+            let list = String(try #require(first.firstMatch(of: /href="([^"]*)">не хватает оценок, чтобы вывести 1 итоговую/)?.output.1))
             let (due, all) = try await (Self.text(teacher, list), Self.text(teacher, list.replacing("marks-due", with: "marks")))
             #expect(!due.contains("Егор") && all.contains("Егор"))
         }

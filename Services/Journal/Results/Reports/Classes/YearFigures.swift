@@ -49,7 +49,7 @@ struct YearFigures: Sendable {
     func title(_ part: ResultPart, _ visit: Visit) -> String {
         let days = scope.parts.days(of: part)
         let name = days.isYear ? visit.tr("Year") : visit.format.term(days.name)
-        return scope.today <= days.lastDay ? visit.tr("%@ (not over)", name) : name
+        return scope.goesOn(part) ? visit.tr("%@ (not over)", name) : name
     }
 
     /// Quality by period: for each parallel of a school, for each class of a parallel, or of one class.

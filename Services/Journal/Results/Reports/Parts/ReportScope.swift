@@ -201,10 +201,15 @@ struct ReportScope: Sendable {
         return (ended, closings)
     }
 
-    /// One for each parallel that has this period; none unless all of them are closed.
-    private var ownClosings: [Closing] {
+    private var ownClosings: [Closing] { closings(of: classes) }
+
+    /// Whether a part of the scope's year has days left, and is not closed.
+    func goesOn(_ part: ResultPart) -> Bool { today <= parts.days(of: part).lastDay && closings(of: classes(in: part)).isEmpty }
+
+    /// One for each parallel that has the period of these classes; none unless all of them are closed.
+    private func closings(of reported: [ReportClass]) -> [Closing] {
         var found: [Closing] = []
-        for (grade, classes) in parallels {
+        for (grade, classes) in Dictionary(grouping: reported, by: \.name.grade) {
             guard let own = classes.first?.part else { continue }
             let key = (own.isForHeads ? ResultPart.year : own).key
             guard let closing = closings.first(where: { $0.year == year && $0.grade == grade && $0.part == key }) else { return [] }
