@@ -21,6 +21,17 @@ PASTE = """(field, html) => {
 }"""
 
 
+def test_a_class_that_has_a_plan_is_not_ticked(visitor: Any) -> None:
+    """KT-3: the fifth classes share a plan, and a new one for 5 «Б» leaves that of 5 «А» alone."""
+    page = visitor("subjectTeacher").go("/journal/gradebook")
+    page.get_by_role("link", name="Планы уроков").click()
+    plan = page.get_by_role("link", name="5 «Б» Математика").first.evaluate("link => link.href")
+    page.goto(plan.replace("/plan?", "/plan/new?"))
+    page.get_by_label("Таблица из Word").evaluate(PASTE, WORD)
+    submit(page, "Проверить план")
+    expect(page.get_by_label("вместо прежнего плана").first).not_to_be_checked()
+
+
 def test_a_table_from_word_is_offered_in_a_lesson_and_one_key_takes_it(visitor: Any) -> None:
     """KT-1, KT-4: from the gradebook to the plan and back, at a desk and on a telephone."""
     page = visitor("subjectTeacher").go("/journal/gradebook")

@@ -191,7 +191,7 @@ import Web
             #expect(lines.filter { $0.hasSuffix(".pdf") }.sorted() == books)
             #expect(
                 lines.filter { $0.contains("|") } == [
-                    "marks.csv|7Б|Биология||2026-11-20|3|Белова Маша Петровна|'=1+1; \"тест\"|1|1|5|А. П. Ветрова",
+                    "marks.csv|7Б|Биология||2026-11-20|3|Белова Маша Петровна|'=1+1; \"тест\"|1|1|5|1|да|А. П. Ветрова",
                     "absences.csv|7Б|Биология||2026-11-20|3|Агапов Егор Петровна|пропуск|уважительная|",
                     "results.csv|7Б|Биология|год|Белова Маша Петровна|5|А. П. Ветрова|2027-11-05 12:47",
                     "corrections.csv|7Б|Биология|2026-11-20, урок 3|Белова Маша Петровна|4|5||А. П. Ветрова|2027-11-05 12:47",
@@ -199,6 +199,15 @@ import Web
                 ])
         }
         #expect(try await school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self) == [1])
+    }
+
+    @Test("AR-8: a result stands under the class in which its period ended") func classOfResult() throws {
+        let (before, after) = (ClassName(grade: 3, letter: "Б"), ClassName(grade: 3, letter: "А"))
+        let moved: Day = try SeededYear.day("2026-12-07")
+        let stays: [YearTables.Stay] = [(name: before, from: nil), (name: after, from: moved)]
+        let days: [Day?] = [moved - 40, moved + 20, nil]
+        let names: [String] = days.map { YearTables.className(among: stays, grade: 3, on: $0) }
+        #expect(names == ["3Б", "3А", "3А"])
     }
 
     @Test("AR-7: books are destroyed only after the school's term, by a decision that is recorded, and do not come back")

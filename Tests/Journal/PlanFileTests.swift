@@ -37,6 +37,23 @@ import Testing
         #expect(plan.account.lines == [])
     }
 
+    @Test("KT-1: rows of holidays are named as not used; a topic or section about holidays stays") func holidays() throws {
+        let text = """
+            №;Тема;Часов
+            1;Школа;1
+            ;Осенние каникулы 26.10–01.11;
+            2;Весенние каникулы;1
+            Зимние каникулы;;
+            3;Спорт;1
+            Летние каникулы;;
+            4;Море;1
+            """
+        let plan = try PlanFile(Data(text.utf8), name: "plan.csv", grade: 7)
+        #expect(shown(plan) == ["Школа", "Весенние каникулы", "Спорт", "Летние каникулы | Море"])
+        #expect(says(plan, "Осенние каникулы") && says(plan, "Зимние каникулы"))
+        #expect(shown(try pasted("Тема\nШкола\nЗимние каникулы\nСпорт")).count == 3)
+    }
+
     @Test("KT-1: only «Тема» is required, and a pasted list needs no head") func bare() throws {
         #expect(shown(try pasted("Тема\nДроби, доли\nИтоговый урок\nМодуль числа")) == ["Дроби, доли", "Итоговый урок", "Модуль числа"])
         let list = try pasted("1. Дроби\n2) Проценты\n1812 год")

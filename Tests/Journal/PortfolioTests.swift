@@ -65,6 +65,7 @@ import Web
             try await school.database.execute("delete from achievement where subject = 'Физика'")
             let waiting = try await mother.get(page)
             Self.isWhole(waiting)
+            #expect(waiting.body.contains("ноября 2026</small>"), "paper has the date")
             #expect(waiting.body.contains("н/п") && waiting.body.components(separatedBy: ">Олимпиада по биологии</a>").count == 2)
             #expect(try await rating(mother) == "0 баллов")
 

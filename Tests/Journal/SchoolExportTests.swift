@@ -28,6 +28,7 @@ import Testing
             let (teacher, head) = (try await school.reader(school.biologist, client), try await school.reader(school.director, client))
             let form = ["topic": "Листья", "homework": "§ 13", "cell-\(school.masha.text)": "5", "cell-\(school.egor.text)": "н"]
             #expect(try await teacher.post(school.lesson, form).status == .seeOther)
+            try await school.database.execute("update lesson set tenths = 15")
             #expect(try await teacher.post(page, ["year": "2026", "marks": "yes"]).status == .notFound)
             #expect(try await head.post(page, ["year": "2031", "marks": "yes"]).status == .unprocessableContent)
             for _ in 1...2 { #expect(try await head.post(page, ["year": "2026", "marks": "yes"]).location == page) }
@@ -46,6 +47,8 @@ import Testing
             let users = try text("users.csv", in: roster)
             #expect(users.contains(school.mother.text) && !users.contains(school.otherMother.text))
             #expect(try text("lessons.csv", in: tables).contains("7Б;;Биология;2026-11-20;3;Листья;§ 13"))
+            #expect(ready.contains("Планы уроков, портфолио"))
+            #expect(try text("marks.csv", in: tables).contains(";5;1,5;да;"))
             #expect(try text("absences.csv", in: tables).contains("Агапов Егор"))
             #expect(try text("timetable.csv", in: tables).contains("7Б;;5;3;Биология;Ветрова Анна;12"))
             #expect(try text("calendar.csv", in: tables).contains("2026-11-02;2026-12-28;период;2-я четверть"))

@@ -3,21 +3,25 @@ import Foundation
 import Kernel
 import Postgres
 import Tables
+import Web
 
 /// Writes a school year's marks, absences, results and corrections as CSV. Only one class's rows are in memory at a time.
 ///
 /// It reads no remark and no comment, and does not tell illness from another valid reason.
 struct YearTables {
+    /// A class of a pupil, with his first day in it.
+    typealias Stay = (name: ClassName, from: Day?)
     private typealias Row = (pupil: UUID, cells: [String])
 
     private let school: UUID
     private let year: Int
     private let days: ClosedRange<Day>
     private let zone: SchoolZone
+    private let calendar: SchoolCalendar
     /// Classes by name, then clubs and courses.
     private let journals: [(id: UUID, title: String)]
     /// By pupil, the classes that he was in during the year, the latest last.
-    private let classesOfPupils: [UUID: [ClassName]]
+    private let classesOfPupils: [UUID: [Stay]]
 
     /// Adds the tables of any year, closed or not, to a ZIP.
     ///
@@ -107,8 +111,14 @@ struct YearTables {
         self.year = year
         self.days = days
         zone = try Directory.zone(of: school, in: tx)
+        calendar = try SchoolCalendar.of(school: school, in: tx)
         journals = try Self.journals(of: school, classes, in: tx)
-        classesOfPupils = Dictionary(grouping: stays, by: \.personID).mapValues { $0.compactMap { names[$0.classID] } }
+        classesOfPupils = Dictionary(grouping: stays, by: \.personID).mapValues { (own: [ClassStay]) -> [Stay] in
+            own.compactMap { (stay: ClassStay) -> Stay? in
+                guard let name = names[stay.classID] else { return nil }
+                return (name: name, from: stay.from)
+            }
+        }
     }
 
     // MARK: - Rows, without the pupil's name
@@ -116,18 +126,26 @@ struct YearTables {
     private func marks(of journal: (id: UUID, title: String), in tx: borrowing Transaction) throws -> [Row] {
         try tx.records(
             """
-            select l.subject, coalesce(g.title, '') as group_title, to_char(l.day, 'YYYY-MM-DD') as day, l.number, m.person_id,
-                coalesce(w.title, case when m.place = 1 then l.work end, '') as work, m.part, m.attempt, m.value, m.shown, m.given_by_name
-            from lesson l join mark m on m.lesson_id = l.id left join study_group g on g.id = l.group_id
-                left join further_work w on (w.lesson_id, w.place) = (l.id, m.place)
-            where l.class_id = \(journal.id) and l.day between \(days.lowerBound) and \(days.upperBound) and not m.ended
-            order by l.subject, l.day, l.number, l.id, m.person_id, m.place, m.part, m.attempt
+            select l.subject, coalesce(g.title, '') as group_title, to_char(l.day, 'YYYY-MM-DD') as day, l.number, mark.person_id,
+                coalesce(w.title, case when mark.place = 1 then l.work end, '') as work, mark.part, mark.attempt,
+                mark.value, mark.shown, mark.given_by_name, coalesce(w.tenths, l.tenths, l.weight * 10)::integer as tenths,
+                (case when mark.value not in \(WorkMark.numbers) or \(WorkMark.isReplaced) then 0
+                    else \(WorkMark.sharers) end)::integer as sharers
+            from lesson l join mark on mark.lesson_id = l.id left join study_group g on g.id = l.group_id
+                left join further_work w on (w.lesson_id, w.place) = (l.id, mark.place)
+                left join assessment_rule on assessment_rule.school_id = l.school_id
+            where l.class_id = \(journal.id) and l.day between \(days.lowerBound) and \(days.upperBound) and not mark.ended
+            order by l.subject, l.day, l.number, l.id, mark.person_id, mark.place, mark.part, mark.attempt
             """
         ) { row in
+            let (tenths, sharers) = try (row["tenths", as: Int.self], row["sharers", as: Int.self])
+            let weight: String = Language.russian.text(tenths: tenths)
+            let share: String = sharers == 1 ? "да" : "1 из \(sharers)"
+            let counted: String = tenths == 0 || sharers == 0 ? "нет" : share
             let cells: [String] = try [
                 journal.title, row["subject"], row["group_title"], row["day"], String(row["number", as: Int.self]), row["work"],
                 String(row["part", as: Int.self]), String(row["attempt", as: Int.self]), CellMarks.shown(row["value"], row["shown"]),
-                row["given_by_name"],
+                weight, counted, row["given_by_name"],
             ]
             return (pupil: try row["person_id"], cells: cells)
         }
@@ -177,16 +195,19 @@ struct YearTables {
     }
 
     private func results(of grade: Int, in tx: borrowing Transaction) throws -> [Row] {
-        try tx.records(
+        let ends = lastDays(of: grade)
+        return try tx.records(
             """
-            select person_id, subject, title, value, set_by_name, set_at from result
+            select person_id, subject, part, title, value, set_by_name, set_at from result
             where school_id = \(school) and year = \(year) and grade = \(grade) and not ended
             order by person_id, subject, array_position('{year,exam,final}'::text[], part) nulls first, part
             """
         ) { row in
             let pupil: UUID = try row["person_id"]
+            let part: String = try row["part"]
+            let schoolClass = Self.className(among: classesOfPupils[pupil] ?? [], grade: grade, on: ends[part])
             let cells: [String] = try [
-                className(of: pupil, grade), row["subject"], row["title"], row["value"], row["set_by_name"], moment(row["set_at"]),
+                schoolClass, row["subject"], row["title"], row["value"], row["set_by_name"], moment(row["set_at"]),
             ]
             return (pupil: pupil, cells: cells)
         }
@@ -194,11 +215,12 @@ struct YearTables {
 
     /// Why a result is not the proposed one is between teacher and deputy head: only a correction's reason is given.
     private func correctedResults(of grade: Int, in tx: borrowing Transaction) throws -> [Row] {
-        try tx.records(
+        let ends = lastDays(of: grade)
+        return try tx.records(
             """
-            select person_id, subject, title, coalesce(was, '') as was, became, reason, changed_by_name, changed_at
+            select person_id, subject, part, title, coalesce(was, '') as was, became, reason, changed_by_name, changed_at
             from (
-                select r.id, r.person_id, r.subject, r.title, c.is_correction, c.changed_by_name, c.changed_at,
+                select r.id, r.person_id, r.subject, r.part, r.title, c.is_correction, c.changed_by_name, c.changed_at,
                     lag(case when c.ended then '' else c.value end) over (partition by r.id order by c.version) as was,
                     case when c.ended then '' else c.value end as became,
                     case when c.is_correction then coalesce(c.reason, '') else '' end as reason
@@ -209,17 +231,32 @@ struct YearTables {
             """
         ) { row in
             let pupil: UUID = try row["person_id"]
+            let part: String = try row["part"]
+            let schoolClass = Self.className(among: classesOfPupils[pupil] ?? [], grade: grade, on: ends[part])
             let cells: [String] = try [
-                className(of: pupil, grade), row["subject"], row["title"], row["was"], row["became"], row["reason"],
+                schoolClass, row["subject"], row["title"], row["was"], row["became"], row["reason"],
                 row["changed_by_name"], moment(row["changed_at"]),
             ]
             return (pupil: pupil, cells: cells)
         }
     }
 
+    /// The last days of the year's periods, by a result's `part`.
+    private func lastDays(of grade: Int) -> [String: Day] {
+        var ends: [String: Day] = [:]
+        for period in StudyPeriods(calendar, grade: grade, today: days.lowerBound).all where period.year == year && !period.isYear {
+            ends[String(period.number)] = period.lastDay
+        }
+        return ends
+    }
+
+    /// The last class that a pupil had entered by a day, or in the whole year; his first if he came later.
     /// The grade alone where his class of that year is not known.
-    private func className(of pupil: UUID, _ grade: Int) -> String {
-        classesOfPupils[pupil]?.last { $0.grade == grade }?.compact ?? "\(grade)"
+    static func className(among stays: [Stay], grade: Int, on day: Day?) -> String {
+        let own: [Stay] = stays.filter { $0.name.grade == grade }
+        let end: Day = day ?? Day.range.upperBound
+        let entered: Stay? = own.last(where: { ($0.from ?? end) <= end })
+        return (entered ?? own.first)?.name.compact ?? "\(grade)"
     }
 
     private func moment(_ date: Date) -> String { "\(zone.day(of: date).iso) \(zone.timeOfDay(of: date).text)" }

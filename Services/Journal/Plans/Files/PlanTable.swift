@@ -112,6 +112,9 @@ struct PlanTable {
             partBegan = file.lines.count
             return skip(row, Sentence("Lessons get their days from the timetable."))
         }
+        if let label, number == nil, isHolidays(row, label: label, before: following) {
+            return skip(row, Sentence("Lessons get their days from the timetable."))
+        }
         if let label, isSection(row, label: label, number: number, merges: merges, next: following.first) {
             begin(section: row[label], in: row, hours: row.cells.dropFirst(label + 1).lazy.compactMap(PlanWords.hours).first)
             let others = filled.filter { $0 > label && PlanWords.hours(row[$0]) == nil }.map { row[$0] }
@@ -129,6 +132,22 @@ struct PlanTable {
             file.account.guess(Sentence("Row %@ has no hours and is taken as one lesson. If it is a section, delete the row.", place(row)))
         }
         try lesson(row, number: number, merges: merges)
+    }
+
+    /// Whether a row without a number marks a break between lessons. Holidays are also a topic, in languages above all.
+    private func isHolidays(_ row: Sheet.Row, label: Int, before following: ArraySlice<Sheet.Row>) -> Bool {
+        guard PlanWords.namesHolidays(row[label]) else { return false }
+        let roles: [PlanColumns.Role] = [.number, .topic, .homework, .work]
+        let hasContent = roles.contains { role in columns[role] != label && cell(role, of: row).contains(where: \.isLetter) }
+        let hours: [Int] = row.cells.compactMap(PlanWords.hours)
+        guard !hasContent, hours.allSatisfy({ $0 == 0 }) else { return false }
+        let words: [String] = row[label].foldedWords
+        let figures: Int = words.count(where: { $0.first?.isNumber == true })
+        if figures > 1 { return true }
+        // Without dates: no break comes before the first lesson, nor the summer's before the last, and «3. Каникулы» is counted.
+        guard !file.lines.isEmpty, words.first?.first?.isNumber != true else { return false }
+        let lessonsFollow = following.contains { next in numbers(of: next) != nil || PlanWords.hours(cell(.hours, of: next)) != nil }
+        return lessonsFollow ? !words.contains("летние") : !expected.isEmpty
     }
 
     private mutating func isSection(_ row: Sheet.Row, label: Int, number: PlanWords.Numbers?, merges: [Sheet.Merge], next: Sheet.Row?)

@@ -88,6 +88,18 @@ enum PlanWords {
         return words.count <= 3 && words.dropFirst().contains { ["четверть", "полугодие", "триместр"].contains($0) }
     }
 
+    /// «Осенние каникулы», «Каникулы с 26 октября по 1 ноября»; not «Мои каникулы» or «Тема 3. Каникулы».
+    static func namesHolidays(_ cell: String) -> Bool {
+        let words: [String] = cell.foldedWords.filter { $0.first?.isNumber != true }
+        let fillers: Set<String> = ["каникулы", "с", "со", "по", "до", "г", "года", "день", "дня", "дней", "мая"]
+        let stems: [String] = [
+            "осенн", "зимн", "весенн", "летн", "новогодн", "дополнительн", "январ", "феврал", "март", "апрел", "июн", "август", "октябр",
+            "ноябр", "декабр",
+        ]
+        return words.contains("каникулы") && titleAndHours(cell).hours == nil
+            && words.allSatisfy { word in fillers.contains(word) || stems.contains(where: { word.hasPrefix($0) }) }
+    }
+
     /// 30 of «п. 1, № 3 (30 мин)».
     static func closingMinutes(_ homework: String) -> Int? {
         guard let bracket = homework.lastIndex(of: "("), String(homework[bracket...]).folded.contains("мин") else { return nil }

@@ -65,8 +65,7 @@ extension PlanPreviewPage {
             let known = year.use(of: other.book)?.plan
             return Box(
                 id: other.book.id, title: known == nil ? other.title : visit.tr("%@, in place of its plan", other.title),
-                isChosen: form.reader?[inputs.others]?.contains(other.book.id) ?? (other.isOwn && known == year.use(of: planned.book)?.plan)
-            )
+                isChosen: form.reader?[inputs.others]?.contains(other.book.id) ?? (other.isOwn && known == nil))
         }
         replacing = year.use(of: planned.book).flatMap {
             $0.plan == stored.id ? nil : visit.tr("It takes the place of this gradebook's plan. What is written in lessons stays.")

@@ -122,6 +122,8 @@ struct PortfolioSection: Encodable, Sendable, Equatable {
     struct Row: Encodable, Sendable, Equatable {
         let title: String
         let address: String
+        /// With its year, for paper.
+        let date: String
         let tag: Tag?
         let cells: [RoundCell]
         let points: Int
@@ -159,7 +161,7 @@ extension PortfolioSection {
         rows = achievements.map { one in
             Row(
                 title: one.title, address: Routes.address("/journal/children/{child}/achievements/{achievement}", one.personID, one.id),
-                tag: PortfolioWords.tag(one, visit),
+                date: visit.format.date(one.day, thisYear: 0), tag: PortfolioWords.tag(one, visit),
                 cells: section.rounds.indices.map { index in
                     RoundCell(
                         one, section, round: index + 1, mayChange: mayChange && one.mayChange(round: index + 1, isStaff: isStaff), visit)
