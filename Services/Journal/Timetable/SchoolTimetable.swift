@@ -274,7 +274,9 @@ struct SchoolTimetable: Sendable, Equatable {
 
     /// The groups into which a class is divided for a subject.
     func parts(of schoolClass: UUID, learning subject: String, on day: Day) -> [Part] {
-        Set((lines[schoolClass] ?? []).filter { $0.subject == subject && $0.holds(on: day) }.map(\.group)).compactMap { parts[$0] }
+        // Comparing Russian names is slow, and most lines are of the whole class.
+        let divided = (lines[schoolClass] ?? []).filter { $0.group != schoolClass && $0.holds(on: day) && $0.subject == subject }
+        return Set(divided.map(\.group)).compactMap { parts[$0] }
     }
 
     /// Who teaches a subject to a class now; whoever did last, where nobody does.

@@ -23,11 +23,18 @@ struct AveragesReport: SchoolReport {
         let averages: PeriodAverages.Averages
         let value: String?
         let isLacking: Bool
+        let findings: [Finding]
 
-        var mark: Int? { value.flatMap { Int($0) } }
+        init(_ pupil: PeriodResults.Pupil, _ taught: ReportedSubject, _ all: PeriodAverages, _ results: PeriodResults) {
+            (self.pupil, self.taught) = (pupil, taught)
+            averages = all[pupil.id, taught.subject]
+            value = pupil.values[taught.subject]
+            isLacking = results.lacks(pupil, taught.subject)
+            findings = Self.findings(value, averages)
+        }
 
-        var findings: [Finding] {
-            guard let mark else { return [] }
+        private static func findings(_ value: String?, _ averages: PeriodAverages.Averages) -> [Finding] {
+            guard let mark = value.flatMap({ Int($0) }) else { return [] }
             let expected = averages.mark.flatMap { Int($0) } ?? mark
             return (mark > expected ? [.higher] : mark < expected ? [.lower] : []) + (averages.isThin ? [.few] : [])
         }
@@ -40,8 +47,8 @@ struct AveragesReport: SchoolReport {
     static func purpose(_ visit: Visit) -> String { visit.tr("Marks that are higher or lower than their averages") }
 
     private let scope: ReportScope
-    private let averages: PeriodAverages
-    private let results: PeriodResults
+    /// By ``ReportedSubject``, one for each of its pupils. Several rows and totals count the same line.
+    private let bySubject: [ObjectIdentifier: [Line]]
     private let visit: Visit
 
     static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
@@ -50,7 +57,9 @@ struct AveragesReport: SchoolReport {
         let (ids, subjects) = (Set(taught.map(\.schoolClass.id)), Set(taught.map(\.subject)))
         let averages = try PeriodAverages(
             of: scope.classes.filter { ids.contains($0.id) }, subject: subjects.count == 1 ? subjects.first : nil, scope, in: tx)
-        let report = AveragesReport(scope: scope, averages: averages, results: results, visit: visit)
+        var bySubject: [ObjectIdentifier: [Line]] = [:]
+        for one in taught { bySubject[ObjectIdentifier(one)] = one.pupils.map { Line($0, one, averages, results) } }
+        let report = AveragesReport(scope: scope, bySubject: bySubject, visit: visit)
         // Some subjects, like the class's hour, never have marks.
         let marked = taught.filter { !report.lines(of: TeacherRows.Row(taught: [$0], filter: $0.filter)).isEmpty }
         let rows = TeacherRows(report: Self.self, scope: scope, taught: marked, visit: visit)
@@ -62,11 +71,7 @@ struct AveragesReport: SchoolReport {
     }
 
     private func lines(of row: TeacherRows.Row) -> [Line] {
-        row.learners.map { pupil, one in
-            Line(
-                pupil: pupil, taught: one, averages: averages[pupil.id, one.subject], value: pupil.values[one.subject],
-                isLacking: results.lacks(pupil, one.subject))
-        }.filter { $0.value != nil || $0.isLacking || $0.averages.mark != nil }
+        row.byLearner { bySubject[ObjectIdentifier($0)] ?? [] }.filter { $0.value != nil || $0.isLacking || $0.averages.mark != nil }
     }
 
     private func part(_ rows: TeacherRows, in tx: borrowing Transaction) throws -> ReportPart {

@@ -30,12 +30,12 @@ struct PeriodAverages: Sendable {
         // Quarters and half-years are asked apart.
         for (days, some) in Dictionary(grouping: classes.filter { $0.markedPart != nil }, by: { $0.days.starts...$0.days.ends }) {
             let pupils = some.flatMap(\.pupils)
-            let marks = isYear ? Self.periodMarks(of: pupils, year: scope.year) : Self.marks(of: pupils, subject, days, today: scope.today)
+            let marks = isYear ? Self.periodMarks(of: pupils, year: scope.year) : Self.marks(of: some, subject, days, today: scope.today)
             _ = try tx.records(
                 """
-                select person_id, subject, sum(number * sixths)::bigint as weighted, sum(sixths)::bigint as sixths,
+                select person_id, subject collate "C" as subject, sum(number * sixths)::bigint as weighted, sum(sixths)::bigint as sixths,
                     sum(number)::bigint as plain, count(*) as attempts, count(*) filter (where is_first) as marks
-                from (\(marks)) counted where sixths > 0 group by person_id, subject
+                from (\(marks)) counted where sixths > 0 group by 1, 2
                 """
             ) { row in
                 let by = isYear ? AssessmentRules() : rules
@@ -51,21 +51,30 @@ struct PeriodAverages: Sendable {
     }
 
     /// The marks that ``WorkMark/countedNumber`` counts, with weights in sixths of a tenth: given ones, owed ones and another school's.
-    private static func marks(of pupils: [UUID], _ subject: String?, _ days: ClosedRange<Day>, today: Day) -> SQL {
-        let (from, to) = (days.lowerBound, days.upperBound)
+    private static func marks(of classes: [ReportClass], _ subject: String?, _ days: ClosedRange<Day>, today: Day) -> SQL {
+        let (pupils, from, to) = (classes.flatMap(\.pupils), days.lowerBound, days.upperBound)
         let own: SQL = "person_id = any(\(pupils)) and lesson_day between \(from) and \(to) and not ended"
         let inSubject: SQL = subject.map { "and lesson_subject = \($0)" } ?? ""
+        let ofSubject: SQL = subject.map { "and subject = \($0)" } ?? ""
         let owed = PupilEntries.marks(in: "owed_mark", where: "due_on < \(today)", of: pupils, subject: subject, from: from, to: to)
-        // A school has too many marks to sort them by lesson, as `PupilEntries` does, or to look for a second attempt at each.
+        // A school has too many marks to look up the lesson of each, or a second attempt. Most are of lessons with the weight 1.
+        let isPlain: SQL = """
+            mark.place = 1 and mark.lesson_id not in (select lesson_id from mark where \(own) and attempt > 1) and mark.lesson_id in (
+                select id from lesson where class_id = any(\(classes.map(\.id))) and day between \(from) and \(to) \(ofSubject)
+                    and coalesce(tenths, weight * 10) = 10 and number <> \(ClubLessons.number))
+            """
+        let itsLesson: SQL = """
+            (select * from lesson where id = mark.lesson_id and number <> \(ClubLessons.number) offset 0) lesson
+            \(LessonWork.joined) left join assessment_rule on assessment_rule.school_id = lesson.school_id
+            """
         return """
-            select person_id, subject, number, tenths * 6 / sharers as sixths, sharers = 1 or attempt = 1 as is_first from (
-                select mark.person_id, lesson_subject as subject, mark.value::integer as number, \(LessonWork.joinedTenths) as tenths,
-                    \(WorkMark.sharers) as sharers, mark.attempt
-                from (select * from mark where \(own) \(inSubject) and value in \(WorkMark.numbers)) mark
-                cross join lateral (select * from lesson where id = mark.lesson_id and number <> \(ClubLessons.number) offset 0) lesson
-                \(LessonWork.joined) left join assessment_rule on assessment_rule.school_id = lesson.school_id
-                where case when mark.lesson_id in (select lesson_id from mark where \(own) and attempt > 1)
-                    then not \(WorkMark.isReplaced) else true end offset 0) given
+            select * from (
+                select mark.person_id, lesson_subject as subject, mark.value::integer as number,
+                    case when \(isPlain) then 60 else (
+                        select \(LessonWork.joinedTenths) * 6 / \(WorkMark.sharers) from \(itsLesson) where not \(WorkMark.isReplaced))
+                    end as sixths,
+                    case when mark.attempt = 1 then true else (select \(WorkMark.sharers) = 1 from \(itsLesson)) end as is_first
+                from mark where \(own) \(inSubject) and value in \(WorkMark.numbers) offset 0) given
             union all
             select mark.person_id, subject, case when gives_ones then 1 else 2 end, \(LessonWork.joinedTenths) * 6, true
             from \(owed) join assessment_rule on assessment_rule.school_id = lesson.school_id where counts_owed

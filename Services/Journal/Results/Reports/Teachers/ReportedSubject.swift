@@ -6,7 +6,9 @@ import Postgres
 import Web
 
 /// A subject as a class, or a group of it, learned it in a period: with its teachers, its pupils and its lessons.
-struct ReportedSubject: Sendable {
+///
+/// It is a class because a report names it beside each of its pupils, and copies of it are slow.
+final class ReportedSubject: Sendable {
     private struct Key: Hashable {
         let subject: String
         let group: UUID?
@@ -27,6 +29,14 @@ struct ReportedSubject: Sendable {
     let held: Int
     /// Whether the reader may open its gradebook.
     let isOpen: Bool
+
+    private init(
+        schoolClass: ReportClass, group: UUID?, subject: String, title: String, teachers: [UUID], pupils: [PeriodResults.Pupil],
+        scheduled: Int, held: Int, isOpen: Bool
+    ) {
+        (self.schoolClass, self.group, self.subject, self.title) = (schoolClass, group, subject, title)
+        (self.teachers, self.pupils, self.scheduled, self.held, self.isOpen) = (teachers, pupils, scheduled, held, isOpen)
+    }
 
     /// The group, or the class where it learns as a whole.
     var learners: UUID { group ?? schoolClass.id }

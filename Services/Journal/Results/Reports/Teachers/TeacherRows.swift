@@ -11,10 +11,21 @@ struct TeacherRows {
 
         /// Each pupil once in each subject, also where he has it both with his class and with his group.
         var learners: [(pupil: PeriodResults.Pupil, taught: ReportedSubject)] {
+            byLearner { one in one.pupils.map { (pupil: $0, taught: one) } }
+        }
+
+        /// Something about each of the ``learners``.
+        ///
+        /// - Parameter facts: one for each pupil of a subject, in their order.
+        func byLearner<Fact>(_ facts: (ReportedSubject) -> [Fact]) -> [Fact] {
             var known: [String: Set<UUID>] = [:]
-            return taught.flatMap { one in
-                one.pupils.filter { known[one.subject, default: []].insert($0.id).inserted }.map { (pupil: $0, taught: one) }
+            var found: [Fact] = []
+            for one in taught {
+                var seen = known.removeValue(forKey: one.subject) ?? []
+                for (pupil, fact) in zip(one.pupils, facts(one)) where seen.insert(pupil.id).inserted { found.append(fact) }
+                known[one.subject] = seen
             }
+            return found
         }
 
         /// Each gradebook once, also where several classes share it.
