@@ -122,6 +122,7 @@ def _reports(system: System, school: School, rounds: int) -> list[Row]:
         opener = system.demo.sign_in(school.head, school.password)
         kinds = _kinds(system, opener, f"{hub}?{query}")
         addresses = {"hub": f"{hub}?{query}"} | {kind: f"{hub}/view?kind={kind}&{query}" for kind in kinds}
+        addresses["keeping"] = f"/journal/schools/{school.id}/teachers?{query}"
         times = {}
         for kind, address in addresses.items():
             request = (address, _cookies(system, school, school.head), None)
