@@ -48,7 +48,7 @@ import Testing
             #expect(users.contains(school.mother.text) && !users.contains(school.otherMother.text))
             #expect(try text("lessons.csv", in: tables).contains("7Б;;Биология;2026-11-20;3;Листья;§ 13"))
             #expect(ready.contains("Планы уроков, портфолио"))
-            #expect(try text("marks.csv", in: tables).contains(";5;1,5;да;"))
+            #expect(try text("marks.csv", in: tables).contains(#";5;"1,5";да;"#))
             #expect(try text("absences.csv", in: tables).contains("Агапов Егор"))
             #expect(try text("timetable.csv", in: tables).contains("7Б;;5;3;Биология;Ветрова Анна;12"))
             #expect(try text("calendar.csv", in: tables).contains("2026-11-02;2026-12-28;период;2-я четверть"))
