@@ -27,7 +27,8 @@ UNHEARD = """
         + (select count(*) from journal.mark) + (select count(*) from journal.attendance) + (select count(*) from journal.remark)
         + (select count(*) from journal.comment) + (select count(*) from journal.result)
         + (select count(*) from access.passage where direction <> 'unknown')
-        - (select count(*) from notifier.notice where kind in ('mark', 'absence', 'late', 'remark', 'comment', 'entered', 'left'))"""
+        - (select count(*) from notifier.notice
+            where kind in ('mark', 'absence', 'late', 'remark', 'comment', 'entered', 'left') and topic <> 'meals')"""
 
 
 def prepare(demo: Demo, folder: Path) -> Year:
