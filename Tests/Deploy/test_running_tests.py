@@ -50,7 +50,10 @@ def test_a_name_that_nothing_has_is_refused_with_the_nearest(tmp_path):
         names.pytest_choice("Browser", ["diary", "no such words"])
 
 
-@pytest.mark.parametrize(("words", "said"), [(["Leger"], "perhaps Ledger"), (["--at", "tomorrow", "Browser"], "is no moment like")])
+@pytest.mark.parametrize(("words", "said"), [
+    (["Leger"], "perhaps Ledger"), (["--at", "tomorrow", "Browser"], "is no moment like"), (["All", "Cost,Gate"], "perhaps Gates"),
+    (["Year", "july"], "takes no names"), (["--at", "2027-08-16T12:00", "Seeds"], "takes no --at"), (["Cost", "--table"], "goes with All"),
+])
 def test_a_slip_is_refused_before_anything_is_built(words, said):
     done = subprocess.run([names.TESTS.parent / "deploy" / "test", *words], capture_output=True, text=True, timeout=120)
     assert done.returncode != 0 and said in done.stderr and done.stdout == ""

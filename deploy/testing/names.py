@@ -30,6 +30,16 @@ def modules(names: str, others: Iterable[str] = ()) -> list[str]:
     return [known[name.lower()] for name in names.split(",")]
 
 
+def trials(names: str, every: Iterable[str]) -> list[str]:
+    """The trials of a list with commas; all for none."""
+    known = {name.lower(): name for name in every}
+    named = [name.strip() for name in names.split(",")] if names else list(known)
+    for name in named:
+        if name.lower() not in known:
+            raise Unknown("trial", name, known.values())
+    return list(dict.fromkeys(known[name.lower()] for name in named))
+
+
 def swift_choice(chosen: list[str], name: str) -> str | None:
     """The pattern for what has this name in these modules; none for no name."""
     return swift_filter(sorted(file for module in chosen for file in (TESTS / module).rglob("*.swift")), name) if name else None

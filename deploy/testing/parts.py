@@ -68,6 +68,13 @@ def start_servers(run: Run, modules: list[str]) -> dict[str, str]:
     return {found[1]: found[2] for line in said if (found := re.fullmatch(r'export (\w+)="(.*)"', line))}
 
 
+def build_with_servers(run: Run, modules: list[str]) -> dict[str, str]:
+    """The servers start while the compiler works."""
+    servers: dict[str, str] = {}
+    side_by_side(run, lambda: build(run, modules), lambda: servers.update(start_servers(run, modules)))
+    return servers
+
+
 def swift_tests(run: Run, servers: dict[str, str], chosen: str | None, without: str | None = None) -> None:
     # `DoomedProcesses` are no tests: `CrashTests` start them as processes that die.
     command: list[str | Path] = [BUILT / "ZvonokPackageTests.xctest", "--testing-library", "swift-testing", "--skip", "DoomedProcesses"]
@@ -81,6 +88,12 @@ def swift_tests(run: Run, servers: dict[str, str], chosen: str | None, without: 
             print("error: no test was run")
             phase.is_passed = False
     stop_servers(run)
+
+
+def all_seeds(run: Run) -> None:
+    servers = build_with_servers(run, [])
+    if run.is_green:
+        swift_tests(run, servers | {"ZVONOK_SEEDS": "all"}, None)
 
 
 def stop_servers(run: Run) -> None:

@@ -73,6 +73,10 @@ class Run:
         self.phases.append(Phase(name, began - self.began, time.monotonic() - self.began, child.returncode == 0, said))
         return child.returncode == 0
 
+    @property
+    def is_green(self) -> bool:
+        return all(phase.is_passed for phase in self.phases)
+
     def interrupt(self) -> None:
         """Ends the commands that run, and starts no more."""
         self.is_interrupted = True

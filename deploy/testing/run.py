@@ -13,27 +13,20 @@ from stack.supervisor import is_alive
 
 from testing import names, parts
 from testing.phases import Run
+from testing.series import Series
+from testing.trials import TRIALS
 
-#: Trials that are not part of everything, each with its file.
-LONG = {"Year": "Tests/Deploy/year.py", "Packages": "Tests/Deploy/packages.py", "Restore": "Tests/Operations/restore.py"}
-#: Long walks that are not part of everything; `deploy/test Journeys` and `deploy/test Browser` have them.
-LONG_SUITES = r"^JourneysTests\.(ListFormsTests|NeighbourTests|TopicSecrecyTests)/"
+#: Long walks that are not part of everything; the trials `Seeds` and `Browser pages` have them.
+LONG_SUITES = r"^JourneysTests\.ListFormsTests/"
 LONG_IN_BROWSER = "Tests/Browser/test_pages.py"
 #: Tests that start an installation of their own, from the six programs.
-INSTALLED = {"Browser": parts.browser, "Released": parts.released, "Operations": parts.operations, "Cost": parts.cost}
+INSTALLED = {"Browser": parts.browser, "Released": parts.released} | {trial.name: trial.installed for trial in TRIALS if trial.installed}
+#: The other trials that have a command of their own.
+LONG = {trial.name: trial for trial in TRIALS if trial.program or trial.phases}
 #: What is no module of Swift.
-OTHERS = [*INSTALLED, "Deploy", "Checks", "Gates", "Summer", *LONG]
-
-
-def is_green(run: Run) -> bool:
-    return all(phase.is_passed for phase in run.phases)
-
-
-def build_with_servers(run: Run, modules: list[str]) -> dict[str, str]:
-    """The servers start while the compiler works."""
-    servers: dict[str, str] = {}
-    parts.side_by_side(run, lambda: parts.build(run, modules), lambda: servers.update(parts.start_servers(run, modules)))
-    return servers
+OTHERS = [*INSTALLED, "Deploy", "Checks", "All", *LONG]
+#: What `deploy/test All` plays.
+ALL = {"everything": ["deploy/test"]} | {trial.name: ["deploy/test", *trial.name.split()] for trial in TRIALS}
 
 
 def everything(run: Run) -> None:
@@ -44,11 +37,11 @@ def everything(run: Run) -> None:
         if run.phase("installation", ["deploy/install", "tests"]):
             parts.checks(run)
             parts.pytest(run, "commands and demo", ["Tests/Deploy"])
-        if is_green(run):
+        if run.is_green:
             servers.update(parts.start_servers(run, []))
 
     parts.side_by_side(run, lambda: parts.build(run, []), beside_the_compiler)
-    if not is_green(run):
+    if not run.is_green:
         return
     parts.swift_tests(run, servers, None, without=LONG_SUITES)
     in_browser = ["Tests/Browser", "--ignore", LONG_IN_BROWSER]
@@ -57,8 +50,8 @@ def everything(run: Run) -> None:
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
-    servers = build_with_servers(run, modules)
-    if is_green(run):
+    servers = parts.build_with_servers(run, modules)
+    if run.is_green:
         parts.swift_tests(run, servers, names.swift_choice(modules, name))
 
 
@@ -87,8 +80,10 @@ def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
     elif what in INSTALLED:
         choice = names.pytest_choice(what, words)
         parts.build(run, None)
-        if is_green(run):
+        if run.is_green:
             INSTALLED[what](run, choice)
+    elif what in LONG and (phases := LONG[what].phases):
+        phases(run)
     else:
         of_modules(run, names.modules(what, OTHERS), " ".join(words))
 
@@ -99,7 +94,7 @@ def by_another_clock(run: Run, at: str, what: str, words: list[str]) -> None:
         parts.build(run, None)
     elif what != "Deploy":
         parts.build(run, names.modules(what, OTHERS) if what else [])
-    if is_green(run):
+    if run.is_green:
         os.chdir(ROOT)
         again = ["deploy/test", *filter(None, [what]), *words]
         os.execv(parts.PYTHON, [str(parts.PYTHON), "Tests/Deploy/another_clock.py", at, *again])
@@ -110,6 +105,8 @@ def refuse_unknown(what: str, words: list[str]) -> None:
     try:
         if what in (*INSTALLED, "Deploy"):
             names.pytest_choice(what, words)
+        elif what == "All":
+            names.trials(" ".join(words), ALL)
         elif what and what not in OTHERS:
             names.swift_choice(names.modules(what, OTHERS), " ".join(words))
     except names.Unknown as unknown:
@@ -127,17 +124,23 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="deploy/test", add_help=False, usage="see deploy/test --help")
     parser.add_argument("--at", type=moment)
     parser.add_argument("--running", action="store_true")
+    parser.add_argument("--table", action="store_true")
     parser.add_argument("what", nargs="?", default="")
     parser.add_argument("words", nargs="*")
     arguments = parser.parse_intermixed_args()
     what = next((other for other in OTHERS if other.lower() == arguments.what.lower()), arguments.what)
     if arguments.running and (what not in ("Browser", "Gates") or arguments.at):
         parser.error("--running goes with Browser or Gates, and without --at")
-    if what in ("Gates", "Summer") and arguments.at:
+    if arguments.table and (what != "All" or arguments.words):
+        parser.error("--table goes with All, and without names")
+    if what in ("Checks", "All", *LONG) and arguments.at:
         parser.error(f"{what} takes no --at")
-    if what in ("Checks", *LONG) and (arguments.at or arguments.words):
-        parser.error(f"{what} takes no --at and no names")
+    if arguments.words and (what == "Checks" or what in LONG and not LONG[what].takes):
+        parser.error(f"{what} takes no names")
     refuse_unknown(what, arguments.words)
+    if what == "All":
+        series = Series(ROOT, ALL)
+        sys.exit(series.show() if arguments.table else series.play(names.trials(" ".join(arguments.words), ALL)))
 
     # Everything installs the rest while it builds.
     needs = "checks" if what == "Checks" else "tests" if what or arguments.at else "build"
@@ -146,12 +149,9 @@ def main() -> None:
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
     # Debian's `psql` is a Perl script that looks for the real one, which takes longer than most of the tests' questions.
     os.environ["PATH"] = f"{POSTGRES_PROGRAMS}:{os.environ['PATH']}"
-    if what in ("Gates", "Summer"):
-        trial = [str(ROOT / "Tests" / what / "trial.py"), *arguments.words, *["--running"] * arguments.running]
-        os.execv(parts.PYTHON, [str(parts.PYTHON), *trial])
-    if what in LONG:
+    if what in LONG and (program := LONG[what].program):
         os.chdir(ROOT)
-        os.execv(parts.PYTHON, [str(parts.PYTHON), "-m", "pytest", "-v", "-s", LONG[what]])
+        os.execv(program[0], [*program, *arguments.words, *["--running"] * arguments.running])
 
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     run = Run()

@@ -1,0 +1,54 @@
+"""The long trials, which are no part of everything. This list makes their help, their commands and `deploy/test All`."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from testing import parts
+from testing.phases import Run
+
+PYTHON = str(parts.PYTHON)
+PYTEST = (PYTHON, "-m", "pytest", "-v", "-s", "-p", "no:cacheprovider")
+
+
+@dataclass(frozen=True)
+class Trial:
+    """It is played in one of three ways. A name of two words needs none: it is the first word's command, given the second."""
+
+    name: str
+    about: str
+    #: What may follow the name.
+    takes: str = ""
+    #: The program that `deploy/test` becomes.
+    program: tuple[str, ...] = ()
+    #: Runs the chosen tests of the folder of this name, once the six programs are built.
+    installed: Callable[[Run, list[str]], None] | None = None
+    #: All of its phases.
+    phases: Callable[[Run], None] | None = None
+
+
+#: In the order of `deploy/test All`: the short ones first.
+TRIALS = [
+    Trial("Operations", "backup, drill and restore, and the command lines of the manual", "[FILE [TEST]]", installed=parts.operations),
+    Trial("Cost", "how many statements each page makes, and whether it reads more beside other schools", "[FILE [TEST]]",
+          installed=parts.cost),
+    Trial("Browser pages", "every page's height, names and keyboard, at both widths"),
+    Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
+          program=(PYTHON, "Tests/Gates/trial.py")),
+    Trial("Summer", "the demo school from May through the change of year to September; it keeps running after a named stage", "[STAGE]",
+          program=(PYTHON, "Tests/Summer/trial.py")),
+    Trial("Restore", "each service of the demo restored from a backup, with all pages compared",
+          program=(*PYTEST, "Tests/Operations/restore.py")),
+    Trial("Past", "the demo school with its whole past", program=(*PYTEST, "Tests/Deploy/whole_past.py")),
+    Trial("Year", "start, demo and day on four dates of a year, by another clock", program=(*PYTEST, "Tests/Deploy/year.py")),
+    Trial("Seeds", "all Swift tests, ListFormsTests too, and the generated ones with all their seeds", phases=parts.all_seeds),
+    Trial("Fuzz", "our parsers under libFuzzer, as deploy/fuzz", "[PARSER …]", program=("deploy/fuzz",)),
+    Trial("Cluster", "a school day while machines are killed, frozen and cut off, as deploy/cluster; as root", "[FAULT …]",
+          program=("deploy/cluster",)),
+    Trial("Cluster upgrade", "a school day while the last release is upgraded copy by copy; as root"),
+    Trial("Packages", "the Debian packages, installed and set up on a bare Debian as the manual says; as root",
+          program=(*PYTEST, "Tests/Deploy/packages.py")),
+]
+
+if __name__ == "__main__":
+    for trial in TRIALS:
+        print(f"  deploy/test {f'{trial.name} {trial.takes}':<26}{trial.about}")
