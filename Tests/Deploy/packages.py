@@ -32,7 +32,10 @@ FOLDER = ROOT / ".run-tests" / "packages"
 PACKAGES = ROOT / ".build" / "packages"
 ADDRESS = "https://cabinet.school"
 SCHOOL = School(pupils=60, seed=18)
-LINES = {line for page in manual.OF_A_MACHINE for line in manual.commands(page) if not line.startswith("deploy/test")}
+LINES = manual.for_packages()
+(DKIM,) = [block for block in manual.blocks(manual.DEPLOY / "manual" / "mail.md", "sh") if "genrsa" in block]
+MAKE_KEY, PRINT_RECORD = DKIM.splitlines()
+(MAIL_SETTINGS,) = manual.blocks(manual.OF_A_MACHINE[0], "yaml")
 
 
 class Story:
@@ -47,7 +50,7 @@ class Story:
 
     def type(self, line: str, on: Machine | None = None, values: dict[str, str] | None = None, before: str = "") -> str:
         """Types a line of the manual, which may be named by its beginning; `values` replace its placeholders."""
-        (printed,) = [line] if line in LINES else [one for one in LINES if one.startswith(line)]
+        printed = manual.named(line, LINES)
         self.typed.add(printed)
         for placeholder, value in (values or {}).items():
             printed = printed.replace(placeholder, value)
@@ -189,14 +192,12 @@ def test_the_curator_loads_the_roster_and_a_turnstile_reads_a_card(story: Story,
 
 
 def test_a_letter_is_signed_with_a_key_that_only_root_can_read(story: Story) -> None:
-    make_key, print_record = (line for line in manual.commands(manual.DEPLOY / "manual" / "mail.md") if "dkim.pem" in line)
-    record = story.first.run(f"{make_key} 2>/dev/null; {print_record}").strip()
+    record = story.first.run(f"{MAKE_KEY} 2>/dev/null; {PRINT_RECORD}").strip()
     assert story.first.path("/etc/zvonok/dkim.pem").stat().st_mode & 0o077 == 0
     command = [*story.first.in_network, sys.executable, ROOT / "Tests" / "Support" / "smtp_server.py", "signed", record]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as relay:
-        (mail,) = manual.blocks(manual.OF_A_MACHINE[0], "yaml")
         with open(story.first.path("/etc/zvonok/notifier.yaml"), "a") as config:
-            config.write(mail.replace("587", relay.stdout.readline().strip()) + "  requireTLS: false\n")
+            config.write(MAIL_SETTINGS.replace("587", relay.stdout.readline().strip()) + "  requireTLS: false\n")
         story.first.starts()
         story.first.run("zvonok-setup")
         assert story.first.starts() == ["zvonok-notifier.service"]
@@ -329,8 +330,8 @@ def test_the_lines_for_servers_of_ones_own(story: Story) -> None:
     assert json.loads(story.type("zvonok-topology print"))["queues"]
     story.type("zvonok-topology apply --url http://admin:PASSWORD@mq.school:15672 --vhost", values={"PASSWORD": password})
     story.first.run(f"zvonok-topology check --url {broker} --vhost second --users second.")
-    for named in ("identity found-school", "identity import-roster"):
-        story.type(named, values={named: f"{named} --help"})
+    story.type("identity found-school", values={"found-school": "found-school --help"})
+    story.type("identity import-roster", values={"import-roster": "import-roster --help"})
 
 
 def test_no_line_of_the_two_pages_was_left_out(story: Story) -> None:

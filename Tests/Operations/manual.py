@@ -1,12 +1,21 @@
 """The command lines that the operators' manual prints."""
 
 import re
+from collections.abc import Collection
 from pathlib import Path
 
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 PAGES = sorted((DEPLOY / "manual").glob("*.md"))
 #: These need root and a machine of their own: `deploy/test Packages` types their lines, and fails when it has left one out.
 OF_A_MACHINE = [DEPLOY / "manual" / "setup.md", DEPLOY / "manual" / "backup.md"]
+#: Of the other pages' lines, `deploy/test Operations` runs those that begin with one of these words.
+RUNNABLE = ("identity", "ledger", "canteen", "access", "journal", "notifier", "PROGRAM", "zvonok-topology", "openssl", "echo")
+#: Beginnings of lines that its installation cannot run, each with what does.
+ELSEWHERE = {
+    "deploy/cluster": "is a long trial itself, and needs root",
+    "deploy/test": "runs tests, and `deploy/test All` runs them all",
+    "unzip archive-": "needs a closed year: `deploy/test Summer` types it",
+}
 BLOCK = re.compile(r"^ *```(\w*)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
 #: Within a sentence, a command is a program's name with something after it.
 INLINE = re.compile(
@@ -23,3 +32,20 @@ def commands(page: Path) -> list[str]:
     lines = [re.sub(r"(^|\s+)#.*", "", line).strip() for block in blocks(page, "sh") for line in block.replace("\\\n", " ").splitlines()]
     spans = [" ".join(span.split()) for span in re.findall(r"`([^`]+)`", BLOCK.sub("", page.read_text()))]
     return list(dict.fromkeys([*filter(None, lines), *filter(INLINE.match, spans)]))
+
+
+def for_operations() -> list[str]:
+    """The lines that no other trial has taken upon itself."""
+    lines = (line for page in PAGES if page not in OF_A_MACHINE for line in commands(page))
+    return [line for line in dict.fromkeys(lines) if not line.startswith(tuple(ELSEWHERE))]
+
+
+def for_packages() -> set[str]:
+    return {line for page in OF_A_MACHINE for line in commands(page) if not line.startswith("deploy/test")}
+
+
+def named(beginning: str, lines: Collection[str]) -> str:
+    """The line that is this text, or else the only one that begins with it."""
+    found = [beginning] if beginning in lines else [line for line in lines if line.startswith(beginning)]
+    assert len(found) == 1, f"{len(found)} lines of the manual begin with «{beginning}»"
+    return found[0]

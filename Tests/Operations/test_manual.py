@@ -1,4 +1,4 @@
-"""Every command line of the manual is run: here, by `deploy/test Packages`, or by what ELSEWHERE names."""
+"""Every command line of the manual is run: here, by `deploy/test Packages`, or by what `manual.ELSEWHERE` names."""
 
 import json
 import re
@@ -9,13 +9,6 @@ from pathlib import Path
 import manual
 import pytest
 from site_of_tests import ROOT, SERVICES, Site
-
-#: Beginnings of lines that this installation cannot run, each with what runs them and why not here.
-ELSEWHERE = {
-    "deploy/cluster": "is a long trial itself, and needs root",
-    "deploy/test": "runs tests that are part of this very run",
-}
-LINES = [line for page in manual.PAGES if page not in manual.OF_A_MACHINE for line in manual.commands(page)]
 
 
 @pytest.fixture(scope="module")
@@ -47,10 +40,10 @@ def shell(line: str, site: Site, folder: Path) -> subprocess.CompletedProcess[st
     return subprocess.run(["bash", "-c", script], cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
 
-@pytest.mark.parametrize("line", [line for line in dict.fromkeys(LINES) if not line.startswith(tuple(ELSEWHERE))])
+@pytest.mark.parametrize("line", manual.for_operations())
 def test_a_line_of_the_manual_runs(site: Site, folder: Path, line: str) -> None:
     program = line.split()[0]
-    assert program in (*SERVICES, "PROGRAM", "zvonok-topology", "openssl", "echo"), "nothing runs this line: name its test in ELSEWHERE"
+    assert program in manual.RUNNABLE
     for service in SERVICES if program == "PROGRAM" else [program]:
         command = filled(line, folder).replace("PROGRAM", service)
         if line.startswith("ledger") and "sber" in command and " add " not in command:

@@ -20,9 +20,10 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "deploy" / "demo"))
+sys.path[:0] = [str(ROOT / "deploy" / "demo"), str(ROOT / "Tests" / "Operations")]
 import census  # noqa: E402
 import curator  # noqa: E402
+import manual  # noqa: E402
 from census import expect, expect_same  # noqa: E402
 from curriculum import grade  # noqa: E402
 from school import LISTS, SCHOOL, Demo, rows, write  # noqa: E402
@@ -271,11 +272,12 @@ def archive() -> None:
         post("director", found["action"])
     address = awaited("the year is stored", lambda: demo.send(director, page).get("zip"), 3600)
     content = download("director", address)
+    line = manual.named("unzip archive-", manual.commands(manual.DEPLOY / "manual" / "archive.md"))
     with tempfile.TemporaryDirectory() as folder, zipfile.ZipFile(io.BytesIO(content)) as stored:
-        stored.extractall(folder)
-        checked = subprocess.run(["sha256sum", "--check", "--strict", "SHA256SUMS"], cwd=folder, capture_output=True, text=True)
+        (Path(folder) / line.split()[1]).write_bytes(content)
+        checked = subprocess.run(["env", "LC_ALL=C", "bash", "-c", f"{line} --strict"], cwd=folder, capture_output=True, text=True)
         names = stored.namelist()
-    expect(checked.returncode == 0 and len(checked.stdout.splitlines()) == len(names) - 1,
+    expect(checked.returncode == 0 and checked.stdout.count(": OK\n") == len(names) - 1,
            f"sha256sum confirms all {len(names) - 1} files of the archive, {len(content) / 1e6:.0f} MB", checked.stderr)
     books = sum(name.endswith(".pdf") for name in names)
     expect(books >= len(rows(LISTS / "classes.csv")), f"it has {books} books and summary sheets")
