@@ -2,6 +2,7 @@
 
 import json
 import os
+import subprocess
 import time
 from collections.abc import Iterator
 from typing import Any
@@ -70,18 +71,22 @@ class Pages:
 def site() -> Iterator[Site]:
     if "ZVONOK_RUN" not in os.environ:
         os.environ.update(ZVONOK_RUN=str(ROOT / ".run-tests" / "restore"), ZVONOK_PORTS=os.environ.get("ZVONOK_TEST_PORTS", "26000"))
+        # What a killed run has left may be half restored.
+        subprocess.run([ROOT / "deploy" / "down", "--wipe"], stdout=subprocess.DEVNULL)
     up.build(demo_layout())
-    demo = Site()
-    # Hourly work also runs at every start. It has not run since the demo was loaded, and would pass for an effect of the restore.
-    for service in SERVICES:
-        demo.stop(service)
-        (demo.layout.hold / service).unlink()
-    services.wait_until_ready(demo.layout, 180)
-    demo.settle()
-    # Alerts of that work may wait ten minutes, or a night, and their letters would pass for a restore's.
-    demo.demo.ask("delete from notifier.alert where state = 'waiting'")
-    yield demo
-    demo.end()
+    demo = Site("--whole-past")
+    try:
+        # Hourly work also runs at every start. It has not run since the demo was loaded, and would pass for an effect of the restore.
+        for service in SERVICES:
+            demo.stop(service)
+            (demo.layout.hold / service).unlink()
+        services.wait_until_ready(demo.layout, 180)
+        demo.settle()
+        # Alerts of that work may wait ten minutes, or a night, and their letters would pass for a restore's.
+        demo.demo.ask("delete from notifier.alert where state = 'waiting'")
+        yield demo
+    finally:
+        demo.end()
 
 
 @pytest.fixture(scope="module")

@@ -31,7 +31,11 @@ class Site:
         self.layout = demo_layout()
         self.was_running = is_alive(self.layout.folder / "supervisor.pid") is not None
         if not self.was_running:
-            self.deploy("up", "--detach", *options)
+            try:
+                self.deploy("up", "--detach", *options)
+            except BaseException:
+                self.end()
+                raise
         os.environ["ZVONOK_DEMO"] = str(self.layout.demo)
         self.demo = Demo()
 
