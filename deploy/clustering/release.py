@@ -8,7 +8,7 @@ from pathlib import Path
 from stack.layout import ROOT, SERVICES
 from stack.servers import Failed
 
-COMMIT = "3a52811"
+COMMIT = "840b9156"
 
 
 def verify(folder: Path) -> None:

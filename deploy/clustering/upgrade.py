@@ -10,8 +10,8 @@ from clustering.traffic import Traffic
 
 #: Identity is last, as the manual says.
 ORDER = ["notifier", "canteen", "journal", "access", "ledger", "identity"]
-#: Of these the manual lets no old copy run beside a new one.
-ALL_AT_ONCE = ["ledger", "identity"]
+#: Those of which the manual's notes on the next release let no old copy run beside a new one.
+ALL_AT_ONCE: list[str] = []
 
 
 def play(installation: Installation, traffic: Traffic, programs: Path) -> None:
