@@ -1,0 +1,54 @@
+"""What can be seen of the long trials without playing them: none is forgotten, and each still loads."""
+
+import re
+import subprocess
+import sys
+
+import pytest
+from repository import ROOT, files
+
+sys.path.insert(0, str(ROOT / "deploy"))
+from clustering import release
+from testing import names, run
+from testing.trials import PYTEST, TRIALS
+
+#: The folders whose files named test_… are part of everything.
+OF_EVERYTHING = ["Deploy", "Released", "Browser"]
+
+
+def test_every_file_with_tests_belongs_to_everything_or_to_a_trial():
+    folders = [*OF_EVERYTHING, *(trial.name for trial in TRIALS if trial.installed)]
+    played = {file for folder in folders for file in (ROOT / "Tests" / folder).glob("test_*.py")}
+    played |= {ROOT / trial.program[-1] for trial in TRIALS if trial.program}
+    written = {file for file in files("Tests/*.py") if file.name == "trial.py" or re.search(r"(?m)^def test_", file.read_text())}
+    assert written - played == set()
+
+
+def test_the_browser_file_that_everything_leaves_out_is_a_trial():
+    assert [names.pytest_choice("Browser", command[2:]) for command in run.ALL.values() if "Browser" in command] == [[run.LONG_IN_BROWSER]]
+
+
+def test_each_trial_is_in_the_help_and_has_a_command():
+    said = subprocess.run([ROOT / "deploy" / "test", "--help"], capture_output=True, text=True, check=True).stdout
+    assert run.ALL["everything"] == ["deploy/test"]
+    for trial in TRIALS:
+        _, what, *words = run.ALL[trial.name]
+        assert re.search(rf"deploy/test {trial.name} .*{re.escape(trial.about)}", said)
+        assert what in run.INSTALLED or what in run.LONG and (not words or run.LONG[what].takes)
+
+
+def test_trials_are_named_as_modules_are():
+    assert names.trials("browser pages, Cost,cost", run.ALL) == ["Browser pages", "Cost"]
+    assert names.trials("", run.ALL) == list(run.ALL)
+
+
+@pytest.mark.parametrize("trial", [trial for trial in TRIALS if trial.program or trial.installed], ids=lambda trial: trial.name)
+def test_a_trial_still_loads(trial):
+    command = trial.program or (*PYTEST, f"Tests/{trial.name}")
+    done = subprocess.run([*command, "--collect-only" if "pytest" in command else "--help"], cwd=ROOT, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_the_cluster_is_upgraded_from_the_last_release():
+    notes = (ROOT / "deploy" / "manual" / "upgrading.md").read_text()
+    assert re.findall(r"(?m)^### To .*\(`(\w+)`\)", notes)[-1] == release.COMMIT
