@@ -1,6 +1,14 @@
 """What a head teacher would not believe in a running demo. Only what was there when its first day had been played is looked at."""
 
+import datetime
+import re
+
+from opening import terms
+from past import keeping
 from school import Demo
+
+#: So many marks a teacher who keeps order may owe, to pupils who were ill when he asked.
+OWED_TO_THE_ILL = 10
 
 #: Each finds nothing in a believable school. `{played}` is the end of the first played day, `{zone}` the school's.
 QUESTIONS = {
@@ -35,4 +43,27 @@ def found(demo: Demo) -> dict[str, list[list[str]]]:
     """The first rows of each question that finds something."""
     teacher = next(person["number"] for person in demo.facts["signIns"] if person["who"] == "subjectTeacher")
     facts = {"played": demo.facts["firstPlayed"], "zone": demo.facts["zone"], "teacher": teacher}
-    return {what: rows[:3] for what, sql in QUESTIONS.items() if (rows := demo.ask(sql.format(**facts)))}
+    answers = {what: demo.ask(sql.format(**facts)) for what, sql in QUESTIONS.items()}
+    answers["a teacher is behind who is not meant to be"] = behind(demo)
+    return {what: rows[:3] for what, rows in answers.items() if rows}
+
+
+def behind(demo: Demo) -> list[list[str]]:
+    """What the deputy head's report holds against teachers beyond what `past/keeping.py` means."""
+    numbers = dict(demo.ask("select id, roster_number from journal.directory_person"))
+    [[school]] = demo.ask(f"select school_id from journal.directory_pupil where roster_number = '{demo.facts['family'][0]}'")
+    late = demo.send(demo.signed_in("deputyHead"), f"/journal/schools/{school}/teachers").get("late") or {}
+    end = max(last for _, first, last in terms(demo.today) if first <= str(demo.today))
+    trying = {person["number"] for person in demo.facts["signIns"] if person["who"] in ("class-teacher", "subjectTeacher")}
+    meant = {
+        "topics": {keeping.SILENT, keeping.SLOW}, "homework": {keeping.SILENT, keeping.SLOW, keeping.ORAL}, "marks": {keeping.SPARING},
+        # Until three days before a period's end, each teacher has a day of his own for its marks.
+        "results": set(numbers.values()) if (datetime.date.fromisoformat(end) - demo.today).days > 3 else keeping.LAST_TO_MARK | trying}
+    wrong = []
+    for teacher in late.get("first", []) + late.get("rest", []):
+        number = numbers[re.findall(r"teacher=([\w-]+)", teacher["address"])[0].lower()]
+        for gap in teacher["gaps"]:
+            [kind], count = [kind for kind in meant if kind in gap["address"]], int(re.sub(r"\D", "", gap["title"]))
+            if number not in meant[kind] and (kind != "marks" or count > OWED_TO_THE_ILL):
+                wrong.append([number, gap["title"]])
+    return wrong

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy" / "demo"))
-from curriculum import grade
-from past import bring, keeping
+from curriculum import SUBJECT_TEACHER, grade
+from past import bring, keeping, results, start
 from past.days import Year
 from past.pupils import agree
 from school import LISTS, first_family, rows
@@ -29,9 +29,10 @@ def year(first: int) -> Year:
     return Year(spans, {DAY(first, 11, 4)}, {day: sorted(lessons) for day, lessons in week.items()})
 
 
-def lists(folder: Path, today: datetime.date, is_short: bool = False) -> dict[str, list[dict[str, str]]]:
+def lists(folder: Path, today: datetime.date, is_whole: bool = True) -> dict[str, list[dict[str, str]]]:
     folder.mkdir(exist_ok=True)
-    bring.make(year(today.year if today.month >= 9 else today.year - 1), today, folder, is_short)
+    own = year(today.year if today.month >= 9 else today.year - 1)
+    bring.make(own, today, folder, start.whole(own) if is_whole else start.recent(own, today))
     return {file.stem: rows(file) for file in folder.glob("*.csv")}
 
 
@@ -41,10 +42,11 @@ def december(tmp_path_factory):
     return lists(tmp_path_factory.mktemp("december"), DAY(2026, 12, 18))
 
 
+@pytest.mark.parametrize("is_whole", [True, False], ids=["whole", "recent"])
 @pytest.mark.parametrize("today", [DAY(2026, 9, 1), DAY(2026, 9, 2), DAY(2026, 11, 5), DAY(2028, 2, 29)], ids=str)
-def test_the_past_ends_yesterday_and_agrees_with_itself(tmp_path, today):
+def test_the_past_ends_yesterday_and_agrees_with_itself(tmp_path, today, is_whole):
     """Whoever was missing has no mark and passed no gate; nothing is from today or a holiday; on 1 September nothing has been."""
-    found = lists(tmp_path / "a", today)
+    found = lists(tmp_path / "a", today, is_whole)
     assert all(bool(found[name]) == (today != DAY(2026, 9, 1)) for name in ("lessons", "marks"))
     days = {line["date"] for name in ("lessons", "marks", "absences", "remarks") for line in found[name]}
     assert all(day < str(today) and DAY.fromisoformat(day).weekday() < 5 and not day.endswith("-11-04") for day in days)
@@ -63,15 +65,40 @@ def test_the_same_school_each_time(tmp_path):
     assert one == other
 
 
-def test_a_short_past_is_whole_for_the_classes_of_the_family(tmp_path, december):
-    """The tests about the past look at the demo's family; everybody else has the last seven school days."""
-    short = lists(tmp_path, DAY(2026, 12, 18), is_short=True)
+def test_a_recent_past_is_whole_for_the_classes_of_the_family(tmp_path, december):
+    """The tests about the past look at the demo's family; most other gradebooks have the last two school days."""
+    recent, begun = lists(tmp_path, DAY(2026, 12, 18), is_whole=False), start.recent(year(2026), DAY(2026, 12, 18))
     siblings = first_family(rows(LISTS / "guardians.csv"))
-    family = {line["class"] for line in rows(LISTS / "pupils.csv") if line["pupil_number"] in siblings}
-    assert short["lessons"] == [line for line in december["lessons"] if line["class"] in family or line["date"] >= "2026-12-09"]
+    assert {(line["class"], line["subject"]) for line in december["lessons"] if line["class"] in ("3Б", "5Б")} < begun.early
+    assert recent["lessons"] == [
+        line for line in december["lessons"] if (line["class"], line["subject"]) in begun.early or line["date"] >= "2026-12-16"]
     for child in siblings:
-        assert min(line["date"] for line in short["marks"] if line["pupil_number"] == child) < "2026-09-15"
-    assert len(short["marks"]) < len(december["marks"]) / 3
+        assert min(line["date"] for line in recent["marks"] if line["pupil_number"] == child) < "2026-09-15"
+    assert len(recent["marks"]) < len(december["marks"]) / 5
+
+
+@pytest.mark.parametrize("today", [DAY(2026, 10, 15), DAY(2026, 10, 28), DAY(2026, 12, 22), DAY(2026, 12, 28), DAY(2027, 7, 4)], ids=str)
+def test_nobody_owes_marks_because_the_past_is_recent(tmp_path, today):
+    """As Journal counts: three marks after three lessons, and a period's marks at its end; in the holidays the period is still open."""
+    found, begun = lists(tmp_path, today, is_whole=False), start.recent(year(2026), today)
+    held = collections.Counter((line["class"], line["subject"]) for line in found["lessons"])
+    assert {book for book, count in held.items() if count >= 3} <= begun.early
+    part, _, last = [period for period in results.periods(year(2026), 7) if period[1] <= today][-1]
+    if (last - today).days <= 3:
+        given = {(one["pupil_number"], one["subject"]) for one in found["results"] if (one["year"], one["part"]) == ("2026", str(part))}
+        lacking = {
+            keeping.teacher_of(pupil["class"], subject)
+            for pupil in rows(LISTS / "pupils.csv") for name, subject in keeping.teachers()
+            if name == pupil["class"] and 1 < grade(name) < 10 and subject != "ОРКСЭ" and (pupil["pupil_number"], subject) not in given}
+        assert lacking <= keeping.LAST_TO_MARK | {"S006", SUBJECT_TEACHER}
+
+
+def test_who_is_behind_on_purpose_is_so_in_a_recent_past_too(tmp_path):
+    lessons = lists(tmp_path, DAY(2026, 12, 18), is_whole=False)["lessons"]
+    assert {keeping.teacher_of(*book) for book in keeping.TELLING} == {keeping.SILENT, keeping.ORAL, keeping.SLOW, keeping.SPARING}
+    empty = collections.Counter(keeping.teacher_of(line["class"], line["subject"]) for line in lessons if not line["topic"])
+    # The deputy head writes down two of the slow teacher's lessons.
+    assert set(empty) == {keeping.SILENT, keeping.SLOW} and empty[keeping.SLOW] > 2
 
 
 def test_what_teachers_write_fits_grade_and_subject(december):
@@ -94,17 +121,18 @@ def test_a_red_corner_is_the_exception(december):
 
 
 def test_the_marks_of_a_period_are_being_set_in_its_last_week(tmp_path, december):
-    """Not before it, not in every gradebook, not in the classes of the family, and for nobody without a mark in the subject."""
+    """Not before it, not in every gradebook, not by the demo's teachers for the family, and for nobody without a mark in the subject."""
     assert not [line for line in december["results"] if (line["year"], line["part"]) == ("2026", "2")]
     classes = {line["pupil_number"]: line["class"] for line in rows(LISTS / "pupils.csv")}
-    found = lists(tmp_path, DAY(2026, 12, 28), is_short=True)
-    results = found["results"]
+    found = lists(tmp_path, DAY(2026, 12, 28))
+    given = found["results"]
     subjects = {(line["class"], line["date"], line["number"]): line["subject"] for line in found["lessons"]}
     marked = {(line["pupil_number"], subjects[classes[line["pupil_number"]], line["date"], line["number"]]) for line in found["marks"]}
-    assert {(line["pupil_number"], line["subject"]) for line in results if line["year"] == "2026" and line["value"] != "зач"} <= marked
-    books = collections.Counter((classes[line["pupil_number"]], line["subject"]) for line in results if line["date"] == "2026-12-27")
+    assert {(line["pupil_number"], line["subject"]) for line in given if line["year"] == "2026" and line["value"] != "зач"} <= marked
+    books = collections.Counter((classes[line["pupil_number"]], line["subject"]) for line in given if line["date"] == "2026-12-27")
     assert 250 < len(books) < 400 and min(books.values()) < max(books.values()) == 28
-    assert not {name for name, _ in books} & {"1А", "1Б", *(classes[child] for child in first_family(rows(LISTS / "guardians.csv")))}
+    assert not {name for name, _ in books} & {"1А", "1Б"}
+    assert not [book for book in books if book[0] in start.family_classes() and keeping.teacher_of(*book) in ("S006", SUBJECT_TEACHER)]
 
 
 def test_a_few_teachers_are_behind(december):

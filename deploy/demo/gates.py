@@ -1,6 +1,7 @@
 """The turnstiles of a played day: readings over MQTT (QoS 1) and AMQP, single and in stored batches, some of them twice."""
 import datetime
 import json
+import queue
 import subprocess
 import threading
 import time
@@ -33,7 +34,7 @@ class Gate:
     def __init__(self, demo, name, boot):
         self.demo, self.name, self.device, self.boot, self.sequence = demo, name, demo.facts["devices"][name], boot, 0
         self.acknowledged, self.unconfirmed, self.told_at = [], [], {}
-        self.line = threading.Lock()
+        self.line, self.waiting = threading.Lock(), queue.SimpleQueue()
 
     def reading(self, card, at, way):
         self.sequence += 1
@@ -46,14 +47,18 @@ class Gate:
     def mqtt(self, messages):
         """Publishes over one connection with QoS 1, until the broker has acknowledged all."""
         host, port = self.demo.facts["mqtt"].split(":")
-        text = "".join(json.dumps(message) + "\n" for message in messages)
         command = ["mosquitto_pub", "-h", host, "-p", port, "-u", self.device["user"], "-P", self.device["password"], "-i", self.device["user"],
                    "-q", "1", "-t", self.device["mqttTopic"], "-l"]
-        # A turnstile has one connection; a second one under its name would end the first.
+        self.waiting.put(messages)
+        # A turnstile has one connection; a second one under its name would end the first. Whoever has it takes along all that waits.
         with self.line:
-            self.begin(messages)
+            taken = [message for _ in range(self.waiting.qsize()) for message in self.waiting.get()]
+            if not taken:
+                return
+            text = "".join(json.dumps(message) + "\n" for message in taken)
+            self.begin(taken)
             retry(lambda: subprocess.run(command, input=text, text=True, capture_output=True, timeout=60).returncode == 0, "MQTT")
-        self.note(messages)
+            self.note(taken)
 
     def amqp(self, message):
         """Publishes one stored batch. The tool asks for no confirm; see `repeat_unconfirmed`."""

@@ -11,6 +11,7 @@ import os
 import re
 import ssl
 import subprocess
+import threading
 import time
 import urllib.parse
 import urllib.request
@@ -18,6 +19,9 @@ import uuid
 from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
+
+from console import Console
+from keep_alive import Connections, KeepAlive
 
 HERE = Path(__file__).parent
 LISTS = HERE / "school"
@@ -36,17 +40,21 @@ class Stay(urllib.request.HTTPRedirectHandler):
 
 
 class Demo:
-    """The running system as `demo.json` describes it."""
+    """The running system as `demo.json` describes it. One that `stays_connected` keeps its connections to database and proxy."""
 
-    def __init__(self):
+    def __init__(self, stays_connected: bool = False):
         self.file = Path(os.environ.get("ZVONOK_DEMO", HERE.parent.parent / ".run" / "demo.json"))
         self.facts = json.loads(self.file.read_text())
+        self.console = Console(self.facts["postgres"]) if stays_connected else None
+        self.connections = Connections() if stays_connected else None
+        self.saving = threading.Lock()
 
     def save(self, **facts):
         """Adds facts to demo.json, readable by its owner alone."""
-        self.facts = {**json.loads(self.file.read_text()), **facts}
-        self.file.write_text(json.dumps(self.facts, indent=1, ensure_ascii=False) + "\n")
-        self.file.chmod(0o600)
+        with self.saving:
+            self.facts = {**json.loads(self.file.read_text()), **facts}
+            self.file.write_text(json.dumps(self.facts, indent=1, ensure_ascii=False) + "\n")
+            self.file.chmod(0o600)
 
     def run(self, service, *words, given=None, settings=None):
         """An administration command of a service, with settings besides those of its file; gives what it prints."""
@@ -59,6 +67,8 @@ class Demo:
 
     def ask(self, sql):
         """Rows of the database, as an administrator sees them; fields apart by |."""
+        if self.console:
+            return [line.split("|") for line in self.console.ask(sql).splitlines()]
         done = subprocess.run(["psql", self.facts["postgres"], "-AtX", "-c", sql], capture_output=True, text=True, check=True)
         return [line.split("|") for line in done.stdout.splitlines()]
 
@@ -80,11 +90,12 @@ class Demo:
     def today(self):
         return datetime.datetime.now(self.zone).date()
 
-    def opener(self):
+    def opener(self, jar=None):
         """A browser without pictures: it keeps cookies and trusts the installation's authority."""
         context = ssl.create_default_context(cafile=self.facts["authority"])
-        jar = http.cookiejar.CookieJar()
-        return urllib.request.build_opener(urllib.request.HTTPSHandler(context=context), urllib.request.HTTPCookieProcessor(jar))
+        jar = http.cookiejar.CookieJar() if jar is None else jar
+        https = KeepAlive(context, self.connections) if self.connections else urllib.request.HTTPSHandler(context=context)
+        return urllib.request.build_opener(https, urllib.request.HTTPCookieProcessor(jar))
 
     def request(self, opener, path, form=None, data=None, headers=None):
         """One request; gives status and text, also of a refusal."""
@@ -140,11 +151,14 @@ class Demo:
         return self.sign_in(person["login"], person["password"])
 
     def sign_in(self, login: str, password: str) -> urllib.request.OpenerDirector:
-        opener = self.opener()
+        jar = http.cookiejar.CookieJar()
+        opener = self.opener(jar)
+        # The first page, to which the form leads, costs more than signing in.
+        opener.add_handler(Stay())
         status, text = self.request(opener, "/identity/sign-in", form={"login": login, "password": password}, headers={"Accept": "text/html"})
         if status >= 400:
             raise SystemExit(f"{login} could not sign in: {status} {text[:200]}")
-        return opener
+        return self.opener(jar)
 
     def goods(self):
         """What the till of demo.json offers."""

@@ -20,11 +20,14 @@ def main():
     parser.add_argument("--detach", action="store_true")
     parser.add_argument("--empty", action="store_true")
     parser.add_argument("--release", action="store_true")
+    parser.add_argument("--whole-past", action="store_true")
     parser.add_argument("--for-tests", action="store_true")
     parser.add_argument("--supervise", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("--down", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("--wipe", action="store_true", help=argparse.SUPPRESS)
     arguments = parser.parse_args()
+    if arguments.empty and arguments.whole_past:
+        parser.error("--whole-past is the demo school's, and --empty has none")
     layout = demo_layout("release" if arguments.release else "debug")
     try:
         if arguments.down:
@@ -54,6 +57,8 @@ def build(layout: Layout):
 
 
 def up(layout: Layout, arguments):
+    if arguments.whole_past and layout.demo.exists() and json.loads(layout.demo.read_text()).get("hasWholePast") is False:
+        raise servers.Failed("the demo school is here already without its whole past: `deploy/down --wipe` makes room for another")
     build(layout)
     layout.make()
     pidfile = layout.folder / "supervisor.pid"
@@ -67,9 +72,9 @@ def up(layout: Layout, arguments):
         prepare(layout, arguments.empty, arguments.for_tests)
         start(layout, pidfile, arguments)
     wait_for_start(layout, pidfile)
-    write_demo(layout, arguments.for_tests)
+    write_demo(layout)
     if not arguments.empty:
-        load_demo(layout)
+        load_demo(layout, arguments.whole_past)
     say(addresses(layout))
     if arguments.empty:
         say(first_step(layout))
@@ -214,12 +219,11 @@ def acquirer_command(layout: Layout, secret: str) -> dict:
     }
 
 
-def write_demo(layout: Layout, is_for_tests: bool):
+def write_demo(layout: Layout):
     """Tells programs where everything is; what others have added to the file stays."""
     secrets = secrets_file.load(layout.secrets, [])
     ports = layout.ports
     demo = json.loads(layout.demo.read_text()) if layout.demo.exists() else {}
-    demo.setdefault("isForTests", is_for_tests)
     demo.update({
         "address": layout.public_address,
         "authority": str(layout.authority),
@@ -243,11 +247,11 @@ def write_demo(layout: Layout, is_for_tests: bool):
     secrets_file.write_private(layout.demo, json.dumps(demo, indent=1, ensure_ascii=False) + "\n")
 
 
-def load_demo(layout: Layout):
+def load_demo(layout: Layout, has_whole_past: bool):
     """Loads the demo school and plays its day, each once."""
     waited = services.letters_wait(layout)
     for marker, command, text in [
-        (layout.loaded, [ROOT / "deploy" / "demo" / "load"], "loading the demo school"),
+        (layout.loaded, [ROOT / "deploy" / "demo" / "load", *["--whole-past"] * has_whole_past], "loading the demo school"),
         (layout.played, [ROOT / "deploy" / "day"], "playing the school day"),
     ]:
         if marker.exists() or not os.access(command[0], os.X_OK):

@@ -4,37 +4,28 @@ import datetime
 import functools
 import random
 import re
-import time
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import heard
 from curriculum import SUBJECT_TEACHER
 from opening import MENU, terms
 from school import DATA, LISTS, SCHOOL, Demo, first_family, rows, write
 
 from past import keeping, meals, passages, pupils, results, topics
-from past.days import Year
+from past.days import Lesson, Year
+from past.start import Start, family_classes
 
 #: The same school each time.
 SEED = 1809
-#: A short past has this many school days, but for the classes of the demo's family.
-SHORT = 7
-#: Of what Journal and Access know, how much Notifier has not heard yet.
-UNHEARD = """
-    select (select count(*) from journal.lesson where topic is not null) - (select count(*) from notifier.lesson_record)
-        + (select count(*) from journal.mark) + (select count(*) from journal.attendance) + (select count(*) from journal.remark)
-        + (select count(*) from journal.comment) + (select count(*) from journal.result)
-        + (select count(*) from access.passage where direction <> 'unknown')
-        - (select count(*) from notifier.notice
-            where kind in ('mark', 'absence', 'late', 'remark', 'comment', 'entered', 'left') and topic <> 'meals')"""
 
 
-def prepare(demo: Demo, folder: Path) -> Year:
+def prepare(demo: Demo, folder: Path, start: Start) -> Year:
     """Writes the lists that `bring` takes in."""
     year = of(demo, folder)
-    make(year, demo.today, folder, is_short=demo.facts.get("isForTests", False))
+    make(year, demo.today, folder, start)
     return year
 
 
@@ -52,19 +43,15 @@ def bring(demo: Demo, folder: Path, say: Callable[[str], None]) -> None:
 
 
 def await_heard(demo: Demo, say: Callable[[str], None]) -> None:
-    """Waits for as long as the rest shrinks: a summer's past is more than twice a December's, and machines differ."""
-    least, moved, told = None, time.monotonic(), time.monotonic()
-    while waiting := int(demo.ask(UNHEARD)[0][0]):
-        now = time.monotonic()
-        if least is None or waiting < least:
-            least, moved = waiting, now
-        if now - moved > 180:
-            raise SystemExit(f"{waiting} things of the past have not reached the families' pages")
-        if now - told > 20:
-            say(f"on their way to the families' pages: {waiting}")
-            told = now
-        # Each look counts all that has come, on the cores that are at work.
-        time.sleep(2)
+    """Until Notifier has each thing that the lists have made."""
+    past = f"< '{demo.today}'"
+    lessons = demo.ask(f"select id from journal.lesson where topic is not null and day {past}")
+    sent = heard.passages(demo, "gate-1", past)
+    for table in ("mark", "attendance", "remark", "comment", "result"):
+        sent |= heard.notices(demo, f"journal.{table}")
+    heard.await_rows(demo, "the past in the families' pages", heard.NOTICES, sent, say)
+    heard.await_rows(demo, "past lessons in the families' pages", heard.LESSONS, {one: f"journal.lesson {one}" for [one] in lessons}, say)
+    say(f"the families' pages have {len(lessons)} lessons, and {len(sent)} marks, absences, remarks and passages")
 
 
 def menus(demo: Demo, folder: Path) -> str:
@@ -114,41 +101,51 @@ def courses(demo: Demo) -> Callable[[str, str], tuple[str, str]]:
     return course
 
 
-def make(year: Year, today: datetime.date, folder: Path, is_short: bool = False) -> None:
-    """Writes the lists."""
+def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
+    """Writes the lists. What was in a gradebook before its start stays on paper; only the marks of the present period come from there."""
     chance = random.Random(SEED)
     known = topics.table(rows(LISTS / "topics.csv"))
+    present = {grade: max(first for _, first, _ in results.periods(year, grade) if first <= today) for grade in range(1, 12)}
     written = [
-        keeping.as_kept(one, today)
-        for school_class in year.classes for one in topics.of_class(year, school_class, known) if one.lesson.day < today]
-    everybody = pupils.listed(rows(LISTS / "pupils.csv"), real_pupils())
-    siblings = first_family(rows(LISTS / "guardians.csv"))
-    family = {pupil.school_class for pupil in everybody if pupil.number in siblings}
-    if is_short:
-        last_days = [day for day in year.days if day < today][-SHORT:]
-        written = [one for one in written if one.lesson.school_class in family or one.lesson.day in last_days]
-    lessons = defaultdict(list)
+        keeping.as_kept(one, today) for school_class in year.classes for one in topics.of_class(year, school_class, known)
+        if one.lesson.day < today and (start.is_early(one.lesson) or one.lesson.day >= present[one.lesson.grade])]
+    everybody, family = pupils.listed(rows(LISTS / "pupils.csv"), real_pupils()), family_classes()
+    held: dict[str, list[Lesson]] = defaultdict(list)
     for one in written:
-        lessons[one.lesson.school_class].append(one.lesson)
+        held[one.lesson.school_class].append(one.lesson)
+    lessons = defaultdict(list, {name: list(filter(start.has, own)) for name, own in held.items()})
     classes: dict[str, list[pupils.Pupil]] = defaultdict(list)
     for pupil in everybody:
         classes[pupil.school_class].append(pupil)
-        pupils.miss(pupil, lessons[pupil.school_class], len(year.days), chance)
+        pupils.miss(pupil, held[pupil.school_class], len(year.days), chance)
+    siblings = first_family(rows(LISTS / "guardians.csv"))
+    younger = next(pupil.school_class for pupil in everybody if pupil.number == siblings[0])
+    # `eaten.sql` needs two children who were ill last month.
+    month = (today.replace(day=1) - datetime.timedelta(days=1)).month
+    for pupil in [pupil for pupil in classes[younger] if pupil.number not in siblings][:2]:
+        pupil.ill.update([day for day in year.days if day.month == month and day < today][2:4])
     half = year.terms[2][0]
     write(folder / "lessons.csv", ["class", "date", "number", "subject", "topic", "homework", "due"], [
         [one.lesson.school_class, one.lesson.day, one.lesson.number, one.lesson.subject, one.topic, one.homework,
          one.due if one.homework else ""]
-        for one in written])
-    write(folder / "absences.csv", ["pupil_number", "date", "number", "state"], list(pupils.absences(everybody)))
-    marks = list(pupils.marks(written, classes, half, chance, {} if is_short else results.lessons_left(year)))
-    write(folder / "marks.csv", ["pupil_number", "date", "number", "subject", "value", "weight", "work", "comment"], marks)
+        for one in written if start.has(one.lesson)])
+    # An absence without a lesson's number is of the whole day.
+    hours = {(name, one.day, number) for name, own in lessons.items() for one in own for number in (one.number, "")}
+    home: dict[object, str] = {pupil.number: pupil.school_class for pupil in everybody}
+
+    def brought(lines: Iterable[list[object]]) -> list[list[object]]:
+        return [line for line in lines if (home[line[0]], line[1], line[2]) in hours]
+
+    write(folder / "absences.csv", ["pupil_number", "date", "number", "state"], brought(pupils.absences(everybody)))
+    marks = list(pupils.marks(written, classes, half, chance, results.lessons_left(year)))
+    write(folder / "marks.csv", ["pupil_number", "date", "number", "subject", "value", "weight", "work", "comment"], brought(marks))
     subjects = {(one.lesson.school_class, one.lesson.day, one.lesson.number): one.lesson.subject for one in written}
     signing_in = {SUBJECT_TEACHER} | {
-        line["staff_number"] for line in rows(LISTS / "staff.csv") if line["role"] == "classTeacher" and line["class"] in family}
+        line["staff_number"] for line in rows(LISTS / "staff.csv") if line["role"] == "classTeacher" and line["class"] == younger}
 
     def is_untouched(school_class: str, subject: str) -> bool:
-        """Period marks in the family's classes are left to whoever tries the demo, and all of them to the tests."""
-        return school_class in family and (is_short or keeping.teacher_of(school_class, subject) in signing_in)
+        """The period marks that the demo's two teachers give in the family's classes are left to whoever tries it."""
+        return school_class in family and keeping.teacher_of(school_class, subject) in signing_in
 
     write(folder / "results.csv", ["pupil_number", "year", "grade", "part", "subject", "value", "date"], [
         *results.of_years([pupil for pupil in everybody if pupil.school_class in family], known, year, random.Random(SEED)),
@@ -156,7 +153,7 @@ def make(year: Year, today: datetime.date, folder: Path, is_short: bool = False)
         *results.of_running_period(marks, subjects, classes, year, today, random.Random(SEED), is_untouched)])
     write(folder / "remarks.csv", ["pupil_number", "date", "text", "for", "subject"],
           list(pupils.words(everybody, lessons, rows(LISTS / "remarks.csv"), chance)))
-    log, users = passages.log(everybody, lessons, chance)
+    log, users = passages.log(everybody, lessons, chance, lambda pupil, day: pupil.number in siblings or day >= start.day)
     (folder / "gate.dat").write_text(log)
     write(folder / "gate-users.csv", ["user", "person_number"], users)
 

@@ -22,7 +22,7 @@ def feed(demo: Demo, folder: Path, year: Year) -> str:
     facts = {
         "days": f"{{{days}}}", "zone": demo.facts["zone"], "family": "{" + ",".join(demo.facts["family"]) + "}",
         "tutor": next(person["number"] for person in demo.facts["signIns"] if person["who"] == "tutor"),
-        "is_short": str(demo.facts.get("isForTests", False))}
+        "is_whole": str(demo.facts["hasWholePast"])}
     settings = "".join(f"\\set {name} '{value}'\n" for name, value in facts.items())
     [[meals, budget]] = demo.gather(
         "create temporary table away (number text, day date, is_whole boolean)", "away", sorted(away), settings + SCRIPT.read_text())

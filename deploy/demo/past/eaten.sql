@@ -55,8 +55,8 @@ join served s on s.day = school.day and s.ration = coalesce(h.ration, case when 
 cross join lateral (select coalesce(s.meal = any(h.meals), false) as is_covered) covered
 cross join lateral (select pg_temp.derived(p.id, 'meal ' || to_char(s.day, 'YYYY-MM-DD') || ' ' || s.meal) as id) sale
 where h.kind is distinct from 'home' and not exists (select from away a where a.number = p.number and a.day = s.day)
-    -- Most families pay for lunch, and now and then a child leaves it. A short past has that in the family's classes only.
-    and (covered.is_covered or s.meal = 'lunch' and (p.is_shown or not :'is_short'::boolean)
+    -- Most families pay for lunch, and now and then a child leaves it. Beyond the family's classes, only the whole past has that.
+    and (covered.is_covered or s.meal = 'lunch' and (p.is_shown or :'is_whole'::boolean)
         and (p.is_of_family or pg_temp.lot(p.number) < 70) and pg_temp.lot(p.number || s.day) < 94);
 create index on eaten (at);
 analyze eaten (at, charge_id);

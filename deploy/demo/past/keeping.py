@@ -18,6 +18,8 @@ SLOW = "S032"
 SPARING = "S029"
 #: They leave the marks of a period to its last day.
 LAST_TO_MARK = {SILENT, SPARING, "S023"}
+#: Gradebooks of the first four, by class and subject: it takes weeks to fall behind, so these always have their whole past.
+TELLING = {("8А", "История"), ("9А", "Русский язык"), ("9Б", "Химия"), ("9В", "Химия"), ("8А", "Биология")}
 
 
 @functools.cache

@@ -2,7 +2,7 @@
 
 import datetime
 import random
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from hours import BELLS, FIRST_BELL
 
@@ -13,7 +13,9 @@ from past.pupils import Pupil
 FIRST_USER = 1001
 
 
-def log(pupils: list[Pupil], lessons: dict[str, list[Lesson]], chance: random.Random) -> tuple[str, list[list[str]]]:
+def log(
+    pupils: list[Pupil], lessons: dict[str, list[Lesson]], chance: random.Random, has_card: Callable[[Pupil, datetime.date], bool]
+) -> tuple[str, list[list[str]]]:
     """The log in the order of time, and who its users are. Whoever was ill did not come; one in fifty forgets to touch on his way out."""
     touches: list[tuple[datetime.datetime, int, int]] = []
     users = []
@@ -21,7 +23,7 @@ def log(pupils: list[Pupil], lessons: dict[str, list[Lesson]], chance: random.Ra
         users.append([str(user), pupil.number])
         usual = chance.randint(-25, -6)
         for day, last in last_lessons(lessons[pupil.school_class]):
-            if day in pupil.ill:
+            if day in pupil.ill or not has_card(pupil, day):
                 continue
             midnight = datetime.datetime.combine(day, datetime.time())
             came = midnight + datetime.timedelta(minutes=FIRST_BELL + usual, seconds=int(chance.gauss(0, 150)))

@@ -82,7 +82,7 @@ def of_running_period(
             for pupil in pupils[:chance.choice([0, 12, 25, len(pupils)])] if teacher in keeping.LAST_TO_MARK else pupils:
                 given = [(value, weight) for day, value, weight in own[pupil.number, subject] if day >= first]
                 points, weights = sum(value * weight for value, weight in given), sum(weight for _, weight in given)
-                # A short past may have no mark of his.
+                # A teacher who asks few may have no mark of his.
                 if given:
                     yield [pupil.number, year.days[0].year, lesson.grade, part, subject, rounded(points, weights), yesterday]
 
