@@ -1,4 +1,4 @@
-"""Benchmarks over the running services: a system of its own, started by deploy/up, with the demo school in it."""
+"""Benchmarks over the running services: a system of its own, started by deploy/up, with the demo school and its whole past in it."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class System:
             ZVONOK_DEMO=str(self.folder / "demo.json"))
         os.environ["ZVONOK_DEMO"] = self.environment["ZVONOK_DEMO"]
         subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=self.environment, stdout=subprocess.DEVNULL)
-        subprocess.run([ROOT / "deploy" / "up", "--detach"], env=self.environment, check=True, stdout=sys.stderr)
+        subprocess.run([ROOT / "deploy" / "up", "--detach", "--whole-past"], env=self.environment, check=True, stdout=sys.stderr)
         from school import Demo, rows, LISTS
 
         self.demo = Demo()

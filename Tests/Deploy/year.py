@@ -3,11 +3,13 @@
 Each date has its own hour, so that morning, afternoon and evening are tried as well. Everything runs on the other date's clock.
 """
 
+import contextlib
 import datetime
 import os
 import shutil
 import subprocess
 import sys
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import another_clock
@@ -53,10 +55,11 @@ def programs() -> Path:
     return here.binary("identity").parent
 
 
-@pytest.mark.parametrize("moment", MOMENTS.values(), ids=MOMENTS.keys())
-def test_start_demo_and_day(programs, moment):
-    folder = ROOT / ".run-tests" / "year"
-    environment = os.environ | another_clock.environment(moment) | {"ZVONOK_RUN": str(folder), "ZVONOK_BIN": str(programs)}
+@contextlib.contextmanager
+def installation(name: str, programs: Path, clock: dict[str, str]) -> Iterator[Callable[..., None]]:
+    """Gives what runs a command of an installation in `.run-tests`. Afterwards only its logs are left."""
+    folder = ROOT / ".run-tests" / name
+    environment = os.environ | clock | {"ZVONOK_RUN": str(folder), "ZVONOK_BIN": str(programs)}
     environment["ZVONOK_PORTS"] = environment.get("ZVONOK_TEST_PORTS", "26000")
     environment["ZVONOK_DEMO"] = str(folder / "demo.json")
 
@@ -64,13 +67,20 @@ def test_start_demo_and_day(programs, moment):
         print(f"\n$ {' '.join(command)}", flush=True)
         assert subprocess.run(command, cwd=ROOT, env=environment).returncode == 0
 
-    print(f"\n=== {moment:%A, %d %B %Y, %H:%M} UTC")
+    run("deploy/down", "--wipe")
     try:
-        run("deploy/up", "--detach")
-        run("deploy/day", "--pupils", "40")
-        run(sys.executable, "Tests/Deploy/look.py")
+        yield run
     finally:
         logs = folder / "logs"
         if logs.exists():
-            shutil.copytree(logs, ROOT / ".run-tests" / "year-logs", dirs_exist_ok=True)
+            shutil.copytree(logs, folder.with_name(f"{name}-logs"), dirs_exist_ok=True)
         run("deploy/down", "--wipe")
+
+
+@pytest.mark.parametrize("moment", MOMENTS.values(), ids=MOMENTS.keys())
+def test_start_demo_and_day(programs, moment):
+    print(f"\n=== {moment:%A, %d %B %Y, %H:%M} UTC")
+    with installation("year", programs, another_clock.environment(moment)) as run:
+        run("deploy/up", "--detach")
+        run("deploy/day", "--pupils", "40")
+        run(sys.executable, "Tests/Deploy/look.py")
