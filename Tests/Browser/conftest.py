@@ -32,7 +32,7 @@ DESK = {"width": 1280, "height": 900}
 
 @pytest.fixture(scope="session")
 def demo():
-    return Demo()
+    return Demo(stays_connected=True)
 
 
 @contextlib.contextmanager
@@ -103,10 +103,7 @@ def visitor(demo, chromium, states):
         # A token of five minutes is renewed once: two browsers that begin with the same old one would end the session.
         person = next((p for p in demo.facts["signIns"] if p["who"] == who), None)
         if person and (who not in states or time.monotonic() - states[who][1] > 200 or states[who][2] != person["login"]):
-            first = Visitor(demo, chromium, size)
-            sign_in(first.page, person["login"], person["password"])
-            states[who] = (first.context.storage_state(), time.monotonic(), person["login"])
-            first.context.close()
+            states[who] = (signed_in_state(demo, chromium, person), time.monotonic(), person["login"])
         one = Visitor(demo, chromium, size, states[who][0] if who else None, language)
         made.append(one)
         return one
@@ -118,6 +115,17 @@ def visitor(demo, chromium, states):
     # A page that breaks its own content security policy, or fails in a script, is broken however it looks. (A browser reports
     # every answer of 400 and more, also where a test asks for one.)
     assert [text for text in complaints if "the server responded with a status of" not in text] == []
+
+
+def signed_in_state(demo, chromium, person):
+    """The cookies of somebody who has sent the form for signing in; no page is drawn for it."""
+    address = demo.facts["address"]
+    with chromium.new_context(ignore_https_errors=True, locale="ru-RU") as context:
+        answer = context.request.post(
+            f"{address}/identity/sign-in", form={"login": person["login"], "password": person["password"]},
+            headers={"origin": address, "accept": "text/html"}, max_redirects=0)
+        assert answer.status == 303 and "sign-in" not in answer.headers["location"], f"{person['who']} cannot sign in: {answer.status}"
+        return context.storage_state()
 
 
 def sign_in(page, login, password):

@@ -8,6 +8,7 @@ import os
 import re
 import signal
 import subprocess
+import urllib.error
 import urllib.request
 from pathlib import Path
 
@@ -105,8 +106,8 @@ def letters_survive(demo):
         sender = subprocess.Popen([notifier["binary"], "send-digests", "--now", now, "--config", notifier["config"]],
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         if turn < kills:
-            seen = len(messages(demo))
-            wait_for(lambda: len(messages(demo)) > seen + 30 or sender.poll() is not None, "thirty letters, or the end")
+            newest = max(message["id"] for message in messages(demo))
+            wait_for(lambda: has_come(demo, newest + 31) or sender.poll() is not None, "thirty letters, or the end")
             sender.kill()
         assert sender.wait(120) in (0, -signal.SIGKILL)
     sent = {line[0] for line in demo.ask("select person_id from notifier.digest where state = 'sent'")}
@@ -121,6 +122,14 @@ def letters_survive(demo):
 
 def messages(demo):
     return json.loads(inbox(demo))["messages"]
+
+
+def has_come(demo, number):
+    """The inbox numbers its letters in turn. To list them all would keep it from taking any."""
+    try:
+        return bool(inbox(demo, f"/messages/{number}.source"))
+    except urllib.error.HTTPError:
+        return False
 
 
 def message_id(demo, message):
