@@ -7,6 +7,11 @@ import PackageDescription
 /// the package, so that one module can be tested without building the tests of all the others.
 let chosenTests = Context.environment["ZVONOK_TEST"].map { Set($0.split(separator: ",").map(String.init)) }
 
+/// What every statement, page and message goes through. `deploy/swift` has these modules optimised in a debug build too: their
+/// loops over bytes and rows are many times slower otherwise.
+let optimised: Set<String> =
+    Context.environment["ZVONOK_OPTIMISE_SHARED"] == nil ? [] : ["Kernel", "Executors", "Postgres", "Messaging", "Web"]
+
 extension Target.Dependency {
     static let hummingbird: Self = .product(name: "Hummingbird", package: "hummingbird")
     static let configuration: Self = .product(name: "Configuration", package: "swift-configuration")
@@ -46,7 +51,9 @@ extension Target {
     ) -> Target {
         .target(
             name: name, dependencies: dependencies, path: "Shared/\(name)", exclude: beside,
-            resources: resources, swiftSettings: .strict, linkerSettings: linking)
+            resources: resources,
+            swiftSettings: .strict + (optimised.contains(name) ? [.unsafeFlags(["-O"], .when(configuration: .debug))] : []),
+            linkerSettings: linking)
     }
 
     /// A service is one executable; what it has in common with the others comes from `Shared`.
