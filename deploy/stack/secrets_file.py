@@ -2,6 +2,7 @@
 
 import base64
 import hashlib
+import hmac
 import json
 import os
 import secrets
@@ -36,3 +37,14 @@ def broker_hash(password: str, salt_of: str = "") -> str:
     """
     salt = hashlib.sha256(f"{salt_of}:{password}".encode()).digest()[:4] if salt_of else secrets.token_bytes(4)
     return base64.b64encode(salt + hashlib.sha256(salt + password.encode()).digest()).decode()
+
+
+def postgres_verifier(password: str) -> str:
+    """A password as PostgreSQL keeps it for SCRAM (RFC 5803), with one round of hashing.
+
+    The usual 4,096 rounds cost every connection several milliseconds; a random password of this length needs none of them.
+    """
+    salt = secrets.token_bytes(16)
+    salted = hashlib.pbkdf2_hmac("sha256", password.encode(), salt, 1)
+    stored, server = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest(), hmac.digest(salted, b"Server Key", "sha256")
+    return "SCRAM-SHA-256$1:{}${}:{}".format(*(base64.b64encode(part).decode() for part in (salt, stored, server)))

@@ -74,7 +74,7 @@ def prepare_postgres(layout: Layout, password: str, throw_away: bool):
         if user:
             shutil.chown(folder, user)
         secret = folder / "password"
-        secrets_file.write_private(secret, password)
+        secrets_file.write_private(secret, secrets_file.postgres_verifier(password))
         if user:
             shutil.chown(secret, user)
         made = subprocess.run(
