@@ -14,8 +14,8 @@ public struct Parts: Sendable {
     public let database: Database
     /// Where its facts leave from.
     public let outbox: Outbox
-    /// Its templates, catalogues and assets.
-    public let pages: Pages
+    /// Reads its pages, once for the process.
+    let readPages: @Sendable () throws -> Pages
     /// Every setting, defaults included: `string(forKey:)`, `int(forKey:)`, `bool(forKey:)`.
     public let configuration: ConfigReader
     public let logger: Logger
@@ -29,6 +29,11 @@ public struct Parts: Sendable {
     public let management: BrokerManagement?
     /// Where the broker is.
     public let broker: BrokerConfiguration
+
+    /// Its templates, catalogues and assets. Only an administration command has not read them at its start, and ends here if it cannot.
+    public var pages: Pages {
+        do { return try readPages() } catch { fatalError("the program's resources cannot be read: \(error)") }
+    }
 }
 
 extension SchoolService {
@@ -69,7 +74,7 @@ extension SchoolService {
 
     /// Puts the parts together.
     static func parts(
-        configuration: ServiceConfiguration, database: Database, outbox: Outbox, logger: Logger
+        configuration: ServiceConfiguration, database: Database, outbox: Outbox, logger: Logger, readsPagesLater: Bool = false
     ) throws -> Parts {
         let reader = configuration.reader
         let zone = try reader.requiredString(forKey: "school.timeZone")
@@ -87,8 +92,10 @@ extension SchoolService {
         } catch let error as BrokerError {
             throw ConfigurationRefused(faults: ["rabbitmq.url: \(error)"])
         }
+        let readPages: @Sendable () throws -> Pages = { try Pages(bundle, prefix: "/\(name)") }
+        if !readsPagesLater { _ = try readPages() }
         return Parts(
-            database: database, outbox: outbox, pages: try Pages(bundle, prefix: "/\(name)"), configuration: reader, logger: logger,
+            database: database, outbox: outbox, readPages: readPages, configuration: reader, logger: logger,
             zone: zone, publicAddress: address, looks: LookBook(), management: try BrokerManagement.configured(in: reader), broker: broker)
     }
 

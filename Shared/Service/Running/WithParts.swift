@@ -24,7 +24,8 @@ public func withParts<S: SchoolService, T>(
     let opened = try await Opened(service, options)
     let outcome: Result<T, any Error>
     do {
-        outcome = .success(try await body(try await opened.parts()))
+        // Reading the pages takes longer than most commands do, and few have any.
+        outcome = .success(try await body(try await opened.parts(readsPagesLater: true)))
     } catch {
         outcome = .failure(error)
     }
@@ -47,11 +48,12 @@ struct Opened<S: SchoolService>: Sendable {
     }
 
     /// The parts over a database whose schema is known.
-    func parts() async throws -> Parts {
+    func parts(readsPagesLater: Bool = false) async throws -> Parts {
         try await Migrations.verify(S.migrations, in: database)
         let prefix = configuration.reader.string(forKey: "messaging.prefix", default: "")
         let outbox = try await Outbox.open(service: S.name, prefix: prefix, in: database)
-        return try S.parts(configuration: configuration, database: database, outbox: outbox, logger: logger)
+        return try S.parts(
+            configuration: configuration, database: database, outbox: outbox, logger: logger, readsPagesLater: readsPagesLater)
     }
 
     /// The parts without asking the database anything: enough to know what is heard and served.
