@@ -19,9 +19,9 @@ struct FormFields: Sendable {
     private struct Form {
         let template: String
         let method: String
-        /// `/identity/people/{{id}}/snils`; in part or as a whole from the page's values.
-        let action: String
-        /// Of the action's path.
+        /// Whether the whole action is one of the page's values, `{{address}}`.
+        let isActionUnknown: Bool
+        /// Of the action's path, `/identity/people/{{id}}/snils`.
         let steps: [Substring]
         let fields: [Field]
     }
@@ -37,7 +37,8 @@ struct FormFields: Sendable {
                 guard let action = tag["action"]?.prefixMatch(of: /(?:\{\{[^}]*\}\}|[^#])*/).map({ String($0.output) }) else { return nil }
                 let fields = Self.fields(Self.whole(String(match.output.2), templates))
                 let steps = action.prefix { $0 != "?" }.split(separator: "/", omittingEmptySubsequences: false)
-                return Form(template: name, method: tag["method"] ?? "get", action: action, steps: steps, fields: fields)
+                let isUnknown = action.hasPrefix("{{") && action.wholeMatch(of: /\{\{[\w.]+\}\}/) != nil
+                return Form(template: name, method: tag["method"] ?? "get", isActionUnknown: isUnknown, steps: steps, fields: fields)
             }
         }
     }
@@ -57,7 +58,7 @@ struct FormFields: Sendable {
         let wanted = path.split(separator: "/", omittingEmptySubsequences: false)
         var found = forms.filter { $0.method == method && Self.leads($0.steps, to: wanted) }
         if found.isEmpty, let template {
-            found = forms.filter { $0.method == method && $0.template == template && $0.action.wholeMatch(of: /\{\{[\w.]+\}\}/) != nil }
+            found = forms.filter { $0.method == method && $0.template == template && $0.isActionUnknown }
         }
         var fields: [String: Field] = [:]
         for field in found.flatMap(\.fields) {
