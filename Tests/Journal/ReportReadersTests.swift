@@ -41,7 +41,7 @@ import Testing
         async throws
     {
         try await open()
-        let (other, second) = (try await reported.addClass(7, "А"), try #require(try await divided.groups()["2 группа"]))
+        let other = try await reported.addClass(7, "А")
         try await reported.add([ReportedSchool.Pupil(id: .v7(), stays: [(other, nil, nil)])])
         try await school.serve { [school, reported] client in
             let (teacher, classTeacher) = try await (school.reader(school.biologist, client), school.reader(school.classTeacher, client))
@@ -58,16 +58,6 @@ import Testing
             for address in Set((report.table()?.rows ?? []).flatMap { [$0.name] + $0.cells }.compactMap(\.address)) {
                 #expect(try await teacher.get(address).status == .ok, "\(address)")
             }
-            let narrowed = ["&teacher=\(school.classTeacher.text)", "&group=\(second.text)", "&subject=" + "История".percentEncoded]
-            for query in narrowed {
-                for kind in ["teacher", "averages"] {
-                    let list = try await ShownReport.read(
-                        by: teacher, at: "/journal/reports/own/view?part=1&list=marks&kind=\(kind)\(query)")
-                    // He teaches her biology alone, in which she has no mark yet.
-                    let hers: [String] = list.lines().filter { $0.contains("Белова") }
-                    #expect(hers.allSatisfy { $0.hasSuffix(" | Биология | 0") }, "\(kind)\(query): \(hers)")
-                }
-            }
             let colleague = try await ShownReport.read(by: school.reader(school.stranger, client), at: own)
             #expect(colleague.table()?.rows.map(\.name.text) == ["7 «Б» Информатика"])
             for address in ["/journal/reports/own/view?kind=sheet", "/journal/reports/own/view.pdf?kind=class-teacher", reported.ofClass] {
@@ -79,6 +69,29 @@ import Testing
             let listed = "/view?kind=class-teacher&list=end&class=\(other.text)"
             #expect(try await !classTeacher.get(reported.ofClass + listed).body.contains("Ученик100"))
             #expect(try await head.get(reported.ofSchool + listed).body.contains("Ученик100"))
+        }
+    }
+
+    @Test(
+        "§ 0: a teacher's list has the marks of his own groups; a colleague's name adds none, a colleague's group or subject leaves none",
+        arguments: [
+            ("teacher", ["Агапов Егор | Английский язык | 3"]),
+            // He teaches Masha biology alone, in which nobody has a mark yet.
+            ("averages", ["Агапов Егор | Английский язык | 3", "Агапов Егор | Биология | 0", "Белова Маша | Биология | 0"]),
+        ])
+    func narrowed(kind: String, own: [String]) async throws {
+        try await open()
+        let second = try #require(try await divided.groups()["2 группа"])
+        let expected: [String: [String]] = [
+            "": own, "&teacher=\(school.classTeacher.text)": own, "&group=\(second.text)": [], "&subject=" + "История".percentEncoded: [],
+        ]
+        try await school.serve { [school] client in
+            let teacher = try await school.reader(school.biologist, client)
+            for (query, lines) in expected {
+                let list = try await ShownReport.read(by: teacher, at: "/journal/reports/own/view?part=1&list=marks&kind=\(kind)\(query)")
+                let beginnings = list.lines().map { $0.components(separatedBy: " | ").prefix(3).joined(separator: " | ") }
+                #expect(beginnings == lines, "\(query)")
+            }
         }
     }
 
