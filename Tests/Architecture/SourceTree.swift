@@ -10,12 +10,8 @@ enum SourceTree {
 
     /// Paths below `folder`, relative to the root, that end in `ending`.
     static func files(in folder: String, ending: String) -> [String] {
-        let start = root.appending(path: folder)
-        // Canonical on both sides: the checkout may be reached through a link.
-        let prefix = root.resolvingSymlinksInPath().path + "/"
-        guard let all = FileManager.default.enumerator(at: start, includingPropertiesForKeys: nil) else { return [] }
-        return all.compactMap { $0 as? URL }
-            .map { String($0.resolvingSymlinksInPath().path.dropFirst(prefix.count)) }
+        let all = (try? FileManager.default.subpathsOfDirectory(atPath: root.appending(path: folder).path)) ?? []
+        return all.map { folder + (folder.hasSuffix("/") ? "" : "/") + $0 }
             .filter { $0.hasSuffix(ending) && !$0.contains("/.") && !$0.hasPrefix(".") && !$0.contains("__pycache__") }
             .sorted()
     }

@@ -67,12 +67,11 @@ import Testing
         }
     }
 
-    @Test("each C library has one importer", arguments: importers.keys.sorted())
-    func oneImporterPerLibrary(_ library: String) throws {
-        let places = try #require(Self.importers[library]).split(separator: " ")
-        for folder in ["Shared", "Services", "Tests"] {
-            for file in SourceTree.files(in: folder, ending: ".swift") where !places.contains(where: file.hasPrefix) {
-                #expect(try !SourceTree.imports(file).contains(library), "\(file) imports \(library)")
+    @Test("each C library has one importer") func oneImporterPerLibrary() throws {
+        for file in ["Shared", "Services", "Tests"].flatMap({ SourceTree.files(in: $0, ending: ".swift") }) {
+            for library in try SourceTree.imports(file) {
+                guard let places = Self.importers[library]?.split(separator: " ") else { continue }
+                #expect(places.contains { file.hasPrefix($0) }, "\(file) imports \(library)")
             }
         }
     }

@@ -83,9 +83,8 @@ import Web
         let opened = try await app.test(.router) { client in
             var opened: Set<String> = []
             for route in book.routes {
-                let path = route.path.replacing(/\{child\}/, with: world.child.text).replacing(/\{class\}/, with: world.ownClass.text)
-                    .replacing(/\{school\}/, with: world.school.text).replacing(/\{[a-z]*[Dd]ay\}/, with: "2026-11-20")
-                    .replacing(/\{number\}/, with: "1").replacing(/\{\w+\}/, with: UUID.v7().text)
+                let known = ["child": world.child, "class": world.ownClass, "school": world.school]
+                let path = PathParameters.filled(route.path, day: "2026-11-20") { known[$0] }
                 switch route.door {
                 case .permitted:
                     // In its own cookie and in that of a person: it is no person's token.

@@ -25,7 +25,7 @@ extension StrangerTests {
                 else {
                     // What everybody has about himself, `openOwnPages` opens.
                     if isHis || permission.everyone { continue }
-                    let address = route.path.replacing(/\{[a-z]*[Dd]ay\}/, with: "2026-11-20").replacing("{number}", with: "1")
+                    let address = PathParameters.filled(route.path, day: "2026-11-20") { _ in nil }
                     let seen = try await knock(client, route.method, address, token)
                     #expect(seen.status == (route.isStart ? .seeOther : .notFound), "\(said): \(seen.status)")
                     #expect(!seen.namesChild, "\(said) reads the name")
@@ -80,8 +80,4 @@ extension StrangerTests {
             }
         }
     }
-}
-
-extension StrangerTests.Seen {
-    fileprivate var namesChild: Bool { body.contains("Секретина") || body.contains("Тайнова") }
 }

@@ -90,7 +90,7 @@ import Web
                         }
                         let nothing = try await knock(client, route.method, imagined, token)
                         #expect(seen == nothing, "\(where_) is answered otherwise than for what does not exist: \(seen.status)")
-                        #expect(!seen.body.contains("Секретина") && !seen.body.contains("Тайнова"), "\(where_) reads the name")
+                        #expect(!seen.namesChild, "\(where_) reads the name")
                         continue
                     }
                     if stranger.isColleague, permission.roles[.subjectTeacher] == .wholeSchool { continue }
@@ -105,7 +105,7 @@ import Web
                         #expect(seen.status == .notFound, "\(where_): \(seen.status)")
                         #expect(seen == nothing, "\(where_) is answered otherwise than for what does not exist")
                     }
-                    #expect(!seen.body.contains("Секретина") && !seen.body.contains("Тайнова"), "\(where_) reads the name")
+                    #expect(!seen.namesChild, "\(where_) reads the name")
                 }
             }
             #expect(try await state(of: database) == before, "a stranger's knock changes nothing that is kept")
@@ -125,7 +125,7 @@ import Web
                 let seen = try await knock(client, route.method, real, token)
                 if permission.guardians == .granted {
                     #expect(seen.status == .forbidden, "\(where_): \(seen.status)")
-                    #expect(!seen.body.contains("Секретина") && !seen.body.contains("Тайнова"), "\(where_) reads the name")
+                    #expect(!seen.namesChild, "\(where_) reads the name")
                 } else {
                     #expect(seen == nothing, "\(where_): \(seen.status)")
                 }
@@ -194,8 +194,7 @@ import Web
             case .child(let name), .schoolClass(let name), .group(let name), .school(let name): name
             default: nil
             }
-        return path.matches(of: /\{(\w+)\}/).map { String($0.output.1) }
-            .filter { $0 != subject && $0 != "number" && !$0.lowercased().hasSuffix("day") }
+        return PathParameters.names(in: path).filter { $0 != subject && $0 != "number" && !$0.lowercased().hasSuffix("day") }
     }
 
     /// A fingerprint of every table of the service's own.
@@ -226,14 +225,15 @@ import Web
         case .oneself, .anySchool: if names(in: path, about).isEmpty { return nil }
         }
         // Where the subject is imagined, so is everything else.
-        return path.replacing(/\{[a-z]*[Dd]ay\}/, with: "2026-11-20").replacing("{number}", with: "1").replacing(/\{(\w+)\}/) { match in
-            (isReal ? known[String(match.output.1)] ?? .v7() : UUID.v7()).text
-        }
+        return PathParameters.filled(path, day: "2026-11-20") { isReal ? known[$0] : nil }
     }
 
     struct Seen: Equatable {
         let status: HTTPResponse.Status
         let body: String
+
+        /// By bytes, which is many times quicker than by characters.
+        var namesChild: Bool { ["Секретина", "Тайнова"].contains { Data(body.utf8).range(of: Data($0.utf8)) != nil } }
     }
 
     func knock(_ client: TestClient, _ method: HTTPRequest.Method, _ path: String, _ token: String?) async throws -> Seen {

@@ -84,8 +84,7 @@ struct TopicWalk: Sendable {
 
     private func address(of path: String, _ things: StrangerTests.Things) -> String {
         let known = things(path).merging(["child": world.child, "class": world.ownClass, "school": world.school]) { $1 }
-        return path.replacing(/\{[a-z]*[Dd]ay\}/, with: today.iso).replacing("{number}", with: "1")
-            .replacing(/\{(\w+)\}/) { (known[String($0.output.1)] ?? .v7()).text }
+        return PathParameters.filled(path, day: today.iso) { known[$0] }
     }
 
     private func read(_ paths: [String], as reader: UUID, closed: Set<Topic>, _ client: TestClient) async throws

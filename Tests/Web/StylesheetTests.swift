@@ -59,11 +59,13 @@ import Testing
     /// Every word in the string literals of the code: drawings and values name their classes there.
     private static func words() throws -> Set<String> {
         var words: Set<String> = []
+        // A pattern is compiled each time its literal is reached.
+        let (literal, word, attribute) = (/"((?:[^"\\\n]|\\.)*)"/, /[a-zA-Z][\w-]*/, /class="([^"]*)"/)
         for (_, text) in try files(".swift") + files(".js", in: ["Shared/Web"]) {
-            for literal in text.matches(of: /"((?:[^"\\\n]|\\.)*)"/) {
-                for word in literal.output.1.matches(of: /[a-zA-Z][\w-]*/) { words.insert(String(word.output)) }
+            for literal in text.matches(of: literal) {
+                for word in literal.output.1.matches(of: word) { words.insert(String(word.output)) }
             }
-            for attribute in text.matches(of: /class="([^"]*)"/) {
+            for attribute in text.matches(of: attribute) {
                 for word in attribute.output.1.split(separator: " ") { words.insert(String(word)) }
             }
         }
