@@ -211,7 +211,7 @@ import Testing
         await post.close()
     }
 
-    @Test("through loss, repeats and disorder each gate ends with exactly the cards that Admission lets in", arguments: 1...3)
+    @Test("through loss, repeats and disorder each gate ends with exactly the cards that Admission lets in", arguments: Seeds.of(1...3))
     func converges(seed: Int) async throws {
         var chance = SeededGenerator(seed: seed)
         let site = SchoolWithLists()

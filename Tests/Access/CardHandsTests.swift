@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test("AX-02, AX-04, D-11: whatever several desks do at once, a number is one person's at most", arguments: 0..<10)
+    @Test("AX-02, AX-04, D-11: whatever several desks do at once, a number is one person's at most", arguments: Seeds.of(0..<10))
     func interleaved(seed: Int) async throws {
         try await school.open()
         let database = school.database

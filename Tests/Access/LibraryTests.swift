@@ -78,7 +78,9 @@ import Testing
         }
     }
 
-    @Test("whatever two counters do at once, and however often: a copy is with one reader at most, and the counts agree", arguments: 0..<8)
+    @Test(
+        "whatever two counters do at once, and however often: a copy is with one reader at most, and the counts agree",
+        arguments: Seeds.of(0..<8))
     func interleaved(seed: Int) async throws {
         try await school.open()
         var dice = SeededGenerator(seed: seed)

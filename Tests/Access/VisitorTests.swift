@@ -56,7 +56,8 @@ import Testing
     }
 
     @Test(
-        "BY-09: who is inside is right after any order of passages by gate and by hand, late ones and doubled ones", arguments: 0..<6)
+        "BY-09: who is inside is right after any order of passages by gate and by hand, late ones and doubled ones",
+        arguments: Seeds.of(0..<6))
     func inside(seed: Int) async throws {
         try await school.open()
         try await openGate()

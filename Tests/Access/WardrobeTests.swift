@@ -11,7 +11,7 @@ import Testing
 @Suite("The school's wardrobe", .serialized, .database(AccessService.migrations)) struct WardrobeTests {
     private let school = SchoolWithLibrary()
 
-    @Test("SC-04: a card gets a hook and frees it, from two places at once too; held twice it means once", arguments: 0..<4)
+    @Test("SC-04: a card gets a hook and frees it, from two places at once too; held twice it means once", arguments: Seeds.of(0..<4))
     func hooks(seed: Int) async throws {
         try await school.open()
         let (wardrobe, database) = (Wardrobe(school: school.school), school.database)

@@ -79,7 +79,8 @@ import Testing
     }
 
     @Test(
-        "MV-12, MV-13: applied, repeated, reordered and undone, cards and permissions are as after the last state alone", arguments: 0..<4)
+        "MV-12, MV-13: applied, repeated, reordered and undone, cards and permissions are as after the last state alone",
+        arguments: Seeds.of(0..<4))
     func anyOrder(seed: Int) async throws {
         try await school.open()
         try await openClasses()

@@ -124,7 +124,9 @@ extension CanteenOfTests {
     }
 
     /// Everything that can happen to a class's lunch, in any order, with every message repeated and late.
-    @Test("D-02, BY-01: whatever is repeated, each child pays for a meal at most once, and the sums are equal", arguments: UInt64(1)...16)
+    @Test(
+        "D-02, BY-01: whatever is repeated, each child pays for a meal at most once, and the sums are equal",
+        arguments: Seeds.of(UInt64(1)...16))
     func anyOrder(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await canteen.open()

@@ -236,7 +236,7 @@ import Testing
 
     @Test(
         "BY-05: bans race with sales: what was answered to the parents holds for every sale that begins later, and no money moves for what is refused",
-        arguments: UInt64(1)...6)
+        arguments: Seeds.of(UInt64(1)...6))
     func races(seed: UInt64) async throws {
         try await canteen.open()
         let count = Count()

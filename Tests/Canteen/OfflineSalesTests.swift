@@ -59,7 +59,7 @@ import Testing
 
     @Test(
         "BY-01: what several tills sold on Friday and send on Monday, twice and in any order, is Friday's, at Friday's price, each sale once",
-        arguments: UInt64(1)...6)
+        arguments: Seeds.of(UInt64(1)...6))
     func replayed(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await canteen.open()

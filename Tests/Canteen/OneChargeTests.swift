@@ -175,7 +175,9 @@ extension CanteenOfTests {
         case cashier, program, offline
     }
 
-    @Test("BY-01: tutors and tills of every kind act at the same moment, and each child pays for each meal once", arguments: UInt64(1)...4)
+    @Test(
+        "BY-01: tutors and tills of every kind act at the same moment, and each child pays for each meal once",
+        arguments: Seeds.of(UInt64(1)...4))
     func sameSecond(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let ledger = try await open()

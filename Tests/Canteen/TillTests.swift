@@ -20,7 +20,7 @@ import Testing
         ).map { try EventCoding.decoder.decode(TillChanged.self, from: Data($0.utf8)) }
     }
 
-    @Test("AC-05: whatever becomes of tills, each change is told once with its number, and told again it is the same", arguments: UInt64(1)...12)
+    @Test("AC-05: whatever becomes of tills, each change is told once with its number, and told again it is the same", arguments: Seeds.of(UInt64(1)...12))
     func changesAreTold(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let names = ["Касса 1", " Касса 2 ", "Буфет", "", String(repeating: "я", count: 61)]
@@ -98,7 +98,7 @@ import Testing
         #expect(working == [second.tillID])
     }
 
-    @Test("Of operators who give one name to tills at the same moment one alone succeeds", arguments: UInt64(1)...6)
+    @Test("Of operators who give one name to tills at the same moment one alone succeeds", arguments: Seeds.of(UInt64(1)...6))
     func namesakes(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let (database, outbox, school) = (canteen.database, canteen.outbox, canteen.school)

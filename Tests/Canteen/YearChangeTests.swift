@@ -127,7 +127,9 @@ private struct ChangingCanteen: Sendable {
         #expect(free == [[0, 1, 2, 3, 4, 0, 0, 0], [1, 2, 3, 4, 0, 0, 0, 0]])
     }
 
-    @Test("MV-12: repeated, reordered, undone and applied again is as applied once, and undone is as before", arguments: UInt64(1)...6)
+    @Test(
+        "MV-12: repeated, reordered, undone and applied again is as applied once, and undone is as before",
+        arguments: Seeds.of(UInt64(1)...6, atLeast: 3))
     func inAnyOrder(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let names = ["ОВЗ", "ОВЗ, 1-4 классы", "1-4 классы", "Кадеты"]

@@ -11,7 +11,7 @@ import Testing
 @Suite(.database(Migrations.messaging, DirectoryParts.migrations)) struct ApplyingTests {
     let database = TestDatabase.current.database
 
-    @Test("In any order, with repeats and stale versions, in any batches: what stays is the newest of each", arguments: 0..<12 as Range<UInt64>)
+    @Test("In any order, with repeats and stale versions, in any batches: what stays is the newest of each", arguments: Seeds.of(0..<12 as Range<UInt64>))
     func newerWins(seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let history = History(&dice)

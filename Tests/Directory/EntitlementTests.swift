@@ -9,7 +9,7 @@ import Testing
     @Test("BY-10: every permission about everything, asked by everybody, is answered as the simplest model does")
     func agreesWithTheNaiveModel() {
         var answers: [Decision: Int] = [:]
-        for seed in 0..<40 as Range<UInt64> {
+        for seed in Seeds.of(0..<40 as Range<UInt64>, atLeast: 16) {
             var dice = SeededGenerator(seed: seed)
             let world = World(&dice)
             for viewer in world.viewers {
@@ -35,7 +35,7 @@ import Testing
 
     @Test("JR-15, D-10, AC-06: remarks and the account never reach a pupil, whatever else is true of him")
     func remarksNeverReachThePupil() {
-        for seed in 1000..<1300 as Range<UInt64> {
+        for seed in Seeds.of(1000..<1300 as Range<UInt64>) {
             var dice = SeededGenerator(seed: seed)
             let world = World(&dice)
             for child in world.children {
@@ -103,7 +103,7 @@ import Testing
     @Test("A stranger never learns that a child exists: he gets the answer that nobody's child gets")
     func strangersSeeNothing() {
         var cases = 0
-        for seed in 2000..<2100 as Range<UInt64> {
+        for seed in Seeds.of(2000..<2100 as Range<UInt64>, atLeast: 40) {
             var dice = SeededGenerator(seed: seed)
             let world = World(&dice)
             let nobodysChild = Subject.child(dice.uuid())
@@ -156,7 +156,7 @@ import Testing
 
     @Test("A token that knows of a newer change of rights is answered «updating», an ended session «signed out»")
     func staleRightsShowNothing() {
-        for seed in 3000..<3012 as Range<UInt64> {
+        for seed in Seeds.of(3000..<3012 as Range<UInt64>) {
             var dice = SeededGenerator(seed: seed)
             let world = World(&dice)
             for (person, rights) in world.rights {

@@ -15,7 +15,7 @@ import Testing
 
     @Test(
         "LS-1, BY-10: who teaches whom decides in the tables as in the simplest model, one by one and all at once",
-        arguments: 0..<8 as Range<UInt64>)
+        arguments: Seeds.of(0..<8 as Range<UInt64>))
     func decisions(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 7000 + seed)
         let world = World(&dice)
@@ -64,7 +64,8 @@ import Testing
     }
 
     @Test(
-        "YR-2: an old day has the class of that day, whatever way and order pupils have moved in since", arguments: 0..<6 as Range<UInt64>)
+        "YR-2: an old day has the class of that day, whatever way and order pupils have moved in since",
+        arguments: Seeds.of(0..<6 as Range<UInt64>))
     func oldDays(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 7100 + seed)
         let classes = (0..<3).map { _ in dice.uuid() }

@@ -8,7 +8,8 @@ import Support
 import Testing
 
 @Suite("The order of children", .database(.messaging, DirectoryParts.migrations)) struct OrderTests {
-    @Test("a family's children stand on every page as its token names them", arguments: 0..<4) func order(seed: Int) async throws {
+    @Test("a family's children stand on every page as its token names them", arguments: Seeds.of(0..<4)) func order(seed: Int) async throws
+    {
         let database = TestDatabase.current.database
         var dice = SeededGenerator(seed: seed)
         let (mother, school) = (UUID.v7(), UUID.v7())

@@ -11,7 +11,7 @@ import Testing
 @Suite(.database(Migrations.messaging, DirectoryParts.migrations)) struct PowersTests {
     let database = TestDatabase.current.database
 
-    @Test("BY-10: what is decided of several children at once is what is decided of each by itself", arguments: 0..<8 as Range<UInt64>)
+    @Test("BY-10: what is decided of several children at once is what is decided of each by itself", arguments: Seeds.of(0..<8 as Range<UInt64>, atLeast: 5))
     func sameDecisions(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 900 + seed)
         let world = World(&dice)

@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test("BY-10: a read that has learned everything decides as the simplest model does", arguments: 0..<4 as Range<UInt64>)
+    @Test("BY-10: a read that has learned everything decides as the simplest model does", arguments: Seeds.of(0..<4 as Range<UInt64>))
     func decisions(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 7300 + seed)
         let world = World(&dice)
@@ -59,7 +59,7 @@ import Testing
         }
     }
 
-    @Test("many groups and classes at once are what the model says of each", arguments: 0..<4 as Range<UInt64>)
+    @Test("many groups and classes at once are what the model says of each", arguments: Seeds.of(0..<4 as Range<UInt64>))
     func manyAtOnce(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 7400 + seed)
         let world = World(&dice)

@@ -117,29 +117,24 @@ import Testing
 
     /// Where a text stands in any column of any table, as text or in bytes.
     private func places(of text: String) async throws -> [String] {
-        var found: [String] = []
-        for table in try await ownTables() {
-            let columns = try await school.database.read { transaction in
-                try transaction.rows(
-                    """
-                    select column_name::text, data_type::text from information_schema.columns
-                    where table_schema = current_schema() and table_name = \(table)
-                    """,
-                    as: String.self, String.self)
-            }
-            for (column, type) in columns {
+        let columns = try await school.database.rows(
+            """
+            select table_name::text, column_name::text, data_type::text from information_schema.columns
+            where table_schema = current_schema() and table_name = any(\(try await ownTables()))
+            """,
+            as: String.self, String.self, String.self)
+        let searches = Dictionary(grouping: columns, by: \.0).map { table, columns in
+            let cells = columns.map { _, column, type in
                 let condition = type == "bytea"
                     ? "position(convert_to('\(text)', 'UTF8') in \"\(column)\") > 0" : "strpos(lower(\"\(column)\"::text), lower('\(text)')) > 0"
-                let count = try await school.database.read { transaction -> Int64 in
-                    try transaction.first("select count(*) from \(unescaped: table) where \(unescaped: condition)", as: Int64.self) ?? 0
-                }
-                if count > 0 { found.append("\(table).\(column)") }
+                return "case when \(condition) then '\(table).\(column)' end"
             }
+            return "select unnest(array_remove(array[\(cells.joined(separator: ", "))], null)) from \(table)"
         }
-        return found
+        return try await school.database.rows("\(unescaped: searches.joined(separator: " union "))", as: String.self)
     }
 
-    @Test("After deletion no name, mail, phone or login of anybody generated is left in any table", arguments: 0..<5 as Range<UInt64>)
+    @Test("After deletion no name, mail, phone or login of anybody generated is left in any table", arguments: Seeds.of(0..<5 as Range<UInt64>))
     func erased(_ seed: UInt64) async throws {
         var chance = SeededGenerator(seed: seed)
         let pupil = Invented(0, &chance)

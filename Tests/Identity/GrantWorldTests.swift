@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test("BY-10: grants, topics, terms and revocations by chance: nobody ever sees what was not given to him", arguments: 0..<6)
+    @Test("BY-10: grants, topics, terms and revocations by chance: nobody ever sees what was not given to him", arguments: Seeds.of(0..<6))
     func grants(seed: Int) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()

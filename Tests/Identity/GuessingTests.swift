@@ -43,7 +43,7 @@ import Testing
 
     @Test(
         "The owner comes in from his own browser whatever strangers do; they all together try no more than the limit",
-        arguments: 0..<8 as Range<UInt64>)
+        arguments: Seeds.of(0..<8 as Range<UInt64>))
     func interleavings(_ seed: UInt64) async throws {
         var chance = SeededGenerator(seed: seed)
         for door in [Door.password, .secondStep] {
@@ -87,7 +87,7 @@ import Testing
         }
     }
 
-    @Test("ID-17: however often strangers ask for a letter in somebody's name, a link that works lies in his mailbox when he asks", arguments: 0..<6 as Range<UInt64>)
+    @Test("ID-17: however often strangers ask for a letter in somebody's name, a link that works lies in his mailbox when he asks", arguments: Seeds.of(0..<6 as Range<UInt64>))
     func recovery(_ seed: UInt64) async throws {
         let school = School(database: database)
         try await school.open()

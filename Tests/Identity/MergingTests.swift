@@ -226,7 +226,7 @@ import Testing
         #expect(try await merging(kept, extra, by: curator) == .elsewhere)
     }
 
-    @Test("ID-29: random families: merged and taken back is as before; merged is exactly the union", arguments: 0..<8)
+    @Test("ID-29: random families: merged and taken back is as before; merged is exactly the union", arguments: Seeds.of(0..<8))
     func generated(seed: Int) async throws {
         var dice = SeededGenerator(seed: seed)
         let (kept, extra, curator) = try await openTwice()

@@ -315,7 +315,7 @@ struct TwoSchools: Sendable {
         var open: (id: UUID, to: UUID, isConfirmed: Bool)?
     }
 
-    @Test("SC-01, SC-02, D-09: whoever does what in whatever order, a pupil's place changes by a confirmation of the receiving side alone", arguments: UInt64(1)...6)
+    @Test("SC-01, SC-02, D-09: whoever does what in whatever order, a pupil's place changes by a confirmation of the receiving side alone", arguments: Seeds.of(UInt64(1)...6))
     func places(_ seed: UInt64) async throws {
         try await two.open()
         var dice = SeededGenerator(seed: seed)

@@ -145,7 +145,7 @@ import Testing
         }
     }
 
-    @Test("SE-14 to SE-18, D-07, CE-7, CE-10: states, places and days of study are those of the model", arguments: 0..<12)
+    @Test("SE-14 to SE-18, D-07, CE-7, CE-10: states, places and days of study are those of the model", arguments: Seeds.of(0..<12))
     func anyOrder(seed: Int) async throws {
         let palace = Palace(places: World.places)
         let (database, outbox, ledger) = (palace.school.database, palace.school.outbox, LedgerDouble(palace: palace))

@@ -139,7 +139,9 @@ import Web
         }
     }
 
-    @Test("JR-15: whatever is written, sent again, corrected or taken back, no word for the parents reaches the pupil", arguments: 0..<6)
+    @Test(
+        "JR-15: whatever is written, sent again, corrected or taken back, no word for the parents reaches the pupil",
+        arguments: Seeds.of(0..<6))
     func secrets(seed: Int) async throws {
         try await school.story { [school] client in
             var dice = SeededGenerator(seed: seed)

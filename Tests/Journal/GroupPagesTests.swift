@@ -237,7 +237,7 @@ private struct Gymnasium: Sendable {
 
     @Test(
         "LS-2, LS-3: however pupils are placed and moved, each is in one group of a subject at most on every day, and in none of a class he left",
-        arguments: 0..<6 as Range<UInt64>)
+        arguments: Seeds.of(0..<6 as Range<UInt64>))
     func onePlace(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 300 + seed)
         let home = school.school

@@ -220,7 +220,9 @@ import Web
         }
     }
 
-    @Test("D-12: whatever is added, confirmed, changed or counted in any order, a rating is the sum of what is confirmed", arguments: 0..<6)
+    @Test(
+        "D-12: whatever is added, confirmed, changed or counted in any order, a rating is the sum of what is confirmed",
+        arguments: Seeds.of(0..<6))
     func anyOrder(seed: Int) async throws {
         try await school.story { [school] client in
             var dice = SeededGenerator(seed: seed)

@@ -115,7 +115,7 @@ import Testing
 
     @Test(
         "DO-2: whatever a family looks for, it finds what reading the whole catalogue would have found",
-        .database(JournalService.migrations), arguments: 0..<5)
+        .database(JournalService.migrations), arguments: Seeds.of(0..<5))
     func search(seed: Int) async throws {
         var dice = SeededGenerator(seed: seed)
         let database = TestDatabase.current.database

@@ -275,7 +275,9 @@ import Web
         }
     }
 
-    @Test("right answers reach a pupil after the end alone, and only if the teacher allows it: page, JSON and export", arguments: 0..<6)
+    @Test(
+        "right answers reach a pupil after the end alone, and only if the teacher allows it: page, JSON and export",
+        arguments: Seeds.of(0..<6))
     func secrecy(seed: Int) async throws {
         try await school.story { [self] client in
             var dice = SeededGenerator(seed: seed)
@@ -346,7 +348,7 @@ import Web
         }
     }
 
-    @Test("TS-03: however a pupil begins, hands in and repeats, he has no more attempts than there are", arguments: 0..<6)
+    @Test("TS-03: however a pupil begins, hands in and repeats, he has no more attempts than there are", arguments: Seeds.of(0..<6))
     func attempts(seed: Int) async throws {
         try await school.story { [self] client in
             var dice = SeededGenerator(seed: seed)

@@ -305,7 +305,7 @@ import Web
 
     @Test(
         "JR-15: no word for the parents and no note between teacher and deputy head is in anything that the pupil can open",
-        arguments: 0..<4)
+        arguments: Seeds.of(0..<4))
     func secrets(seed: Int) async throws {
         try await school.story { [school, card, results] client in
             var dice = SeededGenerator(seed: seed)

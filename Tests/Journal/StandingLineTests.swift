@@ -123,7 +123,7 @@ import Web
 
     @Test(
         "However lines are changed and ended, no day before is otherwise, and no hour has the same lesson twice",
-        arguments: 0..<4 as Range<UInt64>)
+        arguments: Seeds.of(0..<4 as Range<UInt64>))
     func past(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 90 + seed)
         try await divided.open()

@@ -162,7 +162,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         }
     }
 
-    @Test("A new timetable changes no day before its first, however often one is brought in", arguments: 0..<4 as Range<UInt64>)
+    @Test("A new timetable changes no day before its first, however often one is brought in", arguments: Seeds.of(0..<4 as Range<UInt64>))
     func past(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: 40 + seed)
         let school = divided.school

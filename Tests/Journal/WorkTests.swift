@@ -90,7 +90,9 @@ import Web
             })
     }
 
-    @Test("MK-1 to MK-6: whatever works, parts and attempts there are, the average is the one reckoned by hand", arguments: 0..<12)
+    @Test(
+        "MK-1 to MK-6: whatever works, parts and attempts there are, the average is the one reckoned by hand",
+        arguments: Seeds.of(0..<12, atLeast: 4))
     func averages(seed: Int) async throws {
         try await school.open()
         var dice = SeededGenerator(seed: seed)

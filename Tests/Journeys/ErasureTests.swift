@@ -114,7 +114,7 @@ import Testing
         #expect(try await database.rows("select person_id from contact", as: UUID.self) == [other])
     }
 
-    @Test("D-10: the file that a pupil takes along has no remark in it, his parent's has", .database(JournalService.migrations), arguments: 0..<8)
+    @Test("D-10: the file that a pupil takes along has no remark in it, his parent's has", .database(JournalService.migrations), arguments: Seeds.of(0..<8, atLeast: 3))
     func pupilsFile(seed: Int) async throws {
         let database = TestDatabase.current.database
         let (child, classmate) = (UUID.v7(), UUID.v7())

@@ -75,7 +75,7 @@ import Testing
 
     // MARK: - Walking
 
-    @Test("Journal: every page, export and file", .database(JournalService.migrations), arguments: 0..<3)
+    @Test("Journal: every page, export and file", .database(JournalService.migrations), arguments: Seeds.of(0..<3))
     func journal(seed: Int) async throws {
         let (world, database) = (World(), TestDatabase.current.database)
         try await world.settle(in: database)
@@ -87,7 +87,7 @@ import Testing
         #expect(Set(told) == [RemarkChanged.name], "no other event has it")
     }
 
-    @Test("Notifier: feed, day, letters and alerts", .database(NotifierService.migrations), arguments: 0..<3)
+    @Test("Notifier: feed, day, letters and alerts", .database(NotifierService.migrations), arguments: Seeds.of(0..<3))
     func notifier(seed: Int) async throws {
         let (world, database) = (World(), TestDatabase.current.database)
         try await world.settle(in: database)
@@ -162,8 +162,7 @@ import Testing
                 let known = things(route.path).merging(
                     ["child": world.child, "class": world.ownClass, "group": world.ownGroup, "school": world.school]
                 ) { $1 }
-                let path = route.path.replacing(/\{[a-z]*[Dd]ay\}/, with: "\(SchoolZone.moscow.day(of: Date()))")
-                    .replacing("{number}", with: "1").replacing(/\{(\w+)\}/) { (known[String($0.output.1)] ?? .v7()).text }
+                let path = PathParameters.filled(route.path, day: SchoolZone.moscow.day(of: Date()).iso) { known[$0] }
                 for accept in ["text/html", "application/json"] {
                     let his = try await Self.read(client, path, pupil, accept)
                     #expect(!his.text.contains(secret), "\(path) as \(accept)")

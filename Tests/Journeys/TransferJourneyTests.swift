@@ -105,7 +105,7 @@ import Testing
 
     @Test(
         "SC-01, SC-02, D-09, BY-10: asked, taken in, answered by every service; the old class's teacher is a stranger everywhere and the new one is none, whoever was away and however often everything was said",
-        arguments: UInt64(0)...5)
+        arguments: Seeds.of(UInt64(0)...5, atLeast: 3))
     func moves(seed: UInt64) async throws {
         let hears: @Sendable (String) -> Bool = { queue in
             queue.hasSuffix(".directory") || queue.hasSuffix(".transfers") || ["ledger.pupils", "notifier.feed"].contains(queue)

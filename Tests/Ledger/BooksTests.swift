@@ -69,7 +69,7 @@ import Testing
         try await school.database.execute("update meals_account set \(unescaped: column) = 1")
     }
 
-    @Test("D-01, SC-01: an account goes by the day and the supplier of its child's school, whatever changes at the same moment", arguments: UInt64(1)...4)
+    @Test("D-01, SC-01: an account goes by the day and the supplier of its child's school, whatever changes at the same moment", arguments: Seeds.of(UInt64(1)...4))
     func accountsFollowTheirSchool(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()
@@ -177,7 +177,7 @@ import Testing
         }
     }
 
-    @Test("BY-02: whatever a statement brings, the books take what is right and refuse the whole of it when anything is not", arguments: UInt64(1)...8)
+    @Test("BY-02: whatever a statement brings, the books take what is right and refuse the whole of it when anything is not", arguments: Seeds.of(UInt64(1)...8))
     func statementsAreTakenOrRefused(_ seed: UInt64) async throws {
         try await school.open()
         var dice = SeededGenerator(seed: seed)

@@ -100,7 +100,7 @@ extension SchoolOfTests {
 
     @Test(
         "SM-3, SM-5, BY-02, AC-12: whatever is eaten, taken back and refunded, the books answer as the plain rules do",
-        arguments: UInt64(1)...4)
+        arguments: Seeds.of(UInt64(1)...4))
     func histories(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()

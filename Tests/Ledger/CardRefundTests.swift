@@ -255,7 +255,7 @@ import Testing
 
     @Test(
         "AC-02: lost questions and answers, repeats, two copies, charges in between: every refund leaves the account once or not at all, as the acquirer says",
-        arguments: UInt64(1)...8)
+        arguments: Seeds.of(UInt64(1)...8))
     func onceWhateverHappens(_ seed: UInt64) async throws {
         try await school.open()
         var dice = SeededGenerator(seed: seed)

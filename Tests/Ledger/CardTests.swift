@@ -253,7 +253,7 @@ import Testing
 
     @Test(
         "AC-02: lost questions and answers, notifications lost, doubled or early, two copies, copies that die in the middle, accounts that close: every paid sum is credited once or goes back",
-        arguments: UInt64(1)...10)
+        arguments: Seeds.of(UInt64(1)...10))
     func onceWhateverHappens(_ seed: UInt64) async throws {
         try await school.open()
         var dice = SeededGenerator(seed: seed)

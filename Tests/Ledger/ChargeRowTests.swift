@@ -97,7 +97,7 @@ import Testing
 
     @Test(
         "BY-01, BY-02: whatever rows a statement brings, the account moves by those that are right, once, and by none when any is wrong",
-        arguments: UInt64(1)...12)
+        arguments: Seeds.of(UInt64(1)...12))
     func rowsAreTakenOrRefused(_ seed: UInt64) async throws {
         try await open()
         var dice = SeededGenerator(seed: seed)

@@ -74,7 +74,7 @@ import Testing
 
     @Test(
         "BY-01, BY-02, AC-07, AC-11: from several connections at once no sum is lost, doubled or out of bounds",
-        arguments: UInt64(1)...4)
+        arguments: Seeds.of(UInt64(1)...4))
     func manyAtOnce(_ seed: UInt64) async throws {
         try await school.open()
         for child in school.children {

@@ -92,7 +92,7 @@ import Testing
         #expect(refusal?.constraint == constraint)
     }
 
-    @Test("BY-04: transfers in circles beside sales from several connections neither make nor lose money, and nobody is told of a deadlock", arguments: UInt64(1)...4)
+    @Test("BY-04: transfers in circles beside sales from several connections neither make nor lose money, and nobody is told of a deadlock", arguments: Seeds.of(UInt64(1)...4))
     func circles(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()

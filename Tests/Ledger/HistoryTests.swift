@@ -13,7 +13,7 @@ import Testing
 @Suite("Histories", .database(LedgerService.migrations)) struct HistoryTests {
     let school = SchoolOfTests()
 
-    @Test("BY-01, BY-02, AC-07, AC-11: whatever happens, the books answer as the plain rules do", arguments: UInt64(1)...12)
+    @Test("BY-01, BY-02, AC-07, AC-11: whatever happens, the books answer as the plain rules do", arguments: Seeds.of(UInt64(1)...12))
     func booksAgreeWithThePlainRules(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()

@@ -38,7 +38,7 @@ private final class Acknowledged: Sendable {
     private static let workers = 6
     private static let steps = 60
 
-    @Test("BY-01 to BY-04, AC-07 to AC-12: whatever several connections do at once, the books hold", arguments: UInt64(1)...6)
+    @Test("BY-01 to BY-04, AC-07 to AC-12: whatever several connections do at once, the books hold", arguments: Seeds.of(UInt64(1)...6))
     func lives(_ seed: UInt64) async throws {
         try await school.open()
         for child in school.children { try await topUp(child, 500, at: school.now) }

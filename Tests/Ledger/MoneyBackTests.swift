@@ -252,7 +252,7 @@ import Testing
         #expect(CashOutDeadline.due(askedOn: asked).iso == "2026-12-05")
     }
 
-    @Test("BY-04: requests, ends, sales and transfers at once: holds never take what can be spent below zero", arguments: UInt64(1)...4)
+    @Test("BY-04: requests, ends, sales and transfers at once: holds never take what can be spent below zero", arguments: Seeds.of(UInt64(1)...4))
     func atOnce(_ seed: UInt64) async throws {
         try await school.open()
         for child in school.children { try await school.topUp(child, 400) }

@@ -13,7 +13,7 @@ import Testing
 @Suite("One charge", .database(LedgerService.migrations)) struct OneChargeTests {
     let school = SchoolOfTests()
 
-    @Test("AC-07, AC-08, AC-10, AC-11, BY-01: a charge by itself is decided, written and answered as among many", arguments: UInt64(1)...8)
+    @Test("AC-07, AC-08, AC-10, AC-11, BY-01: a charge by itself is decided, written and answered as among many", arguments: Seeds.of(UInt64(1)...8, atLeast: 3))
     func asAmongMany(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()
@@ -119,7 +119,7 @@ import Testing
         #expect(try await school.firstDifference() == nil)
     }
 
-    @Test("BY-01: a command that comes by itself at several copies at once is charged once, and each copy says the same", arguments: UInt64(1)...4)
+    @Test("BY-01: a command that comes by itself at several copies at once is charged once, and each copy says the same", arguments: Seeds.of(UInt64(1)...4))
     func copiesAgree(_ seed: UInt64) async throws {
         try await school.open()
         for child in school.children { try await school.topUp(child, 1000) }

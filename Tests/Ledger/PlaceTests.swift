@@ -200,7 +200,7 @@ import Testing
         }
     }
 
-    @Test("AC-05: a till has the newest name that its owner gave it, in whatever order and however often it was told", arguments: UInt64(1)...20)
+    @Test("AC-05: a till has the newest name that its owner gave it, in whatever order and however often it was told", arguments: Seeds.of(UInt64(1)...20))
     func newestName(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let tills = (0..<3).map { _ in dice.uuid() }

@@ -53,7 +53,7 @@ import Web
     }
 
     @Test("BY-01, AC-02 to AC-09: whoever comes second hears it beside the form; nobody meets a fault, and one movement is posted",
-        arguments: UInt64(1)...8)
+        arguments: Seeds.of(UInt64(1)...8))
     func atOnce(_ seed: UInt64) async throws {
         try await Cabinet.story(school) { cabinet in
             let school = cabinet.school

@@ -17,7 +17,7 @@ import Testing
 
     private struct CutOff: Error {}
 
-    @Test("ID-35, AC-11, AC-13: each period of a child is charged exactly once, in whatever order things happen", arguments: UInt64(1)...12)
+    @Test("ID-35, AC-11, AC-13: each period of a child is charged exactly once, in whatever order things happen", arguments: Seeds.of(UInt64(1)...12))
     func lives(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()

@@ -31,7 +31,7 @@ import Testing
         [school.now - 1, school.now] + times.flatMap { [$0 - 0.001, $0, $0 + 0.001] } + [school.now + 1e9]
     }
 
-    @Test("AC-05: the search finds the entry that a walk through all of them finds", arguments: UInt64(1)...6)
+    @Test("AC-05: the search finds the entry that a walk through all of them finds", arguments: Seeds.of(UInt64(1)...6, atLeast: 3))
     func searchAgreesWithWalk(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let times = try await fill(Int(seed - 1) * Int.random(in: 1...9, using: &dice), skew: 0...0, using: &dice)
@@ -50,7 +50,7 @@ import Testing
         #expect(found == walked, "seed \(seed)")
     }
 
-    @Test("AC-05: where clocks differ, periods still follow one another and each entry is in one of them", arguments: UInt64(1)...4)
+    @Test("AC-05: where clocks differ, periods still follow one another and each entry is in one of them", arguments: Seeds.of(UInt64(1)...4))
     func periodsFollowOneAnother(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         let times = try await fill(25, skew: -100_000...100_000, using: &dice)

@@ -57,7 +57,7 @@ import Web
         }
     }
 
-    @Test("AC-03: payments, cancellings and repeats at once: what was cancelled is off the account once, the rest is on it once", arguments: UInt64(1)...4)
+    @Test("AC-03: payments, cancellings and repeats at once: what was cancelled is off the account once, the rest is on it once", arguments: Seeds.of(UInt64(1)...4))
     func onceWhateverHappens(_ seed: UInt64) async throws {
         try await Cabinet.story(school) { cabinet in
             let school = cabinet.school

@@ -67,7 +67,7 @@ import Testing
         }
     }
 
-    @Test("SC-01, BY-02: whatever moves between schools meanwhile, no money is made or lost, and what is given back comes from whom it was paid to", arguments: UInt64(1)...8)
+    @Test("SC-01, BY-02: whatever moves between schools meanwhile, no money is made or lost, and what is given back comes from whom it was paid to", arguments: Seeds.of(UInt64(1)...8))
     func moneyStays(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         try await school.open()

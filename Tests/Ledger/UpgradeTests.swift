@@ -23,7 +23,7 @@ private let before = LedgerService.migrations.map { series in
 @Suite("Books of before", .database(before)) struct UpgradeTests {
     let school = SchoolOfTests()
 
-    @Test("BY-02, AC-05, AC-12: charges of before are read, refunded, taken back and counted beside new ones", arguments: UInt64(1)...4)
+    @Test("BY-02, AC-05, AC-12: charges of before are read, refunded, taken back and counted beside new ones", arguments: Seeds.of(UInt64(1)...4))
     func booksGoOn(_ seed: UInt64) async throws {
         var dice = SeededGenerator(seed: seed)
         // Today's program, which opens the accounts, asks when their pupils left.

@@ -43,7 +43,9 @@ import Testing
         ).map { (person: $0.0, subject: $0.1) }
     }
 
-    @Test("BY-13: one letter for a happening, however often the broker delivers it; what comes together goes together", arguments: 0..<6)
+    @Test(
+        "BY-13: one letter for a happening, however often the broker delivers it; what comes together goes together",
+        arguments: Seeds.of(0..<6, atLeast: 3))
     func once(seed: Int) async throws {
         try await school.open()
         var dice = SeededGenerator(seed: seed)

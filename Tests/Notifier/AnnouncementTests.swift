@@ -87,7 +87,7 @@ import Web
         }
     }
 
-    @Test("MS-09: whoever is said to reads it, and nobody else, whomever the deputy head speaks to", arguments: 0..<4)
+    @Test("MS-09: whoever is said to reads it, and nobody else, whomever the deputy head speaks to", arguments: Seeds.of(0..<4))
     func audiences(seed: Int) async throws {
         let school = TalkingSchool(seed: 100 + seed)
         var dice = SeededGenerator(seed: seed)

@@ -255,7 +255,7 @@ import Web
         return false
     }
 
-    @Test("MS-02 to MS-04: who may write to whom, for everybody and everybody else of two schools", arguments: 0..<4)
+    @Test("MS-02 to MS-04: who may write to whom, for everybody and everybody else of two schools", arguments: Seeds.of(0..<4))
     func rule(seed: Int) async throws {
         let school = TalkingSchool(seed: 200 + seed)
         try await school.open()
@@ -278,7 +278,7 @@ import Web
 
     @Test(
         "nobody reads a message that is not his: not its page, not its file, not by a word; and nobody writes past the rules",
-        arguments: 0..<4)
+        arguments: Seeds.of(0..<4))
     func secrets(seed: Int) async throws {
         let school = TalkingSchool(seed: 300 + seed)
         try await school.story { browsers in

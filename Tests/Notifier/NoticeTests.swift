@@ -184,7 +184,7 @@ import Testing
         }
     }
 
-    @Test("JR-15, AC-06: no remark and no balance ever in anything that a pupil gets", arguments: 0..<12) func pupil(seed: Int) async throws {
+    @Test("JR-15, AC-06: no remark and no balance ever in anything that a pupil gets", arguments: Seeds.of(0..<12, atLeast: 4)) func pupil(seed: Int) async throws {
         try await school.open()
         try await school.enter()
         let secret = "Тайна\(seed)x\(seed * 7919 % 1000)"

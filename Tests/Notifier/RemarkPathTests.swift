@@ -75,7 +75,7 @@ import Web
         }
     }
 
-    @Test("JR-15: not by a copy of a message, a letter, a telephone or a search, whatever he has switched on", arguments: 0..<4)
+    @Test("JR-15: not by a copy of a message, a letter, a telephone or a search, whatever he has switched on", arguments: Seeds.of(0..<4))
     func paths(seed: Int) async throws {
         let school = TalkingSchool(seed: 500 + seed)
         let secret = Self.secret

@@ -168,7 +168,9 @@ extension PushServer {
         }
     }
 
-    @Test("JR-15: of what teachers write to parents nothing reaches a pupil's telephone, and no telephone shows it", arguments: 0..<4)
+    @Test(
+        "JR-15: of what teachers write to parents nothing reaches a pupil's telephone, and no telephone shows it",
+        arguments: Seeds.of(0..<4))
     func remarks(seed: Int) async throws {
         let service = try await PushServer()
         let school = TalkingSchool(seed: 11 + seed)

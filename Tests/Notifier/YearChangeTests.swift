@@ -113,7 +113,8 @@ import Testing
     }
 
     @Test(
-        "MV-12, MV-13: in any order and however often, those who were told stay told, nobody else is, and nothing is sent", arguments: 0..<4
+        "MV-12, MV-13: in any order and however often, those who were told stay told, nobody else is, and nothing is sent",
+        arguments: Seeds.of(0..<4)
     )
     func anyOrder(seed: Int) async throws {
         let summer = Summer(town: TalkingSchool(seed: 4300 + seed))

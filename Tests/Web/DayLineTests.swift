@@ -32,7 +32,7 @@ private func day(_ seed: Int) -> DayLine {
 }
 
 @Suite("The line of the day") struct DayLineTests {
-    @Test("no two labels overlap and none leaves the frame, whatever happens in a day", arguments: 0..<40)
+    @Test("no two labels overlap and none leaves the frame, whatever happens in a day", arguments: Seeds.of(0..<40))
     func nothingOverlaps(block: Int) {
         for seed in (block * 50)..<(block * 50 + 50) {
             let labels = day(seed).labels(amount)

@@ -84,7 +84,7 @@ extension SeededGenerator {
         #expect(try Multipart(larger[3...], contentType: form.contentType).parts == form.parts, "seed \(seed)")
     }
 
-    @Test("a form that lost its end anywhere is refused as a whole", arguments: UInt64(1)...60)
+    @Test("a form that lost its end anywhere is refused as a whole", arguments: Seeds.of(UInt64(1)...60))
     func cut(_ seed: UInt64) throws {
         var dice = SeededGenerator(seed: seed)
         var form = dice.form()
@@ -97,7 +97,7 @@ extension SeededGenerator {
         }
     }
 
-    @Test("anything at all is read or refused, and what is read was there", arguments: UInt64(1)...60)
+    @Test("anything at all is read or refused, and what is read was there", arguments: Seeds.of(UInt64(1)...60))
     func hostile(_ seed: UInt64) throws {
         var dice = SeededGenerator(seed: seed)
         let form = dice.form()
@@ -172,7 +172,7 @@ extension SeededGenerator {
         }
     }
 
-    @Test("of a form that was cut anywhere, what was typed before its first file is there and nothing else", arguments: UInt64(1)...60)
+    @Test("of a form that was cut anywhere, what was typed before its first file is there and nothing else", arguments: Seeds.of(UInt64(1)...60))
     func beginning(_ seed: UInt64) throws {
         var dice = SeededGenerator(seed: seed)
         let written = dice.form()

@@ -94,7 +94,9 @@ import Web
             String(repeating: "F", count: 300),
         ].map { Array($0.utf8) } + [[0], [0xFF], [0xC3]]
 
-    @Test("no mangled body ends the process, makes an answer too long, or becomes a message that Access cannot read", arguments: 0..<4)
+    @Test(
+        "no mangled body ends the process, makes an answer too long, or becomes a message that Access cannot read",
+        arguments: Seeds.of(0..<4))
     func mangled(seed: Int) async throws {
         var random = SeededGenerator(seed: seed)
         try site.send(version: 1, add: 1...5)

@@ -149,7 +149,7 @@ import Testing
         #expect(controller.cards == Set(1...100) && site.memory.state.confirmedVersion == 1)
     }
 
-    @Test("whatever is lost, late or restarted, a confirmed version is what the controller holds", arguments: 0..<8)
+    @Test("whatever is lost, late or restarted, a confirmed version is what the controller holds", arguments: Seeds.of(0..<8))
     func anyHistory(seed: Int) async throws {
         var random = SeededGenerator(seed: seed)
         var (controller, late) = (ModelController(cards: [500]), [String]())

@@ -17,7 +17,7 @@ import Testing
         case nobody, ledger, canteen, both
     }
 
-    @Test("BY-01: in the end every sale is paid once, and every other charge is listed", arguments: Loser.allCases, 1...5)
+    @Test("BY-01: in the end every sale is paid once, and every other charge is listed", arguments: Loser.allCases, Seeds.of(1...5))
     func storm(loser: Loser, seed: Int) async throws {
         try await TestDatabase.with(CanteenService.migrations) { canteen in
             try await TestDatabase.with(LedgerService.migrations) { ledger in

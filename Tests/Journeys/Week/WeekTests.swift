@@ -13,7 +13,7 @@ import Testing
 @Suite("A week of lunches") struct WeekTests {
     @Test(
         "with a holiday, a working Saturday, a move, a leaver, an illness and a subsidy, each lunch is paid once and every page agrees",
-        arguments: 0..<3)
+        arguments: Seeds.of(0..<3))
     func week(seed: Int) async throws {
         try await TestDatabase.with(CanteenService.migrations) { canteen in
             try await TestDatabase.with(LedgerService.migrations) { ledger in
