@@ -48,14 +48,15 @@ def pytest(run: Run, name: str, choice: list[str], environment: dict[str, str] |
     run.phase(name, [PYTHON, "-m", "pytest", *options, *choice], environment, None if sys.stdout.isatty() else NOT_PASSED)
 
 
-def build(run: Run, modules: list[str] | None) -> None:
+def build(run: Run, modules: list[str] | None, is_behind: bool = False) -> None:
     """The tests of these modules, of all for none; for `None` the programs alone. Under another clock they are built already."""
     if "FAKETIME" in os.environ or (modules is None and "ZVONOK_BIN" in os.environ):
         return
     command = ["deploy/swift", "build", *([] if modules is None else ["--build-tests"])]
     # Progress line by line is for somebody who watches.
     shown = None if sys.stdout.isatty() else BUILD_NEWS
-    run.phase("build", command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown)
+    name = "build of programs" if modules is None else "build of tests"
+    run.phase(name, command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown, is_behind)
 
 
 def start_servers(run: Run, modules: list[str]) -> dict[str, str]:
@@ -108,7 +109,7 @@ def installation(run: Run, name: str, ports: int) -> dict[str, str]:
 
 
 def released(run: Run, choice: list[str]) -> None:
-    """On the ports of the test servers, which have ended by then."""
+    """On the ports of the test servers, which do not run at the same time."""
     pytest(run, "released versions", choice, installation(run, "released", run.ports))
 
 
@@ -124,11 +125,15 @@ def cost(run: Run, choice: list[str]) -> None:
 
 def browser(run: Run, choice: list[str]) -> None:
     place = installation(run, "browser", run.ports + 100)
-    if run.phase("demo for the browser", ["deploy/up", "--detach", "--for-tests"], place):
+    if run.phase("demo for the browser", ["deploy/up", "--detach"], place):
         pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(run.folder / "browser" / "demo.json")})
+
+
+def stop_installation(folder: Path) -> None:
+    subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=os.environ | {"ZVONOK_RUN": str(folder)}, capture_output=True)
 
 
 def stop_installations(run: Run) -> None:
     """Also those of tests that were interrupted."""
     for secrets in list(run.folder.glob("**/secrets.json")):
-        subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=os.environ | {"ZVONOK_RUN": str(secrets.parent)}, capture_output=True)
+        stop_installation(secrets.parent)

@@ -16,6 +16,8 @@ from stack.layout import ROOT
 
 #: A command that has said nothing for so many seconds will not end by itself.
 SILENCE = 600
+#: Runs a command behind all others. Linux may share the processor between sessions first, so its own session steps back too.
+BEHIND = ["sh", "-c", '{ echo 19 >/proc/self/autogroup; } 2>/dev/null; exec nice -n 19 "$@"', "behind"]
 #: Swift Testing colours what it writes into a pipe.
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")
 FAILURE = re.compile(r"^✘ |^↳ |^(\S+ )?error: |^FAILED |^ERROR |Fatal error|unexpected signal")
@@ -52,14 +54,19 @@ class Run:
 
     def phase(
         self, name: str, command: Sequence[str | Path], environment: dict[str, str] | None = None, shown: re.Pattern[str] | None = None,
+        is_behind: bool = False,
     ) -> bool:
-        """Runs a command; whether it passed. All that it says goes to the log, and to the terminal what `shown` finds, or all."""
+        """Runs a command; whether it passed. All that it says goes to the log, and to the terminal what `shown` finds, or all.
+
+        One that `is_behind` gets only the processor time that nothing else wants, and may be silent for longer.
+        """
         if self.is_interrupted:
             return False
         began, said = time.monotonic(), list[str]()
         child = subprocess.Popen(
-            command, cwd=ROOT, env=os.environ | {"PYTHONUNBUFFERED": "1"} | (environment or {}), stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
+            [*BEHIND, *command] if is_behind else command, cwd=ROOT,
+            env=os.environ | {"PYTHONUNBUFFERED": "1"} | (environment or {}), stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=is_behind)
         self.running.add(child)
         with open(self.log, "a", buffering=1) as log:
             def hear(line: str) -> None:
@@ -68,7 +75,7 @@ class Run:
                 if shown is None or shown.search(line):
                     print(line, end="", flush=True)
 
-            listen(child, hear)
+            listen(child, hear, SILENCE * (4 if is_behind else 1))
         self.running.discard(child)
         self.phases.append(Phase(name, began - self.began, time.monotonic() - self.began, child.returncode == 0, said))
         return child.returncode == 0
@@ -94,7 +101,7 @@ class Run:
         return not failed
 
 
-def listen(child: "subprocess.Popen[str]", hear: Callable[[str], None]) -> None:
+def listen(child: "subprocess.Popen[str]", hear: Callable[[str], None], silence: int) -> None:
     """Passes on each line until the command has ended; one that stays silent is ended, after a look at where its threads stand."""
     heard = time.monotonic()
 
@@ -111,8 +118,8 @@ def listen(child: "subprocess.Popen[str]", hear: Callable[[str], None]) -> None:
     while child.poll() is None:
         with contextlib.suppress(subprocess.TimeoutExpired):
             child.wait(1)
-        if child.returncode is None and time.monotonic() - heard > SILENCE:
-            hear(f"✘ nothing was said for {SILENCE} s, and the command is ended\n")
+        if child.returncode is None and time.monotonic() - heard > silence:
+            hear(f"✘ nothing was said for {silence} s, and the command is ended\n")
             hear(threads(child.pid))
             child.kill()
     reader.join(5)
@@ -142,8 +149,6 @@ def table(phases: list[Phase], whole: float) -> str:
     for phase in sorted(phases, key=lambda phase: phase.began):
         rows.append((phase.name, clock(phase.began), clock(phase.ended - phase.began), str(count(phase) or ""),
                      "" if phase.is_passed else "FAILED"))
-    built = [phase.ended for phase in phases if phase.name == "build"]
-    rows += [("after the build", "", clock(whole - max(built)), "", "")] if built else []
     rows.append(("all", "", clock(whole), "", ""))
     return "\n".join(f"{name:<24}{began:>7}{took:>7}{tests:>7}  {state}".rstrip() for name, began, took, tests, state in rows)
 

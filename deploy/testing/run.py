@@ -30,23 +30,27 @@ ALL = {"everything": ["deploy/test"]} | {trial.name: ["deploy/test", *trial.name
 
 
 def everything(run: Run) -> None:
-    """What needs no build is done while the compiler works, and ends the run with the build when it fails."""
+    """Keeps both cores at work. What needs no build is done beside the build of the programs, and ends the run with it when it fails."""
     servers: dict[str, str] = {}
 
-    def beside_the_compiler() -> None:
+    def without_programs() -> None:
         if run.phase("installation", ["deploy/install", "tests"]):
             parts.checks(run)
             parts.pytest(run, "commands and demo", ["Tests/Deploy"])
-        if run.is_green:
-            servers.update(parts.start_servers(run, []))
 
-    parts.side_by_side(run, lambda: parts.build(run, []), beside_the_compiler)
+    def released_and_servers() -> None:
+        parts.released(run, ["Tests/Released"])
+        servers.update(parts.start_servers(run, []))
+
+    parts.side_by_side(run, lambda: parts.build(run, None), without_programs)
     if not run.is_green:
         return
-    parts.swift_tests(run, servers, None, without=LONG_SUITES)
+    # Browser, brokers and services often wait for each other. The compiler fills the gaps: it has no time limit to miss.
     in_browser = ["Tests/Browser", "--ignore", LONG_IN_BROWSER]
-    # The Swift tests keep every core busy. These wait for brokers and services to start.
-    parts.side_by_side(run, lambda: parts.released(run, ["Tests/Released"]), lambda: parts.browser(run, in_browser))
+    parts.side_by_side(run, lambda: parts.browser(run, in_browser), released_and_servers, lambda: parts.build(run, [], is_behind=True))
+    parts.stop_installation(run.folder / "browser")
+    if servers and all(phase.is_passed for phase in run.phases if phase.name == "build of tests"):
+        parts.swift_tests(run, servers, None, without=LONG_SUITES)
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
