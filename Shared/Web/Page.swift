@@ -5,7 +5,7 @@ import Kernel
 /// What a resource shows: one value that a template turns into a page and an encoder into JSON.
 ///
 /// Mustache reads stored properties only, and a misspelt key renders as nothing: keep ready strings here, and let a test ask
-/// ``TemplateCheck`` about every page. What JSON should not say is left out by `CodingKeys`.
+/// ``TemplateCheck`` about every page. The OpenAPI document promises every stored property, so `CodingKeys` may leave out only optional ones.
 public protocol Page: Encodable, Sendable {
     /// `statement/show` for `Views/statement/show.mustache`.
     static var template: String { get }

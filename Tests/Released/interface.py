@@ -64,6 +64,32 @@ def fields(
         yield from fields(value, document, f"{place}.{key}", above)
 
 
+def absent(value: Any, schema: dict[str, Any], document: dict[str, Any], place: str = "") -> Iterator[str]:
+    """The fields that a schema says are always there, and a value does not have."""
+    schema = resolved(schema, document)
+    if isinstance(value, list):
+        for inner in value:
+            yield from absent(inner, schema.get("items", {}), document, f"{place}[]")
+    elif isinstance(value, dict):
+        yield from (f"{place}.{key}" for key in schema.get("required", []) if key not in value)
+        for key, inner in value.items():
+            known = schema.get("properties", {}).get(key, schema.get("additionalProperties", {}))
+            yield from absent(inner, known, document, f"{place}.{key}")
+
+
+def undelivered(document: dict[str, Any], answers: dict[str, Any]) -> set[str]:
+    """What an OpenAPI document promises of its pages, and their answers by «who address» do not hold."""
+    schemas = {}
+    for path, methods in document["paths"].items():
+        if content := methods.get("get", {}).get("responses", {}).get("200", {}).get("content", {}).get("application/json"):
+            schemas[re.sub(r"{\w+}", "{}", path)] = content.get("schema", {})
+    found = set()
+    for page, answer in answers.items():
+        route = re.sub(r"[0-9a-f]{8}-[0-9a-f-]{27}", "{}", page.split(" ", 1)[1])
+        found |= {f"{route}: no field {place}" for place in absent(answer, schemas.get(route, {}), document)}
+    return found
+
+
 def of_openapi(document: dict[str, Any]) -> Interface:
     """Routes with their parameters, what their forms know, and what their answers hold."""
     found = Interface()

@@ -37,10 +37,21 @@ def installation(released: Path) -> Iterator[Installation]:
     opened.end()
 
 
+@pytest.fixture(scope="session")
+def documents(installation: Installation) -> dict[str, Any]:
+    """Today's OpenAPI documents by service."""
+    return {name: installation.program(name, "openapi", "--config", str(installation.layout.config_file(name))) for name in SERVICES}
+
+
+@pytest.fixture(scope="session")
+def answers(installation: Installation, released: Path) -> dict[str, Any]:
+    """What the kept pages say today."""
+    return pages.asked(installation.demo, kept(released, "pages"))
+
+
 @pytest.mark.parametrize("service", SERVICES)
-def test_programs_find_their_routes(installation: Installation, released: Path, service: str) -> None:
-    today = installation.program(service, "openapi", "--config", str(installation.layout.config_file(service)))
-    broken = interface.of_openapi(kept(released, f"openapi-{service}")).broken_by(interface.of_openapi(today))
+def test_programs_find_their_routes(documents: dict[str, Any], released: Path, service: str) -> None:
+    broken = interface.of_openapi(kept(released, f"openapi-{service}")).broken_by(interface.of_openapi(documents[service]))
     assert not broken, "\n".join(broken)
 
 
@@ -57,10 +68,14 @@ def test_listeners_find_their_messages(released: Path) -> None:
     assert not broken, "\n".join(broken)
 
 
-def test_pages_say_what_they_said(installation: Installation, released: Path) -> None:
-    before = kept(released, "pages")
-    lost = corrections.unexplained(pages.lost(before, pages.asked(installation.demo, before)), corrections.of(released))
+def test_pages_say_what_they_said(answers: dict[str, Any], released: Path) -> None:
+    lost = corrections.unexplained(pages.lost(kept(released, "pages"), answers), corrections.of(released))
     assert not lost, "\n".join(lost[:200])
+
+
+def test_pages_hold_what_their_description_promises(documents: dict[str, Any], answers: dict[str, Any]) -> None:
+    missing = sorted(line for document in documents.values() for line in interface.undelivered(document, answers))
+    assert not missing, "\n".join(missing)
 
 
 def test_the_books_are_right(installation: Installation) -> None:

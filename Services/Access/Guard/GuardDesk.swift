@@ -31,11 +31,6 @@ struct GuardDesk: Encodable, Sendable {
     /// That nobody was found, or more than are shown.
     let searchNote: String?
 
-    /// Programs read `list` from the page itself.
-    private enum CodingKeys: String, CodingKey {
-        case fire, rollCall, rollCallAddress, refused, lines, log, found, searchNote
-    }
-
     static let who = Input.lookup("who", .tr("Name, class or card")).assisted(type: "search")
     private static let (lastPassages, maximumFound) = (10, 40)
     private static let refusalStays: TimeInterval = 180

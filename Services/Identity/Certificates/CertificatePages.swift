@@ -42,11 +42,6 @@ struct CertificatePage: Page {
     /// False for an adult whom the family has let in.
     let isRepresentative: Bool
 
-    enum CodingKeys: String, CodingKey {
-        case title, section, child, accent, name, number, representative, email, hasEmail, consent, consents, particulars, fields, isOpen
-        case password, done
-    }
-
     /// What the page is made of.
     struct Reading: Sendable {
         let child: UUID

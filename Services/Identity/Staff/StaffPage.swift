@@ -14,7 +14,7 @@ struct StaffPage: Page {
         let state: String?
     }
 
-    struct RoleGroup: Sendable {
+    struct RoleGroup: Encodable, Sendable {
         let key: String
         let title: String
         let count: Int
@@ -37,11 +37,6 @@ struct StaffPage: Page {
         /// That the search found nobody, or more than are shown.
         var note: String?
         var isRefused = false
-
-        /// Programs read `people`.
-        private enum CodingKeys: String, CodingKey {
-            case id, name, rules, people, appoint, number, role, className
-        }
     }
 
     /// A refused appointment, as it was typed.
