@@ -46,16 +46,35 @@ create function pg_temp.named(whole text) returns setof uuid language sql as $$
     select id from regexp_matches(whole, '[0-9a-f]{8}-[0-9a-f-]{27}', 'gi') as named join leaver on id = named[1]::uuid
 $$;
 
+-- Every foreign key, with the conditions that a child belongs to a parent and that it names one.
+create temporary table link as
+select c.conrelid::regclass as child, c.confrelid::regclass as parent,
+    string_agg(format('child.%I = parent.%I', a.attname, b.attname), ' and ') as is_same,
+    string_agg(format('child.%I is not null', a.attname), ' and ') as is_named
+from pg_constraint c
+    cross join lateral unnest(c.conkey, c.confkey) as pair (own, other)
+    join pg_attribute a on a.attrelid = c.conrelid and a.attnum = pair.own
+    join pg_attribute b on b.attrelid = c.confrelid and b.attnum = pair.other
+where c.contype = 'f'
+group by c.oid, c.conrelid, c.confrelid;
+
 do $$
 declare
     place regclass;
+    texts text;
     keeps_one boolean;
 begin
-    for place in select name from filled where is_shrunk order by name::text loop
-        execute format('select exists (select from %s as kept where not exists (select from pg_temp.named(kept::text)))', place)
-            into keeps_one;
+    -- A row goes with a leaver whom it names, or whom the row names that it belongs to.
+    for texts in
+        select format('select kept::text as whole from %s as kept', name) from filled where is_shrunk
+        union all
+        select format('select concat(child, parent) as whole from %s as child left join %s as parent on %s', child, parent, is_same)
+        from link join filled on name = child where is_shrunk
+        order by 1 desc
+    loop
+        execute format('select exists (select from (%s) as kept where not exists (select from pg_temp.named(whole)))', texts) into keeps_one;
         if not keeps_one then
-            execute format('delete from leaver where id in (select pg_temp.named((select kept::text from %s as kept limit 1)))', place);
+            execute format('delete from leaver where id in (select pg_temp.named((%s limit 1)))', texts);
         end if;
     end loop;
     -- A child that stays keeps its parents.
@@ -74,17 +93,7 @@ declare
 begin
     while all_gone > 0 loop
         all_gone := 0;
-        for link in
-            select c.conrelid::regclass as child, c.confrelid::regclass as parent,
-                string_agg(format('child.%I = parent.%I', a.attname, b.attname), ' and ') as is_same,
-                string_agg(format('child.%I is not null', a.attname), ' and ') as is_named
-            from pg_constraint c
-                cross join lateral unnest(c.conkey, c.confkey) as pair (own, other)
-                join pg_attribute a on a.attrelid = c.conrelid and a.attnum = pair.own
-                join pg_attribute b on b.attrelid = c.confrelid and b.attnum = pair.other
-            where c.contype = 'f'
-            group by c.oid, c.conrelid, c.confrelid
-        loop
+        for link in select * from pg_temp.link loop
             execute format(
                 'delete from %s as child where %s and not exists (select from %s as parent where %s)',
                 link.child, link.is_named, link.parent, link.is_same);
