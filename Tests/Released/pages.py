@@ -17,6 +17,8 @@ from installation import Demo
 #: Balances, statements and marks: their figures are promised. Of every other page, the names of its fields.
 WITH_FIGURES = re.compile(
     r"/ledger/children/[^/]+/(balance|statement)(\?.*)?$|/journal/children/[^/]+/(marks|written-marks|results|results/all-years)$")
+#: No gate answers an opened installation, and after a minute it warns of that. These fields are held by their description alone.
+COMES_WITH_TIME = ".devices[].warnings[]"
 
 
 def askable(demo: Demo, documents: Iterable[dict[str, Any]]) -> list[str]:
@@ -115,7 +117,8 @@ def lost(released: dict[str, Any], today: dict[str, Any]) -> list[str]:
                 missing.append(f"{address}: answered {answers[0]}, now {answers[1]}")
             continue
         known = {place for place, _ in leaves(now)}
-        missing += [f"{address}: no field {place}" for place in sorted({place for place, _ in leaves(before)} - known)]
+        wanted = {place for place, _ in leaves(before) if not place.startswith(COMES_WITH_TIME)}
+        missing += [f"{address}: no field {place}" for place in sorted(wanted - known)]
         missing += [f"{address}: does not say {figure}" for figure in sorted(figures(before) - figures(now))]
         if WITH_FIGURES.search(address):
             missing += [f"{address}: {place} is no longer {amount}" for place, amount in amounts(before) - amounts(now)]
