@@ -49,8 +49,8 @@ import Testing
             let json = try JSONSerialization.jsonObject(with: try await mother.bytes(path + ".json")) as? [String: Any]
             #expect(
                 json?.keys.sorted() == [
-                    "accent", "child", "consent", "consents", "email", "fields", "hasEmail", "isOpen", "name", "particulars", "password",
-                    "representative", "section", "title",
+                    "accent", "applicationFields", "applicationLines", "child", "consent", "consents", "email", "fields", "hasEmail",
+                    "isOpen", "isRepresentative", "name", "particulars", "password", "representative", "section", "title",
                 ])
 
             // ID-37: without a certificate the statement renews the password and makes no number up.
