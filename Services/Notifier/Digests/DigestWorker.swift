@@ -69,7 +69,7 @@ struct SendDigestsCommand: AsyncParsableCommand {
     func run() async throws {
         let moment = now.flatMap { Date(iso8601: $0) }
         if now != nil, moment == nil { throw ValidationError("--now is no moment in ISO 8601") }
-        let (count, trouble) = try await withParts(of: NotifierService.self, options) { parts in
+        let (count, trouble) = try await withParts(of: NotifierService.self, options, needsPages: true) { parts in
             guard let delivery = LetterDelivery(parts) else { throw ValidationError("mail.url is not configured") }
             var digests = Digests(pages: parts.pages, publicAddress: parts.publicAddress)
             // The letter of a later hour tells all that has happened by now.

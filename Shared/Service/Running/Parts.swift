@@ -30,7 +30,7 @@ public struct Parts: Sendable {
     /// Where the broker is.
     public let broker: BrokerConfiguration
 
-    /// Its templates, catalogues and assets. Only an administration command has not read them at its start, and ends here if it cannot.
+    /// Its templates, catalogues and assets. An administration command asks for them with `needsPages`, or traps here if unreadable.
     public var pages: Pages {
         do { return try readPages() } catch { fatalError("the program's resources cannot be read: \(error)") }
     }

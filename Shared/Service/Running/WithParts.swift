@@ -17,15 +17,15 @@ import Postgres
 /// }
 /// ```
 ///
+/// - Parameter needsPages: whether `body` uses ``Parts/pages``. Reading them takes longer than most commands do.
 /// - Throws: ``ConfigurationRefused``; `Migrations.Refused` when the schema is not what the program expects.
 public func withParts<S: SchoolService, T>(
-    of service: S.Type, _ options: ServiceOptions, _ body: (Parts) async throws -> T
+    of service: S.Type, _ options: ServiceOptions, needsPages: Bool = false, _ body: (Parts) async throws -> T
 ) async throws -> T {
     let opened = try await Opened(service, options)
     let outcome: Result<T, any Error>
     do {
-        // Reading the pages takes longer than most commands do, and few have any.
-        outcome = .success(try await body(try await opened.parts(readsPagesLater: true)))
+        outcome = .success(try await body(try await opened.parts(readsPagesLater: !needsPages)))
     } catch {
         outcome = .failure(error)
     }

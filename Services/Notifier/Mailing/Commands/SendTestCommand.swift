@@ -16,7 +16,7 @@ struct SendTestCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard let address = EmailAddress(address) else { throw ValidationError("«\(address)» is no address like name@example.org") }
-        let trial = try await withParts(of: NotifierService.self, options) { try await Self.send(to: address, $0) }
+        let trial = try await withParts(of: NotifierService.self, options, needsPages: true) { try await Self.send(to: address, $0) }
         for line in trial.lines { print(line) }
         if !trial.isTaken { throw ExitCode.failure }
     }
