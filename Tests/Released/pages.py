@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import json
 import re
+import time
 import urllib.error
 import urllib.request
 from collections import Counter, defaultdict
@@ -17,7 +18,7 @@ from installation import Demo
 #: Balances, statements and marks: their figures are promised. Of every other page, the names of its fields.
 WITH_FIGURES = re.compile(
     r"/ledger/children/[^/]+/(balance|statement)(\?.*)?$|/journal/children/[^/]+/(marks|written-marks|results|results/all-years)$")
-#: No gate answers an opened installation, and after a minute it warns of that. These fields are held by their description alone.
+#: No gate answers an opened installation, and after a minute it warns of that.
 COMES_WITH_TIME = ".devices[].warnings[]"
 
 
@@ -47,6 +48,19 @@ def asked(demo: Demo, pages: Iterable[str]) -> dict[str, Any]:
 
     with ThreadPoolExecutor(3) as readers:
         return {page: answer for answers in readers.map(of, wanted) for page, answer in answers.items()}
+
+
+def asked_again(demo: Demo, released: dict[str, Any]) -> dict[str, Any]:
+    """What the kept pages say today. One that warned of its gates is asked until it does so again, for up to three minutes."""
+    def warns(answer: Any) -> bool:
+        return any(place.startswith(COMES_WITH_TIME) for place, _ in leaves(answer))
+
+    deadline = time.monotonic() + 180
+    today = asked(demo, released)
+    while (early := [page for page in released if warns(released[page]) and not warns(today[page])]) and time.monotonic() < deadline:
+        time.sleep(5)
+        today |= asked(demo, early)
+    return today
 
 
 def answer_of(opener: urllib.request.OpenerDirector, address: str) -> Any:
@@ -117,7 +131,7 @@ def lost(released: dict[str, Any], today: dict[str, Any]) -> list[str]:
                 missing.append(f"{address}: answered {answers[0]}, now {answers[1]}")
             continue
         known = {place for place, _ in leaves(now)}
-        wanted = {place for place, _ in leaves(before) if not place.startswith(COMES_WITH_TIME)}
+        wanted = {place for place, _ in leaves(before)}
         missing += [f"{address}: no field {place}" for place in sorted(wanted - known)]
         missing += [f"{address}: does not say {figure}" for figure in sorted(figures(before) - figures(now))]
         if WITH_FIGURES.search(address):

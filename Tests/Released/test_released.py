@@ -46,7 +46,7 @@ def documents(installation: Installation) -> dict[str, Any]:
 @pytest.fixture(scope="session")
 def answers(installation: Installation, released: Path) -> dict[str, Any]:
     """What the kept pages say today."""
-    return pages.asked(installation.demo, kept(released, "pages"))
+    return pages.asked_again(installation.demo, kept(released, "pages"))
 
 
 @pytest.mark.parametrize("service", SERVICES)
