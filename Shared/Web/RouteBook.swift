@@ -43,6 +43,8 @@ public struct RouteBook: Sendable {
         var again: (@Sendable (Visit, FieldErrors) async throws -> any Page)? = nil
         /// Whether everybody begins here: who has no use for it is sent to his own first page.
         var isStart = false
+        /// Whether it needs a fresh proof of who the reader is, where his school requires the second step.
+        var asksAgain = false
         /// The most that a request may weigh.
         var most = Oversize.usual
         /// What it shows, where that is known: for the document of the interface.
@@ -123,6 +125,16 @@ public struct RouteBook: Sendable {
         events: @escaping @Sendable (Visit) async throws -> AsyncStream<ServerEvent>
     ) {
         routes.append(Route(method: .get, path: path, door: .permitted(permission, subject), act: .live(events), inputs: inputs))
+    }
+
+    /// Marks routes of the book as grave acts, before which the password or a code is asked again (``ProofPage``).
+    public mutating func askAgain(before method: HTTPRequest.Method, _ paths: String...) {
+        for path in paths {
+            guard let index = routes.firstIndex(where: { $0.method == method && $0.path == path }) else {
+                preconditionFailure("\(method) \(path) is not in the book")
+            }
+            routes[index].asksAgain = true
+        }
     }
 
     /// A route that needs no sign-in; its visit may be signed in all the same.

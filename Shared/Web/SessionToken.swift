@@ -47,6 +47,8 @@ public struct SessionToken: JWTPayload, Sendable {
     public var starts: [String]?
     /// Topics that no child's grant opens to this guardian: their sections would only lead to a refusal. Older tokens name none.
     public var closed: [String]?
+    /// Until when his last password or code lets him do grave acts; nil where no school of his asks again.
+    public var provedUntil: Date?
 
     public init(
         person: UUID, session: UUID, rights: Int64, name: String, kids: [Kid] = [], language: String = "ru",

@@ -37,6 +37,8 @@ public struct Visit: Sendable {
 
     /// The first pages of the reader's roles, as the token names them.
     var starts: [String]? = nil
+    /// As the token names it.
+    var provedUntil: Date? = nil
     /// The request was larger than what is read of one: `body` is its beginning.
     var oversize: Oversize? = nil
     /// The form was refused, and is read only to be shown once more.

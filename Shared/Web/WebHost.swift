@@ -220,6 +220,9 @@ public struct WebHost: Sendable {
                     looked = nil
                 }
             }
+            if route.asksAgain, let question = try await visit.questionAboutProof(at: request.uri.description) {
+                return try await deliver(question, to: visit, route)
+            }
             // After the door: to whoever may not send it, its size is no business.
             if let oversize = body.oversize {
                 guard let errors = oversize.errors(for: visit, files: files) else { throw oversize.problem(for: visit) }
@@ -306,6 +309,7 @@ public struct WebHost: Sendable {
             catalogue: pages.catalogue)
         visit.oversize = body.oversize
         visit.starts = token?.starts
+        visit.provedUntil = token?.provedUntil
         return visit
     }
 
