@@ -31,7 +31,7 @@ public enum EventCatalogue {
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self,
                 BankDetailsChanged.self, MoneyMoved.self, SubsidyChanged.self, DayBooked.self, ChargesBooked.self,
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
-                CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self,
+                CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -63,6 +63,7 @@ public enum EventCatalogue {
         CommandRoute(command: Charge.self, senders: ["canteen"], receiver: "ledger"),
         CommandRoute(command: WithdrawCharge.self, senders: ["canteen"], receiver: "ledger"),
         CommandRoute(command: SendAccessLetter.self, senders: ["identity"], receiver: "notifier"),
+        CommandRoute(command: SendWarningLetter.self, senders: ["identity"], receiver: "notifier"),
         CommandRoute(command: RegisterCertificate.self, senders: ["identity"], receiver: "ledger"),
         CommandRoute(
             command: RecordLooks.self, senders: ["identity", "ledger", "canteen", "access", "journal", "notifier"],
@@ -77,7 +78,7 @@ public enum EventCatalogue {
             people + [
                 AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
                 CertificateAccountChanged.self, YearResultsChanged.self, LedgerFollowedYear.self, CanteenFollowedYear.self,
-                AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self,
+                AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self, SupplyAccountChanged.self,
             ]
         ),
         (

@@ -94,6 +94,19 @@ import Web
         }
     }
 
+    @Test("a warning that is asked for twice is one letter, in Russian") func warnings() async throws {
+        let letters = try await letters
+        let warnings = WarningKind.allCases.map { kind in
+            SendWarningLetter(
+                letterID: .v7(), personID: school.mother, kind: kind, email: "olga@example.org", language: "ru", greeting: "Ольга",
+                about: "Лицей <1>", link: "https://school.test/identity/audit", at: Date())
+        }
+        for _ in 0..<2 { try await school.database.transaction { try letters.take(warnings: warnings + warnings, in: $0) } }
+        let kept = try await school.database.rows("select subject, body_html from letter", as: String.self, String.self)
+        #expect(kept.map(\.0).sorted() == ["Вход из нового браузера", "Изменены банковские реквизиты"])
+        #expect(kept.allSatisfy { $0.1.contains("Лицей &lt;1") && $0.1.contains("/identity/audit") })
+    }
+
     @Test("what has come too late is not sent, and a server that is away is tried again") func late() async throws {
         try await take([command(until: Date(timeIntervalSinceNow: -1))])
         let server = try await MailServer("later")

@@ -20,7 +20,10 @@ enum NotifierHearings {
         Hearing(
             queue: "notifier.letters", exchange: .commands, order: .competing, prefetch: 100, batch: 50,
             afterBatch: { _ in UrgentLetters.asked.fire() },
-            [.batch(SendAccessLetter.self) { commands, tx, _ in try access.take(commands.map(\.event), in: tx) }])
+            [
+                .batch(SendAccessLetter.self) { commands, tx, _ in try access.take(commands.map(\.event), in: tx) },
+                .batch(SendWarningLetter.self) { commands, tx, _ in try access.take(warnings: commands.map(\.event), in: tx) },
+            ])
     }
 
     private static let feed = Hearing(
