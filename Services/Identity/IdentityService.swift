@@ -2,6 +2,7 @@ import ArgumentParser
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Lists
 import Messaging
 import Service
@@ -22,7 +23,7 @@ import Web
     static func main() async { await run() }
 
     static let settings = PortalSettings.keys + [
-        SecretBox.setting, SecretBox.previousSetting,
+        SecretBox.setting, SecretBox.previousSetting, SecondStepRule.setting,
         Setting("contract.agent", "Name of the payment agent in printed contracts (SC-08)", default: Cabinet.standardAgent)
     ]
 
@@ -31,7 +32,8 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         [
             DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing,
-            WhenBankDetailsChange.hearing, WhenCertificateChanges.hearing, WhenSchoolIsExported.hearing,
+            WhenBankDetailsChange.hearing(AccessLetters(outbox: parts.outbox, publicAddress: parts.publicAddress)),
+            WhenCertificateChanges.hearing, WhenSchoolIsExported.hearing,
             WhenYearIsFollowed.hearing,
         ]
     }
@@ -58,6 +60,8 @@ import Web
         KioskRoutes(cabinet: cabinet).add(to: &book)
         TerminalRoutes(cabinet: cabinet).add(to: &book)
         ContractRoutes(cabinet: cabinet).add(to: &book)
+        ProofRoutes(cabinet: cabinet).add(to: &book)
+        SchoolRulesRoutes(database: parts.database).add(to: &book)
         SecondStepRoutes(cabinet: cabinet).add(to: &book)
         SecondFactorRoutes(cabinet: cabinet).add(to: &book)
         StaffRoutes(cabinet: cabinet).add(to: &book)
@@ -73,6 +77,7 @@ import Web
         FamilyRoutes(cabinet: cabinet).add(to: &book)
         LookRoutes(cabinet: cabinet).add(to: &book)
         MergingRoutes(cabinet: cabinet).add(to: &book)
+        book.askAgain(before: .get, "/identity/schools/{school}/export.zip")
         return book
     }
 

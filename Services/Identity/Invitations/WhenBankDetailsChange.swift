@@ -6,13 +6,19 @@ import Postgres
 
 /// Ledger has said where banks send money for a school's accounts: sheets printed from now on have a payment code (AC-04).
 struct WhenBankDetailsChange {
-    static let hearing = Hearing(
-        queue: "identity.bank-details",
-        [
-            .each(BankDetailsChanged.self) { received, transaction, _ in
-                try WhenBankDetailsChange(details: received.event, version: received.version).react(in: transaction)
-            }
-        ])
+    static func hearing(_ letters: AccessLetters) -> Hearing {
+        Hearing(
+            queue: "identity.bank-details",
+            [
+                .each(BankDetailsChanged.self) { received, transaction, _ in
+                    try BankDetailsChange(received.event, version: received.version, now: Date(), in: transaction)?.tell(letters, in: transaction)
+                    try WhenBankDetailsChange(details: received.event, version: received.version).react(in: transaction)
+                },
+                .each(SupplyAccountChanged.self) { received, transaction, _ in
+                    try BankDetailsChange(received.event).tell(letters, in: transaction)
+                },
+            ])
+    }
 
     let details: BankDetailsChanged
     /// With its owner's epoch.

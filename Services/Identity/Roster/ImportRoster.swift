@@ -19,6 +19,8 @@ struct ImportRoster: Sendable {
     var isComplete = false
     /// How far it reaches that somebody makes on a page.
     var scope: ImportScope?
+    /// The rule of a new school whose line names none.
+    var requiresSecondStep = false
     /// Lines per transaction.
     var batch = 1000
     /// Told how many people are done, for whoever waits.
@@ -132,7 +134,7 @@ struct ImportRoster: Sendable {
     private func parts(_ stage: Stage, _ roster: Roster) -> [Part] {
         let scope = scope
         switch stage {
-        case .schools: return [{ try ImportSchools(roster: roster, scope: scope).run(in: $0, $1) }]
+        case .schools: return [{ try ImportSchools(roster: roster, scope: scope, requiresSecondStep: requiresSecondStep).run(in: $0, $1) }]
         case .pupils:
             // On a page a new class is seen before it is made; a command is told that it is missing.
             let classes: [Part] = scope == nil ? [] : [{ try OpenMissingClasses(lines: roster.pupils).run(in: $0, $1) }]
@@ -239,6 +241,7 @@ struct ImportTrace: Sendable {
 struct ImportSchools: Sendable {
     let roster: Roster
     var scope: ImportScope?
+    var requiresSecondStep = false
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
@@ -257,10 +260,11 @@ struct ImportSchools: Sendable {
                 """
                 insert into school as s (id, code, name, time_zone, modules, password_signs, second_factor, roster_line)
                 values (\(proposed), \(school.code), \(school.name), \(school.zone.identifier), \(school.modules),
-                        coalesce(\(school.allowsPasswordSigns), true), coalesce(\(school.needsSecondFactor), false), \(says))
+                        coalesce(\(school.allowsPasswordSigns), true), coalesce(\(school.needsSecondFactor), \(requiresSecondStep)), \(says))
                 on conflict (code) do update set name = excluded.name, time_zone = excluded.time_zone,
                     modules = \(ConnectModules.listed), roster_line = excluded.roster_line, ended = false,
                     password_signs = coalesce(\(school.allowsPasswordSigns), s.password_signs),
+                    second_factor_narrow = s.second_factor and s.second_factor_narrow,
                     second_factor = coalesce(\(school.needsSecondFactor), s.second_factor), version = s.version + 1
                 where s.roster_line is distinct from excluded.roster_line or s.ended
                 returning s.id

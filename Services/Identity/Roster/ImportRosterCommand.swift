@@ -36,7 +36,8 @@ struct ImportRosterCommand: AsyncParsableCommand {
         let report = try await withParts(of: IdentityService.self, options) { parts in
             let clock = ContinuousClock()
             let started = clock.now
-            let report = try await ImportRoster(roster: roster, isComplete: complete).run(parts.database, parts.outbox)
+            let report = try await ImportRoster(roster: roster, isComplete: complete, requiresSecondStep: SecondStepRule.isForNewSchools(parts))
+                .run(parts.database, parts.outbox)
             print(report.table)
             print("in \(started.duration(to: clock.now).formatted(.units(allowed: [.seconds, .milliseconds])))")
             if complete, report.pupils.ended > 0, report.pupils.added > 0 {

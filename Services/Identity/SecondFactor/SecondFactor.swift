@@ -1,4 +1,3 @@
-import Events
 import Foundation
 import Kernel
 import Messaging
@@ -14,9 +13,6 @@ struct SecondFactor: Sendable, Equatable {
 
     var isOn: Bool { since != nil }
 
-    /// Whoever handles money or people (SC-06).
-    static let demandingRoles: [Role] = [.accountant, .cashier, .curator, .secretary, .operatorOfSystem, .director]
-
     static func read(of personID: UUID, in transaction: borrowing Transaction) throws -> SecondFactor {
         let since = try transaction.first(
             "select confirmed_at from second_factor where person_id = \(personID) and confirmed_at is not null", as: Date.self)
@@ -26,14 +22,7 @@ struct SecondFactor: Sendable, Equatable {
     }
 
     static func isRequired(of personID: UUID, in transaction: borrowing Transaction) throws -> Bool {
-        try transaction.first(
-            """
-            select exists (
-                select from role_held r join school s on s.id = r.school_id
-                where r.person_id = \(personID) and not r.ended and s.second_factor
-                  and r.role = any(\(demandingRoles.map(\.rawValue))))
-            """,
-            as: Bool.self) ?? false
+        try StaffDemands(of: personID, in: transaction).needsSecondStep
     }
 
     /// What comes after the proof of who somebody is.

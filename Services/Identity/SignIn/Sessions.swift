@@ -11,6 +11,8 @@ struct OpenedSession: Sendable, Equatable {
     let personID: UUID
     let renewal: RandomToken
     let expiresAt: Date
+    /// Until when grave acts need no new proof; nil where they never do.
+    let provedUntil: Date?
 }
 
 /// Someone has proved who he is: a session with its first renewal token.
@@ -33,7 +35,8 @@ struct OpenSession: Sendable {
             """)
         try transaction.execute(
             "insert into renewal (token_hash, session_id, issued_at) values (\(token.hash), \(id), \(now))")
-        return OpenedSession(id: id, personID: personID, renewal: token, expiresAt: expiresAt)
+        let provedUntil = try StaffDemands(of: personID, in: transaction).isAskedAgain ? now + ProveAgain.goodFor : nil
+        return OpenedSession(id: id, personID: personID, renewal: token, expiresAt: expiresAt, provedUntil: provedUntil)
     }
 }
 
@@ -69,20 +72,33 @@ struct RenewSession: Sendable {
         case reused
     }
 
+    private struct Found {
+        let usedAt: Date?
+        let sessionID: UUID
+        let personID: UUID
+        let startedAt: Date
+        let provedAt: Date
+        let isOver: Bool
+    }
+
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
         let found = try transaction.record(
             """
-            select r.used_at, s.id, s.person_id, s.expires_at, s.ended_at is not null or p.ended as is_over
+            select r.used_at, s.id, s.person_id, s.expires_at, s.ended_at is not null or p.ended as is_over,
+                s.started_at, coalesce(s.proved_at, s.started_at) as proved_at
             from renewal r join session s on s.id = r.session_id join person p on p.id = s.person_id
             where r.token_hash = \(RandomToken.hash(token))
             for update of s, r
             """
         ) { row in
             let isOver = try row["is_over", as: Bool.self] || row["expires_at", as: Date.self] <= now
-            return try (row["used_at", as: Date?.self], row["id", as: UUID.self], row["person_id", as: UUID.self], isOver)
+            return try Found(
+                usedAt: row["used_at"], sessionID: row["id"], personID: row["person_id"], startedAt: row["started_at"],
+                provedAt: row["proved_at"], isOver: isOver)
         }
-        guard let (usedAt, sessionID, personID, isOver) = found, !isOver else { return .over }
-        if let usedAt, now.timeIntervalSince(usedAt) > Self.grace {
+        guard let found, !found.isOver else { return .over }
+        let (sessionID, personID) = (found.sessionID, found.personID)
+        if let usedAt = found.usedAt, now.timeIntervalSince(usedAt) > Self.grace {
             try EndSessions.one(sessionID, of: personID, because: "reuse", now: now, in: transaction, outbox)
             return .reused
         }
@@ -92,14 +108,20 @@ struct RenewSession: Sendable {
             return .over
         }
         let next = RandomToken.new()
-        let newExpiry = now.addingTimeInterval(try SessionLife.seconds(of: personID, in: transaction))
+        let demands = try StaffDemands(of: personID, in: transaction)
+        let newExpiry = try (demands.signsInDaily ? found.startedAt : now) + SessionLife.seconds(of: personID, in: transaction)
+        guard newExpiry > now else {
+            try EndSessions.one(sessionID, of: personID, because: "working-day", now: now, in: transaction, outbox)
+            return .over
+        }
         try transaction.execute(
             "update renewal set used_at = coalesce(used_at, \(now)) where token_hash = \(RandomToken.hash(token))")
         try transaction.execute(
             "insert into renewal (token_hash, session_id, issued_at) values (\(next.hash), \(sessionID), \(now))")
         try transaction.execute(
             "update session set last_seen_at = \(now), expires_at = \(newExpiry) where id = \(sessionID)")
-        return .renewed(OpenedSession(id: sessionID, personID: personID, renewal: next, expiresAt: newExpiry))
+        let provedUntil = demands.isAskedAgain ? found.provedAt + ProveAgain.goodFor : nil
+        return .renewed(OpenedSession(id: sessionID, personID: personID, renewal: next, expiresAt: newExpiry, provedUntil: provedUntil))
     }
 }
 

@@ -184,6 +184,7 @@ struct SignInRoutes: Sendable {
     /// The three cookies and the way on.
     func enter(_ visit: Visit, _ session: OpenedSession, device: RandomToken, to: String?) async throws -> Answer {
         let (person, place) = try await way(session.personID, to: to, now: visit.now)
+        try await NoteBrowser(visit, person, given: device).run(cabinet.database, cabinet.letters)
         return try await cookies(.seeOther(place), person, session, visit.now)
             .settingCookie(Self.deviceCookie, device.text, seconds: Self.deviceLife)
     }
@@ -193,6 +194,7 @@ struct SignInRoutes: Sendable {
         _ visit: Visit, _ session: OpenedSession, device: RandomToken, to: String?, by page: (_ next: String) -> P
     ) async throws -> Answer {
         let (person, place) = try await way(session.personID, to: to, now: visit.now)
+        try await NoteBrowser(visit, person, given: device).run(cabinet.database, cabinet.letters)
         return try await cookies(.page(page(place)), person, session, visit.now)
             .settingCookie(Self.deviceCookie, device.text, seconds: Self.deviceLife)
     }
@@ -218,10 +220,10 @@ struct SignInRoutes: Sendable {
         return (person, confirms ? Routes.address("/identity/profile/confirmation", query: ["to": ReturnPath(next)]) : next)
     }
 
-    private func cookies(
+    func cookies(
         _ answer: Answer, _ person: SignedInPerson, _ session: OpenedSession, _ now: Date
     ) async throws -> Answer {
-        let token = try await cabinet.signer.token(for: person, session: session.id, now: now)
+        let token = try await cabinet.signer.token(for: person, session: session, now: now)
         // The token's cookie outlives the token: a browser that shows an expired one is sent to the renewal.
         let seconds = max(1, Int(session.expiresAt.timeIntervalSince(now)))
         return answer.settingCookie(SessionToken.cookie, token, seconds: seconds)

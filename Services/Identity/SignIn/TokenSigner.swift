@@ -14,13 +14,15 @@ actor TokenSigner {
     init(_ signingKeys: SigningKeys) { self.signingKeys = signingKeys }
 
     /// - Returns: the token, signed with the key that is current.
-    func token(for person: SignedInPerson, session: UUID, now: Date) async throws -> String {
-        try await sign(SessionToken(
-            person: person.id, session: session, rights: person.rightsNumber, name: person.name.full,
+    func token(for person: SignedInPerson, session: OpenedSession, now: Date) async throws -> String {
+        var token = SessionToken(
+            person: person.id, session: session.id, rights: person.rightsNumber, name: person.name.full,
             kids: person.children.map { SessionToken.Kid(id: $0.id, name: $0.name, accent: $0.accent.rawValue) },
             language: person.language, isPupil: person.isPupil, sections: StaffSections.of(person),
-            starts: StaffSections.starts(of: person), closed: person.closed, now: now),
-            now: now)
+            starts: StaffSections.starts(of: person), closed: person.closed, now: now)
+        token.exp = ExpirationClaim(value: min(token.exp.value, session.expiresAt))
+        token.provedUntil = session.provedUntil
+        return try await sign(token, now: now)
     }
 
     /// - Returns: the token of a terminal's cabinet, for a minute and a half.

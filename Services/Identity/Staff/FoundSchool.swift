@@ -20,6 +20,8 @@ struct FoundSchool: Sendable {
     var isMunicipality = false
     /// A municipality that is there takes the zone. No list and no page can correct it.
     var correctsZone = false
+    /// The rule of a new one.
+    var requiresSecondStep = false
 
     /// The code is a municipality's where a school is founded, or the other way round.
     struct CodeTaken: Error {}
@@ -38,8 +40,8 @@ struct FoundSchool: Sendable {
         let isNew =
             try transaction.execute(
                 """
-                insert into school (id, code, name, time_zone, password_signs, is_municipality)
-                values (\(proposed), \(code), \(name), \(zone.identifier), true, \(isMunicipality))
+                insert into school (id, code, name, time_zone, password_signs, is_municipality, second_factor)
+                values (\(proposed), \(code), \(name), \(zone.identifier), true, \(isMunicipality), \(requiresSecondStep))
                 on conflict (code) do nothing
                 """) == 1
         let found = try transaction.rows(

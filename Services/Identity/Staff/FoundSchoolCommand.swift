@@ -55,9 +55,11 @@ extension FoundSchool {
     func runAndInvite(_ options: ServiceOptions) async throws {
         try await withParts(of: IdentityService.self, options) { parts in
             let outbox = parts.outbox
+            var founding = self
+            founding.requiresSecondStep = SecondStepRule.isForNewSchools(parts)
             let founded: (school: UUID, curator: UUID)
             do {
-                founded = try await parts.database.transaction { try run(in: $0, outbox) }
+                founded = try await parts.database.transaction { [founding] in try founding.run(in: $0, outbox) }
             } catch is CodeTaken {
                 throw ValidationError("«\(code)» is the code of a \(isMunicipality ? "school" : "municipality"): give another --code.")
             } catch let other as OtherMunicipality {

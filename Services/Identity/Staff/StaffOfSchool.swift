@@ -70,16 +70,17 @@ struct StaffMember: Sendable, Equatable {
 struct SchoolRules: Sendable, Equatable {
     let id: UUID
     let name: String
-    var needsSecondFactor: Bool
+    let secondStep: SecondStepRule
+    var needsSecondFactor: Bool { secondStep != .free }
     /// D-03.
     var allowsPasswordSigns: Bool
 
     /// Of those who need the second step by the rule, how many have it.
     static func read(_ school: UUID, in transaction: borrowing Transaction) throws -> SchoolRules? {
         try transaction.first(
-            "select name, second_factor, password_signs from school where id = \(school) and not ended",
-            as: String.self, Bool.self, Bool.self
-        ).map { SchoolRules(id: school, name: $0, needsSecondFactor: $1, allowsPasswordSigns: $2) }
+            "select name, second_factor, password_signs, second_factor_narrow from school where id = \(school) and not ended",
+            as: String.self, Bool.self, Bool.self, Bool.self
+        ).map { SchoolRules(id: school, name: $0, secondStep: SecondStepRule(isOn: $1, isNarrow: $3), allowsPasswordSigns: $2) }
     }
 }
 
@@ -88,15 +89,20 @@ struct SchoolRules: Sendable, Equatable {
 struct ChangeSchoolRules: Sendable {
     let school: UUID
     let needsSecondFactor: Bool
+    /// Whether a narrow rule becomes the whole one.
+    var widens = false
     let allowsPasswordSigns: Bool
     let by: UUID
     let now: Date
 
     func run(in transaction: borrowing Transaction) throws {
+        let endsNarrow = widens || !needsSecondFactor
         let changed = try transaction.execute(
             """
-            update school set second_factor = \(needsSecondFactor), password_signs = \(allowsPasswordSigns)
-            where id = \(school) and (second_factor, password_signs) is distinct from (\(needsSecondFactor), \(allowsPasswordSigns))
+            update school set second_factor = \(needsSecondFactor), password_signs = \(allowsPasswordSigns),
+                second_factor_narrow = second_factor and second_factor_narrow and not \(endsNarrow)
+            where id = \(school) and (second_factor_narrow and \(endsNarrow)
+                or (second_factor, password_signs) is distinct from (\(needsSecondFactor), \(allowsPasswordSigns)))
             """)
         guard changed > 0 else { return }
         try Audit.note(

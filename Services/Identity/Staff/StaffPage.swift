@@ -71,8 +71,7 @@ struct StaffPage: Page {
                     ? visit.tr("The second step is required of who handles money or people.")
                     : visit.tr("The second step is everybody's own choice."),
                 people: staff.map { member in
-                    let missing = rules.needsSecondFactor && !member.hasSecondFactor
-                        && member.roles.contains { SecondFactor.demandingRoles.contains($0.role) }
+                    let missing = !member.hasSecondFactor && member.roles.contains { rules.secondStep.roles.contains($0.role) }
                     return Person(
                         id: member.id, name: member.name.full,
                         roles: member.roles.map { visit.role($0) }.joined(separator: "; "),
@@ -194,18 +193,27 @@ struct RolesPage: Page {
 struct SchoolRulesPage: Page {
     static let template = "staff/rules"
     let title: String
-    let section = "staff"
+    let section: String
     let id: UUID
     let school: String
+    let address: String
+    let isMunicipality: Bool
     let needsSecondFactor: Bool
+    let isNarrow: Bool
     let allowsPasswordSigns: Bool
     let without: String
     let done: String?
 
-    init(_ visit: Visit, _ rules: SchoolRules, without: Int, done: Bool) {
+    init(_ visit: Visit, _ rules: SchoolRules, isMunicipality: Bool, without: Int, done: Bool) {
         title = visit.tr("Rules for signing in")
         id = rules.id
         school = rules.name
+        section = isMunicipality ? "municipal-staff" : "staff"
+        address =
+            isMunicipality
+            ? Routes.address("/identity/municipalities/{municipality}/rules", rules.id) : Routes.address("/identity/schools/{school}/rules", rules.id)
+        self.isMunicipality = isMunicipality
+        isNarrow = rules.secondStep == .narrow
         needsSecondFactor = rules.needsSecondFactor
         allowsPasswordSigns = rules.allowsPasswordSigns
         self.without = visit.trn(without, "%d person would have to set it up.", "%d people would have to set it up.")

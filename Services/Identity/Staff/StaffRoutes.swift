@@ -29,17 +29,6 @@ struct StaffRoutes: Sendable {
         book.post("/identity/people/{person}/roles", .administer, about: Self.person) { try await give($0) }
         book.post("/identity/roles/{role}/end", .administer, about: Self.role) { try await take($0) }
         book.post("/identity/schools/{school}/appointment", .administer, about: .school(parameter: "school")) { try await appoint($0) }
-        book.page("/identity/schools/{school}/rules", .administer, about: .school(parameter: "school")) { visit in
-            try await rules(visit)
-        }
-        book.post("/identity/schools/{school}/rules", .administer, about: .school(parameter: "school")) { visit in
-            let form = try await visit.form()
-            let command = ChangeSchoolRules(
-                school: try visit.uuid("school"), needsSecondFactor: form["second_factor"] == "yes",
-                allowsPasswordSigns: form["password_signs"] == "yes", by: visit.viewer.personID, now: visit.now)
-            try await cabinet.database.transaction { try command.run(in: $0) }
-            return .seeOther(Routes.address("/identity/schools/{school}/rules", command.school, query: ["done": "yes"]))
-        }
     }
 
     private func staff(_ visit: Visit, typed: StaffPage.Typed? = nil) async throws -> StaffPage {
@@ -139,19 +128,5 @@ struct StaffRoutes: Sendable {
         } catch let refused as AppointmentRefused {
             return try await again(refused.field, visit.tr(refused.text))
         }
-    }
-
-    private func rules(_ visit: Visit) async throws -> SchoolRulesPage {
-        let school = try visit.uuid("school")
-        let found = try await cabinet.database.read { transaction -> (SchoolRules, Int)? in
-            guard let rules = try SchoolRules.read(school, in: transaction) else { return nil }
-            let staff = try StaffMember.of(school, in: transaction)
-            let without = staff.count { member in
-                !member.hasSecondFactor && member.roles.contains { SecondFactor.demandingRoles.contains($0.role) }
-            }
-            return (rules, without)
-        }
-        guard let (rules, without) = found else { throw Problem.notFound }
-        return SchoolRulesPage(visit, rules, without: without, done: visit.query("done") != nil)
     }
 }

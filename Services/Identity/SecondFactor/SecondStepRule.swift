@@ -1,0 +1,54 @@
+import Configuration
+import Events
+import Foundation
+import Postgres
+import Service
+
+/// What a school or a municipality demands of its staff (SC-06).
+enum SecondStepRule: Sendable {
+    case free
+    /// The second step for six roles, and nothing else. No school can choose it; one that has it keeps it, so that its programs work on.
+    case narrow
+    /// The second step for all who read a whole school or move money, a fresh proof before grave acts, sessions of one working day.
+    case whole
+
+    static let setting = Setting(
+        "newSchools.requireSecondStep", "Whether schools and municipalities are founded with the second step of signing in required", .flag,
+        default: "false")
+
+    static func isForNewSchools(_ parts: Parts) -> Bool { parts.configuration.bool(forKey: "newSchools.requireSecondStep", default: false) }
+
+    init(isOn: Bool, isNarrow: Bool) { self = isOn ? isNarrow ? .narrow : .whole : .free }
+
+    /// Those that need the second step.
+    var roles: [Role] {
+        switch self {
+        case .free: []
+        case .narrow: [.accountant, .cashier, .curator, .secretary, .operatorOfSystem, .director]
+        case .whole: Self.narrow.roles + [.deputyHead, .socialPedagogue, .psychologist, .nurse] + Role.ofMunicipalities
+        }
+    }
+}
+
+/// What the rules of all his places of work demand of one person.
+struct StaffDemands: Sendable {
+    private(set) var needsSecondStep = false
+    private(set) var isAskedAgain = false
+    /// Whether his session ends after a working day, however busy he is.
+    private(set) var signsInDaily = false
+
+    init(of personID: UUID, in transaction: borrowing Transaction) throws {
+        let held = try transaction.rows(
+            """
+            select r.role, s.second_factor_narrow from role_held r join school s on s.id = r.school_id
+            where r.person_id = \(personID) and not r.ended and s.second_factor
+            """, as: String.self, Bool.self)
+        for (role, isNarrow) in held {
+            let rule = SecondStepRule(isOn: true, isNarrow: isNarrow)
+            let isCovered = rule.roles.contains { $0.rawValue == role }
+            if isCovered { needsSecondStep = true }
+            if rule == .whole { signsInDaily = true }
+            if rule == .whole, isCovered { isAskedAgain = true }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+import Directory
+import Foundation
+import Postgres
+import Web
+
+/// The rules about signing in: a school's, set by those who administer it, and a municipality's, set by its authorised body (SC-06).
+struct SchoolRulesRoutes: Sendable {
+    private struct Fields: Inputs {
+        /// `yes` requires it and leaves a narrow rule narrow, `whole` widens it; anything else is the free choice.
+        let secondStep = Input.line("second_factor", maximumLength: 20)
+        let signs = Input.line("password_signs", maximumLength: 20)
+    }
+
+    private static let done = Input.line("done", maximumLength: 20).optional
+
+    let database: Database
+
+    func add(to book: inout RouteBook) {
+        let (school, municipality) = (RouteSubject.school(parameter: "school"), RouteSubject.school(parameter: "municipality"))
+        book.page("/identity/schools/{school}/warnings", .administer, about: school) { try await WarningsPage(for: $0, database) }
+        book.page("/identity/schools/{school}/rules", .administer, about: school, inputs: Self.done) {
+            try await show($0, of: $0.uuid("school"), isMunicipality: false)
+        }
+        book.post("/identity/schools/{school}/rules", .administer, about: school, inputs: Fields()) {
+            try await save($0, of: $0.uuid("school"))
+        }
+        book.page("/identity/municipalities/{municipality}/rules", .keepMunicipalStaff, about: municipality, inputs: Self.done) {
+            try await show($0, of: $0.uuid("municipality"), isMunicipality: true)
+        }
+        book.post("/identity/municipalities/{municipality}/rules", .keepMunicipalStaff, about: municipality, inputs: Fields()) {
+            try await save($0, of: $0.uuid("municipality"))
+        }
+    }
+
+    private func show(_ visit: Visit, of place: UUID, isMunicipality: Bool) async throws -> SchoolRulesPage {
+        let (rules, staff) = try await database.read { try (SchoolRules.read(place, in: $0), StaffMember.of(place, in: $0)) }
+        guard let rules else { throw Problem.notFound }
+        let without = staff.count { member in !member.hasSecondFactor && member.roles.contains { SecondStepRule.whole.roles.contains($0.role) } }
+        return SchoolRulesPage(visit, rules, isMunicipality: isMunicipality, without: without, done: visit.query(Self.done) != nil)
+    }
+
+    private func save(_ visit: Visit, of place: UUID) async throws -> Answer {
+        let (reader, fields) = (try await visit.formReader(), Fields())
+        let chosen = reader[fields.secondStep]
+        let command = ChangeSchoolRules(
+            school: place, needsSecondFactor: chosen == "yes" || chosen == "whole", widens: chosen == "whole",
+            allowsPasswordSigns: reader[fields.signs] == "yes", by: visit.viewer.personID, now: visit.now)
+        if !command.needsSecondFactor, let question = try await visit.questionAboutProof(at: visit.path) { return question }
+        try await database.transaction { try command.run(in: $0) }
+        return .seeOther("\(visit.path)?done=yes")
+    }
+}
