@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import HTTPTypes
 import Kernel
 import Lists
 import Messaging
@@ -40,6 +41,7 @@ struct AccessRoutes {
         book.page("/access/schools/{school}/year-change/line", .changeYear, about: ofSchool) { try await YearChangeLine(for: $0, database) }
         book.get("/access/schools/{school}/export.zip", .exportSchool, about: ofSchool, inputs: SchoolExport.year) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "access", in: parts.database)
+        book.askAgain(before: .get, "/access/schools/{school}/export.zip")
         return book
     }
 

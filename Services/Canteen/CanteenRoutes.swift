@@ -88,6 +88,7 @@ struct CanteenRoutes {
         let export = ExportCanteen(database: database, outbox: outbox)
         book.get("/canteen/schools/{school}/export.zip", .exportSchool, about: ofSchool) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "canteen", in: database)
+        book.askAgain(before: .get, "/canteen/schools/{school}/export.zip")
         return book
     }
 }

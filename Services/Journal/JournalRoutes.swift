@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import HTTPTypes
 import Kernel
 import Lists
 import Messaging
@@ -116,6 +117,10 @@ struct JournalRoutes {
         CalendarRoutes.add(to: &book, database, publicAddress: publicAddress)
         book.kiosk("/journal/kiosk") { try await KioskTodayPage(for: $0, $1, database) }
         book.kept(WhatIsKept.book, of: "journal", in: database)
+        book.askAgain(
+            before: .get, "/journal/schools/{school}/export/oneroster.zip", "/journal/schools/{school}/export/tables.zip",
+            "/journal/schools/{school}/archive/year.zip")
+        book.askAgain(before: .post, "/journal/schools/{school}/archive/removal")
         return book
     }
 }

@@ -58,6 +58,11 @@ struct LedgerRoutes {
         addReceipts(to: &book)
         addLeaversAndExport(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)
+        book.askAgain(before: .get, "/ledger/schools/{school}/export.zip")
+        book.askAgain(
+            before: .post, "/ledger/schools/{school}/supplier/details", "/ledger/schools/{school}/supplier/payments",
+            "/ledger/schools/{school}/cash-outs/{request}/payment", "/ledger/schools/{school}/card-payments/{payment}/refunds",
+            "/ledger/schools/{school}/leavers/payouts", "/ledger/schools/{school}/leavers/transfers")
         return book
     }
 

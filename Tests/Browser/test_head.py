@@ -9,6 +9,7 @@ def test_the_fragments_come_and_the_search_finds_a_gradebook(visitor, who, size)
     page = visitor(who, size).go("/journal/school")
     expect(page.locator(".unloaded")).to_have_count(0)
     assert page.locator(".decisions li:visible").count() <= 4
+    expect(page.get_by_role("link", name="Включить второй шаг входа")).to_have_count(1 if who == "director" else 0)
     fits(page)
     page.get_by_role("searchbox").fill("7б алг")
     page.get_by_role("button", name="Найти").click()

@@ -75,11 +75,13 @@ struct Cabinet: Sendable {
     }
 
     func reader(
-        _ person: UUID, kids: [SessionToken.Kid] = [], isPupil: Bool = false, sections: [String] = [], language: String = "ru"
+        _ person: UUID, kids: [SessionToken.Kid] = [], isPupil: Bool = false, sections: [String] = [], language: String = "ru",
+        provedUntil: Date? = nil
     ) async throws -> Browser {
-        let token = SessionToken(
+        var token = SessionToken(
             person: person, session: .v7(), rights: 1, name: "Ольга Сергеевна", kids: kids, language: language, isPupil: isPupil,
             sections: sections)
+        token.provedUntil = provedUntil
         let keys = await JWTKeyCollection().add(ecdsa: key, kid: JWKIdentifier(string: keyID.text))
         return Browser(client, cookies: [SessionToken.cookie: try await keys.sign(token, kid: JWKIdentifier(string: keyID.text))])
     }

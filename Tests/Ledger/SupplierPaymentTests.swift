@@ -106,6 +106,36 @@ import Testing
         }
     }
 
+    @Test("With an old proof no bank details change and no money leaves; with a fresh one the same form is taken") func askedAgain() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let (school, some) = (cabinet.school, UUID.v7().text)
+            let (root, form) = ("/ledger/schools/\(school.school.text)/", Self.supplier.merging(["once": some]) { $1 })
+            let stale = try await cabinet.reader(school.accountant, provedUntil: .distantPast)
+            for act in [
+                "supplier/details", "supplier/payments", "cash-outs/\(some)/payment", "card-payments/\(some)/refunds", "leavers/payouts",
+                "leavers/transfers",
+            ] {
+                let question = try await stale.post(root + act, form)
+                #expect(question.status == .forbidden && question.body.contains("Подтвердите, что это вы"), "\(act)")
+            }
+            #expect(try await school.database.rows("select count(*) from supply_party", as: Int.self) == [0])
+            _ = try await cabinet.reader(school.accountant, provedUntil: .distantFuture).post(root + "supplier/details", form)
+            #expect(try await school.database.rows("select count(*) from supply_party", as: Int.self) == [1])
+        }
+    }
+
+    @Test("Other bank details are published for the director; another signer is not") func published() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let (school, accountant) = (cabinet.school, try await cabinet.bookkeeper())
+            let otherBank = Self.payer.filter { ["account", "bic", "correspondent"].contains($0.key) }
+            for (change, count) in [([:], 1), (["signer": "Блинов Б. Б."], 1), (otherBank, 2)] {
+                let saved = try await accountant.post("/ledger/schools/\(school.school.text)/supplier/details", Self.supplier.merging(change) { $1 })
+                #expect(saved.status == .seeOther)
+                #expect(try await school.said().filter { $0 == SupplyAccountChanged.name }.count == count)
+            }
+        }
+    }
+
     @Test("EX-8, EX-9: client-bank-exchange-1c reads the payment order, and no text adds a line to it") func readByOthers() async throws {
         try await Cabinet.story(school) { cabinet in
             let (school, accountant) = (cabinet.school, try await cabinet.bookkeeper())

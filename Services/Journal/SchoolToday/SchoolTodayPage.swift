@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The first page of a director or deputy head. Notifier, Canteen and Ledger add their parts as fragments.
+/// The first page of a director or deputy head. Identity, Notifier, Canteen and Ledger add their parts as fragments.
 struct SchoolTodayPage: Page {
     /// A part of another service: the fragment, and the page that shows it without scripts.
     struct Part: Encodable, Sendable, Equatable {
@@ -29,6 +29,8 @@ struct SchoolTodayPage: Page {
     let now: String
     let schools: LinkRow?
     let search: SchoolSearchForm
+    /// Identity's fragment for whoever sets the school's rules: the second step, changed bank details.
+    let warnings: String?
     let decisions: [HeadDecision]
     let otherDecisions: Part
     let presence: SchoolPresence?
@@ -60,6 +62,7 @@ extension SchoolTodayPage {
         let gradebooks: SchoolGradebooks
         let teachers: [UUID: PersonRecord]
         let rules: AssessmentRules
+        let administers: Bool
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
             let day = visit.today
@@ -70,6 +73,7 @@ extension SchoolTodayPage {
             self.timetable = timetable
             self.classes = classes
             schools = try Directory.schools(of: visit.viewer, .seeSchoolToday, in: tx)
+            administers = try Directory.schools(of: visit.viewer, .administer, in: tx).contains { $0.id == school }
             today = days[0]
             cover = DayCover(days[0], absences)
             nextCover = days.dropFirst().last.map { DayCover($0, absences) }
@@ -94,6 +98,7 @@ extension SchoolTodayPage {
         let links = read.schools.map { LinkRow.Link($0.name, Self.address($0.id), isCurrent: $0.id == id) }
         schools = links.count < 2 ? nil : LinkRow(visit.tr("Schools"), links)
         search = SchoolSearchForm(id)
+        warnings = read.administers ? Routes.address("/identity/schools/{school}/warnings", id) : nil
         decisions = [HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit), HeadDecision.illness(read.presence, visit)]
             .compactMap(\.self)
         otherDecisions = Part(

@@ -45,7 +45,7 @@ extension LedgerRoutes {
         book.form(
             "/ledger/schools/{school}/supplier/details", .closeMealMonth, about: school, inputs: PartyForm.inputs,
             again: { try await PartyPage(for: $0, database, errors: $1) }
-        ) { try await PartyForm.save($0, database) }
+        ) { [outbox] in try await PartyForm.save($0, database, outbox) }
         book.form(
             "/ledger/schools/{school}/supplier/payments", .closeMealMonth, about: school, inputs: PaymentForm.fields,
             again: { try await SupplierPage(for: $0, database, errors: $1) }

@@ -1,6 +1,8 @@
 import Directory
+import Events
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 import Web
 
@@ -74,9 +76,17 @@ struct PartyForm: Inputs {
         return errors
     }
 
-    static func save(_ visit: Visit, _ database: Database) async throws -> Answer {
+    static func save(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {
         let (school, party) = (try visit.uuid("school"), try inputs.party(in: await visit.formReader()))
-        try await database.transaction { try $0.save(party, of: school, by: visit.viewer.personID, at: visit.now) }
+        try await database.transaction { tx in
+            let before = try tx.supplyParties(of: school)[party.side]
+            try tx.save(party, of: school, by: visit.viewer.personID, at: visit.now)
+            guard before?.destination != party.destination else { return }
+            let change = SupplyAccountChanged(
+                changeID: .v7(at: visit.now), schoolID: school, isSupplier: party.side == .supplier,
+                accountEnding: String(party.account.suffix(4)), changedBy: visit.viewer.personID, at: visit.now)
+            try outbox.publish(change, in: tx)
+        }
         return .seeOther(
             Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["side": party.side.rawValue, "saved": 1]))
     }

@@ -26,6 +26,9 @@ struct SupplyParty: Sendable, Equatable {
     /// Nil: without VAT.
     var vatPercent: Int?
 
+    /// What decides whose account a bank credits or debits.
+    var destination: [String] { [name, inn, account, bic, correspondent] }
+
     /// The VAT that a sum includes, to the nearest kopeck.
     func vat(in sum: Money) -> Money? {
         vatPercent.map { percent in
