@@ -16,7 +16,7 @@ import random
 import re
 import time
 import uuid
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -161,8 +161,8 @@ class Hour:
         self.picture(f"{picture}-done")
 
 
-def register(page: Page, address: str, name: str) -> None:
-    """Comes in by an invitation, as everybody does."""
+def register(page: Page, address: str, name: str, enter: Callable[[Page, str, str], None] = sign_in) -> None:
+    """Comes in by an invitation, as everybody does; `enter` signs in with login and password."""
     login = f"{name}-{uuid.uuid4().hex[:4]}"
     page.goto(address)
     for field, text in (("login", login), ("password", PASSWORD), ("repeated", PASSWORD), ("phone", "+7 912 345-67-81"),
@@ -172,7 +172,7 @@ def register(page: Page, address: str, name: str) -> None:
         consent.check()
     page.locator("main button").last.click()
     page.wait_for_url("**/identity/registration/done*")
-    sign_in(page, login, PASSWORD)
+    enter(page, login, PASSWORD)
 
 
 def follow(page: Page, name: str) -> None:

@@ -24,9 +24,10 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "Tests" / "Browser"), str(ROOT / "Tests" / "Operations"), str(ROOT / "deploy")]
 
 import manual  # noqa: E402
-from conftest import DESK, PASSWORD, sign_in, wait_for  # noqa: E402
+from conftest import DESK, PASSWORD, press, wait_for  # noqa: E402
 from empty_school import Hour, School, follow, register  # noqa: E402
 from stack.layout import SERVICES  # noqa: E402
+from test_access import code_by_the_clock  # noqa: E402
 
 FOLDER = ROOT / ".run-tests" / "packages"
 PACKAGES = ROOT / ".build" / "packages"
@@ -44,7 +45,7 @@ class Story:
     def __init__(self, bare: Path) -> None:
         self.first, self.second = Machine(bare, "first"), Machine(bare, "second")
         self.typed: set[str] = set()
-        self.invitation = self.login = ""
+        self.invitation = self.login = self.authenticator = ""
         self.gate: dict[str, str] = {}
         self.readings = 0
 
@@ -60,6 +61,21 @@ class Story:
 
     def sql(self, question: str) -> str:
         return self.first.run(f"runuser -u postgres -- psql -XAtq zvonok -c {shlex.quote(question)}").strip()
+
+    def sign_in(self, page: Page, login: str, password: str) -> None:
+        """The school requires the second step: the first sign-in sets it up."""
+        page.goto("/identity/sign-in")
+        page.fill("input[name=login]", login)
+        page.fill("input[name=password]", password)
+        press(page, "Enter")
+        is_first = not self.authenticator
+        if is_first:
+            self.authenticator = "".join(page.locator(".code-shown").inner_text().split())
+        page.fill("#code", code_by_the_clock(self.authenticator))
+        press(page, "Enter")
+        if is_first:
+            page.locator("a.btn--main").click()
+        page.wait_for_url(lambda address: "sign-in" not in address)
 
     def pass_the_turnstile(self) -> None:
         """The next pupil shows his card, and the turnstile tells it over MQTT with TLS."""
@@ -130,7 +146,7 @@ def test_from_bare_debian_to_the_curators_sign_in(story: Story, page: Page) -> N
     moments.append(time.monotonic())
     story.invitation = story.type("zvonok-setup --host").split()[-1]
     moments.append(time.monotonic())
-    register(page, story.invitation, "savina")
+    register(page, story.invitation, "savina", story.sign_in)
     moments.append(time.monotonic())
     story.login = story.sql("select name from identity.login")
     assert page.goto("/identity/people").status == 200 and "sign-in" not in page.url
@@ -314,7 +330,7 @@ def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) ->
     story.type("zvonok-setup --certificate /etc/zvonok/tls")
     story.type("zvonok-restore all")
     page.context.clear_cookies()
-    sign_in(page, story.login, PASSWORD)
+    story.sign_in(page, story.login, PASSWORD)
     assert page.goto("/identity/people").status == 200 and "sign-in" not in page.url
     story.pass_the_turnstile()
     assert "The books are right: 60 accounts" in story.type("ledger verify")

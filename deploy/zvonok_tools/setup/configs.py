@@ -39,6 +39,8 @@ def write_new(installation: Installation, service: str, choices: Choices, databa
     for setting in json.loads(run(installation.program(service), "settings", "--json")):
         if setting["isRequired"] and setting["isSecret"]:
             settings.setdefault(setting["key"], new_secret())
+        if setting["key"] == "newSchools.requireSecondStep":
+            settings[setting["key"]] = True
     about = f"Yours to edit; run zvonok-setup afterwards. /usr/share/doc/zvonok-{service}/{service}.yaml explains every key."
     write_file(installation.config(service), as_yaml(about, settings))
     say(f"  wrote {installation.config(service)}")
