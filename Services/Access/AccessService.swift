@@ -49,7 +49,8 @@ import Web
                     .batch(PersonChanged.self) { people, tx, outbox in
                         // Applied here too: this queue may be ahead of the directory's.
                         try Directory.apply(people.map { Told($0.event, epoch: $0.epoch) }, in: tx)
-                        try ImportCards.applyWaiting(for: people.compactMap(\.event.rosterNumber), in: tx, outbox: outbox)
+                        let listed = people.flatMap { $0.event.listNumbers ?? [] }.map(\.number)
+                        try ImportCards.applyWaiting(for: listed + people.compactMap(\.event.rosterNumber), in: tx, outbox: outbox)
                     }
                 ]),
             WhenStatusArrives.hearing(replies: owedReplies),

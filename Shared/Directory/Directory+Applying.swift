@@ -75,18 +75,18 @@ extension Directory {
             """
             insert into directory_person as t (
                 id, surname, given_name, patronymic, gender, accent, roster_number, school_id, class_id, is_pupil,
-                is_registered, ended, epoch, version, told_at)
+                is_registered, ended, epoch, version, told_at, list_numbers)
             select * from unnest(
                 \(events.map(\.personID)), \(events.map(\.name.surname)), \(events.map(\.name.given)),
                 \(events.map(\.name.patronymic)), \(events.map(\.gender.rawValue)), \(events.map(\.accent.rawValue)),
                 \(events.map(\.rosterNumber)), \(events.map(\.schoolID)), \(events.map(\.classID)),
                 \(events.map(\.isPupil)), \(events.map(\.isRegistered)), \(events.map(\.ended)), \(states.map(\.epoch)),
-                \(events.map(\.version)), \(states.map(\.at)))
+                \(events.map(\.version)), \(states.map(\.at)), \(events.map { JSON($0.numbersBySchool) }))
             on conflict (id) do update set
                 surname = excluded.surname, given_name = excluded.given_name, patronymic = excluded.patronymic,
                 gender = excluded.gender, accent = excluded.accent, roster_number = excluded.roster_number,
                 school_id = excluded.school_id, class_id = excluded.class_id, is_pupil = excluded.is_pupil,
-                is_registered = excluded.is_registered,
+                is_registered = excluded.is_registered, list_numbers = excluded.list_numbers,
                 ended = excluded.ended, epoch = excluded.epoch, version = excluded.version, told_at = excluded.told_at
             where (excluded.epoch, excluded.version) > (t.epoch, t.version)
             """)

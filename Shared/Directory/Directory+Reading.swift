@@ -311,12 +311,8 @@ extension Directory {
     public static func person(
         rosterNumber: String, school: UUID, in tx: borrowing Transaction
     ) throws -> PersonRecord? {
-        try personRows(
-            """
-            \(personColumns) where roster_number = \(rosterNumber) and school_id = \(school)
-            order by ended limit 1
-            """, in: tx
-        ).first
+        let owner = try owners(of: [rosterNumber], at: school, in: tx).first
+        return try personRows("\(personColumns) where id = \(owner?.id) and school_id is not null", in: tx).first
     }
 
     /// Who holds one of these roles at a school, by surname.
@@ -330,20 +326,6 @@ extension Directory {
                 where held.school_id = \(school) and held.role = any(\(roles.map(\.rawValue).sorted()))))
             order by surname, given_name, patronymic, id
             """, in: tx)
-    }
-
-    /// Whom rosters name so, by number: those of the school and those who belong to none; of any school, when none is given.
-    public static func people(
-        rosterNumbers: Set<String>, school: UUID? = nil, in tx: borrowing Transaction
-    ) throws -> [String: UUID] {
-        guard !rosterNumbers.isEmpty else { return [:] }
-        let rows = try tx.rows(
-            """
-            select roster_number, id from directory_person
-            where roster_number = any(\(Array(rosterNumbers))) and not ended
-                and (\(school)::uuid is null or school_id = \(school) or school_id is null)
-            """, as: String.self, UUID.self)
-        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
     }
 }
 

@@ -147,6 +147,17 @@ public struct ClassChanged: VersionedEvent {
     }
 }
 
+/// The number by which the lists of one school name a person. Another school may have the same number for somebody else.
+public struct ListNumber: Codable, Sendable, Hashable {
+    public let schoolID: UUID
+    public let number: String
+
+    public init(schoolID: UUID, number: String) {
+        self.schoolID = schoolID
+        self.number = number
+    }
+}
+
 /// A person by name. Only services whose pages must show names hear it; Ledger never does.
 public struct PersonChanged: VersionedEvent {
     public static let name = "identity.person.changed.v1"
@@ -159,6 +170,8 @@ public struct PersonChanged: VersionedEvent {
     public let accent: Accent
     /// The number by which the school’s lists name the person.
     public let rosterNumber: String?
+    /// His number at each school. At a school that is not among them, `rosterNumber` holds.
+    public let listNumbers: [ListNumber]?
     public let schoolID: UUID?
     /// A pupil’s class.
     public let classID: UUID?
@@ -172,7 +185,7 @@ public struct PersonChanged: VersionedEvent {
 
     public init(
         personID: UUID, version: Int64, name: PersonName, gender: Gender, accent: Accent,
-        rosterNumber: String? = nil, schoolID: UUID? = nil, classID: UUID? = nil, isPupil: Bool,
+        rosterNumber: String? = nil, listNumbers: [ListNumber]? = nil, schoolID: UUID? = nil, classID: UUID? = nil, isPupil: Bool,
         isRegistered: Bool? = nil, birthDate: Day? = nil, ended: Bool = false
     ) {
         self.personID = personID
@@ -181,6 +194,7 @@ public struct PersonChanged: VersionedEvent {
         self.gender = gender
         self.accent = accent
         self.rosterNumber = rosterNumber
+        self.listNumbers = listNumbers
         self.schoolID = schoolID
         self.classID = classID
         self.isPupil = isPupil
@@ -195,7 +209,8 @@ public struct PersonChanged: VersionedEvent {
         PersonChanged(
             personID: Example.child, version: 5,
             name: PersonName(surname: "Ветрова", given: "Анна", patronymic: "Михайловна"), gender: .female,
-            accent: .sea, rosterNumber: "У-0714", schoolID: Example.school, classID: Example.schoolClass, isPupil: true,
+            accent: .sea, rosterNumber: "У-0714", listNumbers: [ListNumber(schoolID: Example.school, number: "У-0714")],
+            schoolID: Example.school, classID: Example.schoolClass, isPupil: true,
             isRegistered: true, birthDate: Example.day - 4_800, ended: false)
     }
 }

@@ -90,11 +90,12 @@ struct ExportedYear {
         try readPupils(stays, in: tx)
         try readGroups(stored, stays, in: tx)
         try readStaff(in: tx)
+        let numbers = try Directory.numbers(of: Array(people.keys), at: school.id, in: tx)
         for (id, record) in try Directory.people(Array(people.keys), in: tx) {
             if !record.name.surname.isEmpty, !record.name.given.isEmpty { people[id]?.name = record.name }
             people[id]?.gender = record.gender
             // The number of somebody who has left may be another school's by now.
-            if people[id]?.leftOn == nil { people[id]?.number = record.rosterNumber }
+            if people[id]?.leftOn == nil { people[id]?.number = numbers[id] }
         }
     }
 

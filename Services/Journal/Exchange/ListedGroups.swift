@@ -51,7 +51,8 @@ struct ListedGroups {
         let staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles, in: tx)
         pupils = Dictionary(children.map { ($0.id, $0) }) { first, _ in first }
         pupilsByCode = index(children.map { (($0.id, $0.name), $0.rosterNumber) })
-        teachersByCode = index(staff.map { (($0.id, $0.name), $0.rosterNumber) })
+        let numbers = try Directory.numbers(of: staff.map(\.id), at: school, in: tx)
+        teachersByCode = index(staff.map { (($0.id, $0.name), numbers[$0.id]) })
         classes = try Directory.classes(ofSchool: school, in: tx)
         day = max(today, try SchoolCalendar.of(school: school, in: tx).firstDay(ofYearWith: today))
 

@@ -34,11 +34,12 @@ struct NameIndex: Sendable {
         // A class that has ended since, or a teacher who has left, is asked for anew.
         said = Dictionary(all.filter { name, meaning in Self.can(name, mean: meaning, classes, staff) }, uniquingKeysWith: { $1 })
         subjects = Set(try transaction.rows("select distinct subject from timetable_line where school_id = \(school)", as: String.self))
+        let numbers = try Directory.numbers(of: staff.map(\.id), at: school, in: transaction)
         var people: [String: Set<UUID>] = [:]
         for person in staff {
             let name = person.name
             let letters = [name.given, name.patronymic].compactMap { $0?.first.map(String.init) }.joined()
-            for text in [name.full, name.listed, name.surname, name.surname + letters, letters + name.surname, person.rosterNumber ?? ""] {
+            for text in [name.full, name.listed, name.surname, name.surname + letters, letters + name.surname, numbers[person.id] ?? ""] {
                 people[Self.plain(text), default: []].insert(person.id)
             }
         }
