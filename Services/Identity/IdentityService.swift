@@ -27,7 +27,7 @@ import Web
         Setting("contract.agent", "Name of the payment agent in printed contracts (SC-08)", default: Cabinet.standardAgent)
     ]
 
-    static func checks(_ parts: Parts) -> [ReadinessCheck] { [ConfiguredPortal.check(parts)] }
+    static func checks(_ parts: Parts) -> [ReadinessCheck] { [ConfiguredPortal.check(parts), OverwrittenPeople.check(parts.database)] }
 
     static func hearings(_ parts: Parts) -> [Hearing] {
         [

@@ -144,7 +144,9 @@ import Testing
             #expect(try await old.bringGroups(try TableFile(text: rows.joined(separator: "\n"))))
             // A number that this installation has made means somebody else in the next.
             try await old.identity.database.execute("update person set roster_number = '0-1001' where roster_number = 'P5'")
-            try await old.journal.database.execute("update directory_person set roster_number = '0-1001' where roster_number = 'P5'")
+            try await old.identity.database.execute("update list_number set number = '0-1001' where number = 'P5'")
+            try await old.journal.database.execute(
+                "update directory_person set roster_number = '0-1001', list_numbers = '{}' where roster_number = 'P5'")
             try await old.journal.database.execute(
                 """
                 with written as (

@@ -22,6 +22,7 @@ struct ErasePerson: Sendable {
         // While it is still known whose affair it was.
         try Audit.note(.erased, by: nil, about: personID, at: now, in: transaction)
         try ParticularsFacts.forget(personID, in: transaction, outbox)
+        try ForgottenNumbers.note(of: personID, now: now, in: transaction)
         for record in PersonalRecord.all where record.end == .deleted {
             let condition = record.about.map { "t.\($0) = p.id" }.joined(separator: " or ")
             try transaction.execute(
@@ -50,11 +51,6 @@ struct ErasePerson: Sendable {
                 signature = null, roster_line = '', version = version + 1
             where person_id = \(personID)
             """)
-        if let number = try transaction.first(
-            "select roster_number from person where id = \(personID) and kind = 'guardian' and roster_number is not null", as: String.self)
-        {
-            try ForgottenNumbers.note(number, now: now, in: transaction)
-        }
         let pupils = try transaction.execute(
             "update pupil set ended = true, version = version + 1 where person_id = \(personID)")
         try Orders.forget(personID, outbox, in: transaction)

@@ -7,16 +7,27 @@ import Postgres
 enum ForgottenNumbers {
     static func hash(_ number: String) -> Data { Data(SHA256.hash(data: Data("zvonok forgotten number ".utf8) + Data(number.utf8))) }
 
-    static func note(_ number: String, now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute(
-            "insert into forgotten_number (number_hash, forgotten_at) values (\(hash(number)), \(now)) on conflict do nothing")
+    /// Bars a guardian's numbers, each at the school whose lists have it.
+    static func note(of person: UUID, now: Date, in transaction: borrowing Transaction) throws {
+        let numbers = try transaction.rows(
+            """
+            select n.school_id, n.number from list_number n join person p on p.id = n.person_id
+            where p.id = \(person) and p.kind = 'guardian' and not n.is_borrowed
+            """, as: UUID.self, String.self)
+        for (school, number) in numbers {
+            try transaction.execute(
+                """
+                insert into forgotten_number (school_id, number_hash, forgotten_at) values (\(school), \(hash(number)), \(now))
+                on conflict do nothing
+                """)
+        }
     }
 
     /// Which of these numbers are forgotten ones.
-    static func among(_ numbers: [String], in transaction: borrowing Transaction) throws -> Set<String> {
+    static func among(_ numbers: [String], at school: UUID, in transaction: borrowing Transaction) throws -> Set<String> {
         let byHash = Dictionary(numbers.map { (hash($0), $0) }, uniquingKeysWith: { first, _ in first })
         let found = try transaction.rows(
-            "select number_hash from forgotten_number where number_hash = any(\(Array(byHash.keys)))", as: Data.self)
+            "select number_hash from forgotten_number where school_id = \(school) and number_hash = any(\(Array(byHash.keys)))", as: Data.self)
         return Set(found.compactMap { byHash[$0] })
     }
 }

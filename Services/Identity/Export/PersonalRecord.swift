@@ -70,6 +70,9 @@ struct PersonalRecord: Sendable {
                 .init("t.must_change", "One-time password"),
             ], end: .deleted),
         PersonalRecord(
+            table: "list_number", about: ["person_id"], title: "Number in the lists",
+            columns: [.init(schoolName, "School"), .init("t.number", "Number in the lists")], end: .deleted),
+        PersonalRecord(
             table: "pupil", about: ["person_id"], title: "Place at school",
             columns: [
                 .init(schoolName, "School"), .init(className, "Class"), .init("t.account_number", "Account number"),

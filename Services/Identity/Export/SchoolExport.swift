@@ -60,7 +60,8 @@ struct SchoolExport: Sendable {
         let rows = try tx.records(
             """
             select c.roster_number as pupil_number, concat_ws(' ', c.surname, c.given_name, c.patronymic) as pupil_name, k.grade, k.letter,
-                p.roster_number, g.relation, p.surname, p.given_name, p.patronymic, p.gender, \(RosterContact.listed) as roster_line
+                \(ListNumbers.number(at: [school])) as roster_number,
+                g.relation, p.surname, p.given_name, p.patronymic, p.gender, \(RosterContact.listed) as roster_line
             from pupil u join person c on c.id = u.person_id join class k on k.id = u.class_id
                 join guardianship g on g.child_id = c.id join person p on p.id = g.guardian_id
             where u.school_id = \(school) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
@@ -79,7 +80,8 @@ struct SchoolExport: Sendable {
     private func staff(in tx: borrowing Transaction) throws -> CSV {
         let rows = try tx.records(
             """
-            select p.roster_number, p.surname, p.given_name, p.patronymic, p.gender, r.role, k.grade, k.letter, r.subject, p.room,
+            select \(ListNumbers.number(at: [school])) as roster_number,
+                p.surname, p.given_name, p.patronymic, p.gender, r.role, k.grade, k.letter, r.subject, p.room,
                 \(RosterContact.listed) as roster_line
             from role_held r join person p on p.id = r.person_id left join class k on k.id = r.class_id
             where r.school_id = \(school) and not r.ended and not p.ended order by p.search_name, p.id, r.role, r.subject, k.grade, k.letter

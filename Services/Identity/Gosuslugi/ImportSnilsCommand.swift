@@ -20,7 +20,11 @@ struct ImportSnilsCommand: AsyncParsableCommand {
     @Argument(help: "Files.")
     var paths: [String]
 
+    @Option(help: "The school's code or name; needed where several schools have a number.")
+    var school: String?
+
     func run() async throws {
+        let school = school
         let tables = try paths.map { ($0, try NamedRows(contentsOfFile: $0, as: ImportSnils.list)) }
         let (taken, bad) = try await withParts(of: IdentityService.self, options) { parts -> (Int, [String]) in
             guard let book = PortalSettings.book(parts.configuration) else {
@@ -28,7 +32,7 @@ struct ImportSnilsCommand: AsyncParsableCommand {
             }
             var (taken, bad) = (0, [String]())
             for (path, table) in tables {
-                let report = try await ImportSnils(table: table, book: book, now: Date()).run(parts.database)
+                let report = try await ImportSnils(table: table, book: book, now: Date(), school: school).run(parts.database)
                 taken += report.taken
                 bad += report.badLines.map { "\(path):\($0.line): \($0.reason)" }
             }
@@ -55,6 +59,8 @@ struct ImportSnils: Sendable {
     let table: NamedRows
     let book: SnilsBook
     let now: Date
+    /// Its code or name, where several schools have a number.
+    var school: String?
 
     struct Report: Sendable, Equatable {
         struct BadLine: Sendable, Equatable {
@@ -76,13 +82,13 @@ struct ImportSnils: Sendable {
             }
             do {
                 let isKnown = try await database.transaction { transaction -> Bool in
-                    guard let id = try transaction.first(
-                        "select id from person where roster_number = \(number) and not ended", as: UUID.self)
-                    else { return false }
+                    guard let id = try NumberedPerson(number: number, school: school).find(in: transaction) else { return false }
                     try book.enter(snils, for: id, by: nil, now: now, in: transaction)
                     return true
                 }
                 if isKnown { report.taken += 1 } else { report.badLines.append(.init(line: row.line, reason: "nobody has the number «\(number)»")) }
+            } catch let ambiguous as NumberedPerson.Ambiguous {
+                report.badLines.append(.init(line: row.line, reason: ambiguous.description))
             } catch SnilsBook.Refused.isTaken {
                 report.badLines.append(.init(line: row.line, reason: "this СНИЛС is entered for somebody else"))
             }

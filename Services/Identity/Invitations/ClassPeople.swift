@@ -40,7 +40,8 @@ enum ClassPeople {
             """, member)
         let guardians = try transaction.records(
             """
-            select g.child_id, p.id, p.surname, p.given_name, p.patronymic, p.roster_number, g.relation,
+            select g.child_id, p.id, p.surname, p.given_name, p.patronymic, g.relation,
+                (select n.number from list_number n where n.person_id = p.id and n.school_id = u.school_id) as roster_number,
                 exists (select from login l where l.person_id = p.id) as is_registered
             from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
             where u.class_id = \(classID) and not u.ended and not g.ended and not p.ended and g.source <> 'family'

@@ -130,7 +130,7 @@ struct IssueInvitations: Sendable {
         let expiresAt = now.addingTimeInterval(Self.goodFor)
         return try transaction.records(
             """
-            select p.surname, p.given_name, p.patronymic, p.id, p.roster_number, s.name as school_name
+            select p.surname, p.given_name, p.patronymic, p.id, \(ListNumbers.number(at: [school])) as roster_number, s.name as school_name
             from person p join school s on s.id = \(school)
             where not p.ended and not exists (select from login l where l.person_id = p.id)
               and exists (select from role_held r where r.person_id = p.id and r.school_id = s.id and not r.ended)

@@ -27,7 +27,7 @@ struct MunicipalStaff: Sendable {
         guard let name = try name(of: id, in: transaction) else { return nil }
         let staff = try StaffMember.of(id, in: transaction)
         let numbers = try transaction.rows(
-            "select id, roster_number from person where id = any(\(staff.map(\.id)))", as: UUID.self, String?.self)
+            "select person_id, number from list_number where school_id = \(id)", as: UUID.self, String?.self)
         let invited = try StaffInvitee.read(id, now: now, in: transaction)
         let members = staff.map { one in
             Member(staff: one, number: numbers.first { $0.0 == one.id }?.1, invitedUntil: invited.first { $0.id == one.id }?.expiresAt)

@@ -16,15 +16,16 @@ struct Newcomer: Sendable {
     /// - Throws: ``EntryRefused/numberTaken``.
     func enter(in tx: borrowing Transaction) throws -> UUID {
         let (id, number) = (UUID.v7(), try number ?? MadeNumber.next(in: tx))
+        let claimed = try tx.execute(
+            "insert into list_number (school_id, number, person_id) values (\(schoolID), \(number), \(id)) on conflict do nothing")
+        guard claimed == 1 else { throw EntryRefused.numberTaken }
         // «roster»: a list that names him brings him in.
-        let added = try tx.execute(
+        try tx.execute(
             """
             insert into person (id, kind, roster_number, surname, given_name, patronymic, gender, birth_on, accent, ended, ended_by)
             values (\(id), 'pupil', \(number), \(name.surname), \(name.given), \(name.patronymic), \(gender.rawValue), \(birthDate),
                 \(Accents.first(for: number).rawValue), true, 'roster')
-            on conflict (roster_number) do nothing
             """)
-        guard added == 1 else { throw EntryRefused.numberTaken }
         let numbers = try ImportPupils.newNumbers(1, in: tx)
         try tx.execute(
             """

@@ -32,7 +32,7 @@ struct FindPeople: Sendable {
         let patterns = words.map { "%\(Self.literal($0))%" }
         return try transaction.records(
             """
-            select p.id, p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, k.grade, k.letter,
+            select p.id, p.surname, p.given_name, p.patronymic, p.kind, \(ListNumbers.number(at: schools)) as roster_number, k.grade, k.letter,
                 coalesce((select array_agg(distinct r.role order by r.role) from role_held r
                           where r.person_id = p.id and not r.ended and r.school_id = any(\(schools))), '{}') as roles,
                 coalesce((select array_agg(c.surname || ' ' || c.given_name
@@ -49,7 +49,9 @@ struct FindPeople: Sendable {
                             where u.person_id = p.id and k.grade = \(className?.grade ?? 0) and \(className?.letter ?? "") in (k.letter, '')
                             offset 0))
                     or p.search_name like all (\(patterns)::text[])
-                    or p.id = (select person_id from login where name_key = \(key)) or lower(p.roster_number collate "und-x-icu") = \(key))
+                    or p.id = (select person_id from login where name_key = \(key))
+                    or p.id = any(array(
+                        select person_id from list_number where school_id = any(\(schools)) and lower(number collate "und-x-icu") = \(key))))
                 order by p.search_name, p.id limit \(limit)) p
             left join lateral (
                 select k.grade, k.letter from pupil u join class k on k.id = u.class_id where u.person_id = p.id offset 0) k on true
@@ -127,7 +129,8 @@ struct PersonCard: Sendable, Equatable {
         }
         return try transaction.record(
             """
-            select p.surname, p.given_name, p.patronymic, p.kind, p.roster_number, p.birth_on, u.class_id, u.since_on,
+            select p.surname, p.given_name, p.patronymic, p.kind, p.birth_on, u.class_id, u.since_on,
+                case when \(schools.isEmpty) then p.roster_number else \(ListNumbers.number(at: schools)) end as roster_number,
                 coalesce(s.name, (select min(x.name) from role_held r join school x on x.id = r.school_id
                     where r.person_id = p.id and not r.ended and (\(schools.isEmpty) or x.id = any(\(schools))))) as school_name,
                 u.account_number, u.pupil_code, l.name as login, coalesce(l.must_change, false) as must_change,

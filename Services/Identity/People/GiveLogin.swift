@@ -10,6 +10,8 @@ struct GiveLogin: Sendable {
     /// Nil: a one-time password is made.
     let password: String?
     let now: Date
+    /// Its code or name, where several schools have the number.
+    var school: String?
 
     enum Refused: Error, Equatable, CustomStringConvertible {
         case nobody(String)
@@ -31,8 +33,7 @@ struct GiveLogin: Sendable {
         _ database: Database, _ outbox: Outbox, _ bench: HashingBench, _ common: CommonPasswords?
     ) async throws -> (login: String, password: String) {
         let (personID, known, found) = try await database.read { transaction -> (UUID, String?, PasswordPolicy) in
-            guard let id = try transaction.first(
-                "select id from person where roster_number = \(number) and not ended", as: UUID.self)
+            guard let id = try NumberedPerson(number: number, school: school).find(in: transaction)
             else { throw Refused.nobody(number) }
             let known = try transaction.first("select name from login where person_id = \(id)", as: String.self)
             return (id, known, try PasswordPolicy.of(id, in: transaction))

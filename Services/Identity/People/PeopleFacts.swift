@@ -57,6 +57,8 @@ enum PeopleFacts {
         return try transaction.records(
             """
             select p.id, p.version, p.surname, p.given_name, p.patronymic, p.gender, p.accent, p.roster_number,
+                   (select jsonb_agg(jsonb_build_object('schoolID', n.school_id, 'number', n.number) order by n.school_id)
+                    from list_number n where n.person_id = p.id) as list_numbers,
                    coalesce(u.school_id, (select r.school_id from role_held r where r.person_id = p.id
                                           order by r.ended, r.id limit 1)) as school_id,
                    u.class_id, u.person_id is not null as is_pupil, exists (select from login l where l.person_id = p.id) as is_registered, p.ended,
@@ -69,7 +71,8 @@ enum PeopleFacts {
                 personID: row["id"], version: row["version"], name: row.name(),
                 // The table's checks allow only these words.
                 gender: Gender(rawValue: row["gender"]) ?? .female, accent: Accent(rawValue: row["accent"]) ?? .sea,
-                rosterNumber: row["roster_number"], schoolID: row["school_id"], classID: row["class_id"], isPupil: row["is_pupil"],
+                rosterNumber: row["roster_number"], listNumbers: row["list_numbers", as: JSON<[ListNumber]>?.self]?.value,
+                schoolID: row["school_id"], classID: row["class_id"], isPupil: row["is_pupil"],
                 isRegistered: row["is_registered"], birthDate: row["birth_on"], ended: row["ended"])
         }
     }

@@ -20,6 +20,9 @@ struct SetPasswordCommand: AsyncParsableCommand {
     @Option(help: "The person's number in the roster.")
     var number: String
 
+    @Option(help: "The school's code or name; needed where several schools have the number.")
+    var school: String?
+
     @Option(help: "The login; may be left out when the person has one.")
     var login: String?
 
@@ -34,9 +37,9 @@ struct SetPasswordCommand: AsyncParsableCommand {
             }
             typed = line
         }
-        let (number, login, password) = (number, login, typed)
+        let (number, login, password, school) = (number, login, typed, school)
         try await withParts(of: IdentityService.self, options) { parts in
-            let command = GiveLogin(number: number, login: login, password: password, now: Date())
+            let command = GiveLogin(number: number, login: login, password: password, now: Date(), school: school)
             let given = try await command.run(parts.database, parts.outbox, HashingBench(), CommonPasswords())
             if password == nil {
                 print("\(given.login)\t\(given.password)")

@@ -22,12 +22,16 @@ struct EndMissing: Sendable {
         if !roster.pupils.isEmpty, damaged.isDisjoint(with: roster.pupils.map(\.file)) {
             let named = Set(roster.pupils.map(\.content.school)).compactMap { schools[$0] }
             // A list with numbers cannot miss whom it has never named; one without them knows people by their names.
-            let isNumbered = !roster.pupils.contains { MadeNumber.isOne($0.content.person.number) }
+            let unnumbered = Set(roster.pupils.filter { MadeNumber.isOne($0.content.person.number) }.compactMap { schools[$0.content.school] })
             let missing = try transaction.rows(
                 """
                 select u.person_id from pupil u join person p on p.id = u.person_id
-                where not u.ended and u.school_id = any(\(named)) and not (\(isNumbered) and p.roster_number like '0-%')
-                  and p.roster_number <> all(\(roster.pupils.map(\.content.person.number)))
+                where not u.ended and u.school_id = any(\(named))
+                  and (u.school_id = any(\(Array(unnumbered))) or p.roster_number not like '0-%') and p.roster_number is not null
+                  and not exists (
+                      select from unnest(\(roster.pupils.map { schools[$0.content.school] })::uuid[],
+                                         \(roster.pupils.map(\.content.person.number))::text[]) as t (school, number)
+                      where t.school = u.school_id and t.number = p.roster_number)
                 """,
                 as: UUID.self)
             let movements = try Movements(of: missing, in: transaction)
@@ -39,14 +43,17 @@ struct EndMissing: Sendable {
         if !roster.guardians.isEmpty, damaged.isDisjoint(with: roster.guardians.map(\.file)) {
             let left = try transaction.rows(
                 """
-                update guardianship g set ended = true, ended_by = 'roster', is_primary = false from person child
-                where child.id = g.child_id and not g.ended and g.source = 'roster' and not g.by_hand
-                  and child.roster_number = any(\(roster.guardians.map(\.content.pupilNumber)))
-                  and (g.guardian_id, g.child_id) not in (
-                      select coalesce(n.merged_into, n.id), c.id
-                      from unnest(\(roster.guardians.map(\.content.person.number))::text[],
-                                  \(roster.guardians.map(\.content.pupilNumber))::text[]) as t (guardian, child)
-                          join person n on n.roster_number = t.guardian join person c on c.roster_number = t.child)
+                with listed as (
+                    select coalesce(p.merged_into, p.id) as guardian_id, c.person_id as child_id
+                    from unnest(\(roster.guardians.map { schools[$0.content.school] })::uuid[],
+                                \(roster.guardians.map(\.content.person.number))::text[],
+                                \(roster.guardians.map(\.content.pupilNumber))::text[]) as t (school, guardian, child)
+                        join list_number c on c.school_id = t.school and c.number = t.child
+                        join pupil u on u.person_id = c.person_id and u.school_id = t.school
+                        left join list_number n on n.school_id = t.school and n.number = t.guardian left join person p on p.id = n.person_id)
+                update guardianship g set ended = true, ended_by = 'roster', is_primary = false
+                where g.child_id in (select child_id from listed) and not g.ended and g.source = 'roster' and not g.by_hand
+                  and (g.guardian_id, g.child_id) not in (select guardian_id, child_id from listed where guardian_id is not null)
                 returning g.guardian_id, g.child_id
                 """,
                 as: UUID.self, UUID.self)
@@ -62,11 +69,13 @@ struct EndMissing: Sendable {
             let left = try transaction.rows(
                 """
                 update role_held r set ended = true, ended_by = 'roster'
-                from role_held h join person p on p.id = h.person_id left join class c on c.id = h.class_id
-                where h.id = r.id and not h.ended and h.source = 'roster' and h.school_id = any(\(named)) and p.roster_number is not null
+                from role_held h join list_number n on n.person_id = h.person_id and n.school_id = h.school_id
+                    join school s on s.id = h.school_id left join class c on c.id = h.class_id
+                where h.id = r.id and not h.ended and h.source = 'roster' and h.school_id = any(\(named))
                   and h.role = any(\(givable.map(\.rawValue))) and h.person_id is distinct from \(scope?.by)
-                  and (p.roster_number, h.role, coalesce(c.grade || c.letter, '')) not in (
-                      select * from unnest(\(roster.staff.map(\.content.person.number))::text[],
+                  and (s.code, n.number, h.role, coalesce(c.grade || c.letter, '')) not in (
+                      select * from unnest(\(roster.staff.map(\.content.school))::text[],
+                                           \(roster.staff.map(\.content.person.number))::text[],
                                            \(roster.staff.map(\.content.role.rawValue))::text[],
                                            \(roster.staff.map(classOf))::text[]))
                 returning r.person_id

@@ -12,8 +12,8 @@ struct FamilyRows {
     private(set) var account = CellAccount()
     private let table: Table
     private let names: RowNames
-    /// By a child's key, its place in ``pupils``.
-    private var places: [String: Int] = [:]
+    /// By a child's school and key, its place in ``pupils``.
+    private var places: [[String]: Int] = [:]
 
     init(_ table: Table, today: Day) {
         self.table = table
@@ -23,8 +23,8 @@ struct FamilyRows {
             table.skip(key, why: Sentence("Lists keep the contacts of adults only, and this is no adult's."), in: &account)
         }
         table.skip("relation", why: Sentence("It is not clear of which adult this is said."), in: &account)
-        for key in entersChildren ? [] : ["school", "gender"] {
-            table.skip(key, why: Sentence("Without birth dates the list changes nothing about the children."), in: &account)
+        if !entersChildren {
+            table.skip("gender", why: Sentence("Without birth dates the list changes nothing about the children."), in: &account)
         }
         for row in table.rows {
             do {
@@ -43,8 +43,8 @@ struct FamilyRows {
     /// - Returns: the line that enters the child: a list may repeat it for each of its adults.
     private mutating func enterChild(of row: Table.Row, today: Day) throws -> Int {
         let child = try PupilLine(row, today: today)
-        guard let first = places[child.key].map({ pupils[$0] }) else {
-            places[child.key] = pupils.count
+        guard let first = places[[child.school, child.key]].map({ pupils[$0] }) else {
+            places[[child.school, child.key]] = pupils.count
             pupils.append(Roster.Line(content: child, file: table.name, number: row.line, rows: names))
             return row.line
         }
@@ -71,7 +71,8 @@ struct FamilyRows {
                 return account.skip(table.place(ofLine: row.line), cells: cells, why: Sentence("No adult's name stands beside this."))
             }
             let contact = try RosterContact(row, phone: adult.key(.phone), email: adult.key(.email))
-            let line = GuardianLine(child: child, person: person, relation: adult.relation(in: row), contact: contact)
+            var line = GuardianLine(child: child, person: person, relation: adult.relation(in: row), contact: contact)
+            line.school = row["school"]
             guardians.append(Roster.Line(content: line, file: table.name, number: row.line, rows: names))
             if !row[adult.key(.surname)].isEmpty, !row[adult.key(.name)].isEmpty, row[adult.key(.name)] != person.name.full {
                 let why = Sentence("Surname and name are read from their own columns.")

@@ -2,71 +2,79 @@ import Foundation
 import Kernel
 import Postgres
 
-/// People who were entered on a page before the school's lists named them: the first list that does gives them its number, so that nobody
-/// is there twice.
+/// People who were entered on a page, or came from another school, before the school's lists named them: the first list that does gives
+/// them its number, so that nobody is there twice.
 enum GiveNumbers {
-    /// Whom the lines of a list mean, by school, name and birth date; where that could be two people, nobody.
+    /// Whom the lines of a list mean, by name and birth date; where that could be two people, nobody.
     ///
-    /// - Parameter pupils: lines with their schools.
     /// - Returns: who has another number now.
-    static func to(_ pupils: [(school: UUID, line: PupilLine)], in transaction: borrowing Transaction) throws -> [UUID] {
-        let isAnybodyWaiting = try transaction.first(
-            "select exists (select from person where roster_number like '0-%' and kind = 'pupil')", as: Bool.self)
-        guard isAnybodyWaiting == true, !pupils.isEmpty else { return [] }
-        let people = pupils.map(\.line.person)
-        let found = try transaction.rows(
+    static func to(_ pupils: [PupilLine], at school: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
+        let people = pupils.map(\.person)
+        let found = try give(
             """
-            with meant as (
-                select t.number, p.id, count(*) over (partition by t.number) as people, count(*) over (partition by p.id) as lines
-                from unnest(\(pupils.map(\.school))::uuid[], \(people.map(\.number))::text[], \(people.map(\.name.surname))::text[],
-                            \(people.map(\.name.given))::text[], \(people.map { $0.name.patronymic ?? "" })::text[],
-                            \(pupils.map(\.line.birthDate))::date[]) as t (school, number, surname, given, patronymic, born)
-                    join person p on p.roster_number like '0-%' and p.kind = 'pupil' and p.birth_on = t.born
-                        and \(SQL.folded("p.surname || ' ' || p.given_name")) = \(SQL.folded("t.surname || ' ' || t.given"))
-                        and (p.patronymic is null or t.patronymic = ''
-                            or lower(p.patronymic collate "und-x-icu") = lower(t.patronymic collate "und-x-icu"))
-                    join pupil u on u.person_id = p.id and u.school_id = t.school
-                where t.number not like '0-%' and not exists (select from person k where k.roster_number = t.number)
-            )
-            update person p set roster_number = m.number, roster_line = ''
-            from meant m where p.id = m.id and m.people = 1 and m.lines = 1
-            returning p.id
-            """, as: UUID.self)
+            select p.id, t.number
+            from unnest(\(people.map(\.number))::text[], \(people.map(\.name.surname))::text[], \(people.map(\.name.given))::text[],
+                        \(people.map { $0.name.patronymic ?? "" })::text[], \(pupils.map(\.birthDate))::date[])
+                    as t (number, surname, given, patronymic, born)
+                join person p on p.birth_on = t.born
+                    and \(SQL.folded("p.surname || ' ' || p.given_name")) = \(SQL.folded("t.surname || ' ' || t.given"))
+                    and (p.patronymic is null or t.patronymic = ''
+                        or lower(p.patronymic collate "und-x-icu") = lower(t.patronymic collate "und-x-icu"))
+                join pupil u on u.person_id = p.id and u.school_id = \(school)
+            where \(waits(at: school))
+            """, at: school, in: transaction)
         // `PupilChanged` carries the number, so it needs a new version.
         try transaction.execute("update pupil set version = version + 1 where person_id = any(\(found))")
         return found
     }
 
-    /// The same for guardians whom a list without numbers has brought: one of this name answers for this child already.
-    static func to(_ guardians: [GuardianLine], in transaction: borrowing Transaction) throws {
-        try transaction.execute(
+    /// The same for guardians: one of this name answers for this child already.
+    static func to(_ guardians: [GuardianLine], at school: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
+        try give(
             """
-            update person p set roster_number = t.number, roster_line = ''
+            select distinct p.id, t.number
             from unnest(\(guardians.map(\.person.number))::text[], \(guardians.map(\.person.name.listed))::text[],
                         \(guardians.map(\.pupilNumber))::text[]) as t (number, name, child)
-                join person c on c.roster_number = t.child join guardianship g on g.child_id = c.id and not g.ended
-            where p.id = g.guardian_id and p.roster_number like '0-%' and t.number not like '0-%'
-              and \(SQL.folded("p.surname || ' ' || p.given_name")) = \(SQL.folded("t.name"))
-              and not exists (select from person k where k.roster_number = t.number)
-            """)
+                join list_number c on c.school_id = \(school) and c.number = t.child
+                join guardianship g on g.child_id = c.person_id and not g.ended join person p on p.id = g.guardian_id
+            where \(SQL.folded("p.surname || ' ' || p.given_name")) = \(SQL.folded("t.name")) and \(waits(at: school))
+            """, at: school, in: transaction)
     }
 
     /// Staff whom a list names by a number that nobody has, and who are called as somebody entered on a page: a name alone proves nothing,
     /// so it is asked.
     ///
-    /// - Returns: by the number in the list, the number that was made here.
-    static func askAbout(staff: [(school: UUID, line: StaffLine)], in transaction: borrowing Transaction) throws -> [String: String] {
-        let people = staff.map(\.line.person)
+    /// - Returns: by the number in the list, the number that he has for now.
+    static func askAbout(staff: [StaffLine], at school: UUID, in transaction: borrowing Transaction) throws -> [String: String] {
+        let people = staff.map(\.person)
         let found = try transaction.rows(
             """
-            select t.number, p.roster_number
-            from unnest(\(staff.map(\.school))::uuid[], \(people.map(\.number))::text[],
-                        \(people.map(\.name.full))::text[]) as t (school, number, name)
-                join person p on p.roster_number like '0-%' and p.kind = 'staff'
-                    and p.search_name = \(SQL.folded("t.name"))
-            where t.number not like '0-%' and exists (select from role_held r where r.person_id = p.id and r.school_id = t.school)
-              and not exists (select from person k where k.roster_number = t.number)
+            select t.number, \(ListNumbers.number(at: [school]))
+            from unnest(\(people.map(\.number))::text[], \(people.map(\.name.full))::text[]) as t (number, name)
+                join person p on p.kind = 'staff' and p.search_name = \(SQL.folded("t.name"))
+            where exists (select from role_held r where r.person_id = p.id and r.school_id = \(school)) and \(waits(at: school))
             """, as: String.self, String.self)
         return Dictionary(found, uniquingKeysWith: { first, _ in first })
+    }
+
+    /// In SQL: the person `p` waits for the school's own number, and that of the line `t` is free.
+    private static func waits(at school: UUID) -> SQL {
+        """
+        p.id = any(array(select n.person_id from list_number n where n.school_id = \(school) and \(ListNumbers.isProvisional)))
+            and t.number not like '0-%' and not exists (select from list_number k where k.school_id = \(school) and k.number = t.number)
+        """
+    }
+
+    /// - Parameter pairs: a statement that gives `id` and `number`.
+    private static func give(_ pairs: SQL, at school: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
+        let found: [(person: UUID, number: String)] = try transaction.rows(
+            """
+            select id, number from (
+                select id, number, count(*) over (partition by number) as people, count(*) over (partition by id) as lines from (\(pairs)) pair
+            ) meant where people = 1 and lines = 1
+            """, as: UUID.self, String.self)
+        try ListNumbers.give(found, at: school, in: transaction)
+        return try transaction.rows(
+            "update person set roster_line = '', version = version + 1 where id = any(\(found.map(\.person))) returning id", as: UUID.self)
     }
 }

@@ -9,15 +9,20 @@ import Postgres
 /// The school names the legal representatives, so what the roster says holds at once, before anybody has registered.
 /// The first guardian named of a child becomes the primary one.
 struct ImportGuardians: Sendable {
+    /// Of one school.
     let lines: [Roster.Line<GuardianLine>]
     var scope: ImportScope?
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
-        try GiveNumbers.to(lines.map(\.content), in: transaction)
+        guard let school = try RosterKnown.schools(in: transaction)[lines.first?.content.school ?? ""] else {
+            step.report.badLines = lines.map { $0.refused("there is no pupil %@", $0.content.pupilNumber) }
+            return step
+        }
+        let renumbered = try GiveNumbers.to(lines.map(\.content), at: school, in: transaction)
         let known = try RosterKnown.people(
-            lines.map(\.content.person.number) + lines.map(\.content.pupilNumber), in: transaction)
-        let forgotten = try ForgottenNumbers.among(lines.map(\.content.person.number), in: transaction)
+            lines.map(\.content.person.number) + lines.map(\.content.pupilNumber), at: school, in: transaction)
+        let forgotten = try ForgottenNumbers.among(lines.map(\.content.person.number), at: school, in: transaction)
         var good: [(line: GuardianLine, child: UUID)] = []
         for line in lines {
             let number = line.content.person.number
@@ -39,17 +44,19 @@ struct ImportGuardians: Sendable {
         var seen: Set<String> = []
         let firsts = good.map(\.line).filter { seen.insert($0.person.number).inserted }
         guard !firsts.isEmpty else { return step }
+        if scope == nil { step.guesses = try JoinAcrossSchools(school: school, claims: firsts.map(NumberClaim.init)).run(in: transaction) }
         let people = try UpsertPeople(
-            kind: "guardian",
+            kind: "guardian", school: school,
             entries: firsts.map {
                 UpsertPeople.Entry(
                     number: $0.person.number, name: $0.person.name, gender: $0.person.gender,
                     fingerprint: $0.person.fingerprint)
-            }
+            }, scope: scope
         ).run(in: transaction)
+        step.guesses += people.notes
 
         var touched = TouchedPeople()
-        touched.people = people.touched
+        touched.people = people.touched.union(renumbered)
         let contacts = try UpsertContacts(
             entries: firsts.filter { !people.merged.contains($0.person.number) }
                 .compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope

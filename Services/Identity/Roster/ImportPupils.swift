@@ -6,23 +6,25 @@ import Postgres
 
 /// A batch of `pupils.csv`: people with a place and, when they are new, with an account number and a pupil code.
 struct ImportPupils: Sendable {
+    /// Of one school.
     let lines: [Roster.Line<PupilLine>]
     /// For a pupil who is entered on a page.
     var firstDay = FirstDay.notSaid
+    /// For the operator's command, which may take a pupil from another school.
+    var joinsSchools = false
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
-        let schools = try RosterKnown.schools(in: transaction)
+        guard let school = try RosterKnown.schools(in: transaction)[lines.first?.content.school ?? ""] else {
+            step.report.badLines = lines.map { $0.refused("there is no school «%@»", $0.content.school) }
+            return step
+        }
         let classes = try RosterKnown.classes(in: transaction)
-        let known = try RosterKnown.people(lines.map(\.content.person.number), in: transaction)
+        let known = try RosterKnown.people(lines.map(\.content.person.number), at: school, in: transaction)
         var places: [String: (school: UUID, schoolClass: UUID)] = [:]
         var entries: [UpsertPeople.Entry] = []
         for line in lines {
             let pupil = line.content
-            guard let school = schools[pupil.school] else {
-                step.report.badLines.append(line.refused("there is no school «%@»", pupil.school))
-                continue
-            }
             guard let schoolClass = classes[.init(school: school, name: pupil.className)] else {
                 step.report.badLines.append(line.refused("the school has no class %@", "\(pupil.className)"))
                 continue
@@ -38,9 +40,14 @@ struct ImportPupils: Sendable {
                     birthDate: pupil.birthDate, fingerprint: pupil.fingerprint))
         }
         guard !entries.isEmpty else { return step }
-        let renumbered = try GiveNumbers.to(
-            lines.compactMap { line in places[line.content.person.number].map { ($0.school, line.content) } }, in: transaction)
-        let people = try UpsertPeople(kind: "pupil", entries: entries).run(in: transaction)
+        let good = lines.map(\.content).filter { places[$0.person.number] != nil }
+        let renumbered = try GiveNumbers.to(good, at: school, in: transaction)
+        if joinsSchools {
+            try JoinAcrossSchools(school: school, claims: good.map(NumberClaim.init)).run(in: transaction)
+            let refused = try noteMoves(of: lines.filter { places[$0.content.person.number] != nil }, to: school, &step, in: transaction)
+            entries.removeAll { refused.contains($0.number) }
+        }
+        let people = try UpsertPeople(kind: "pupil", school: school, entries: entries).run(in: transaction)
 
         let placed = entries.compactMap { entry -> (UUID, UUID, UUID)? in
             guard let id = people.ids[entry.number], people.touched.contains(id), let place = places[entry.number]
@@ -74,6 +81,37 @@ struct ImportPupils: Sendable {
         try touched.publish(to: outbox, in: transaction)
         try movements.note(outbox, in: transaction)
         return step
+    }
+
+    /// Says who comes from another school.
+    ///
+    /// - Returns: the numbers of those who stay there, because number, name or birthday differ.
+    private func noteMoves(
+        of lines: [Roster.Line<PupilLine>], to school: UUID, _ step: inout ImportStep, in transaction: borrowing Transaction
+    ) throws -> Set<String> {
+        let elsewhere = try transaction.records(
+            """
+            select \(NumberOwner.columns), s.code, p.roster_number
+            from list_number n join person p on p.id = n.person_id join pupil u on u.person_id = p.id join school s on s.id = u.school_id
+            where n.school_id = \(school) and n.number = any(\(lines.map(\.content.person.number))) and s.id <> \(school) order by n.number
+            """
+        ) { row in
+            try (owner: NumberOwner(row: row), code: row["code", as: String.self], number: row["roster_number", as: String?.self])
+        }
+        var refused: Set<String> = []
+        for (owner, code, numberThere) in elsewhere {
+            // A line that says what it said before his transfer does not bring him back.
+            guard let line = lines.first(where: { $0.content.person.number == owner.number }), line.content.fingerprint != owner.lastLine
+            else { continue }
+            if numberThere == owner.number, NumberClaim(line.content).agrees(with: owner) {
+                step.report.noteMoves(
+                    ["\(owner.name.full) (\(owner.number)) moves from \(code) to \(line.content.school): number, name and birthday agree"])
+            } else {
+                step.report.badLines.append(line.refused("%@ learns at another school: he comes by a transfer", owner.number))
+                refused.insert(owner.number)
+            }
+        }
+        return refused
     }
 
     /// Account numbers and pupil codes that nobody has; those of children who have theirs are not used.

@@ -7,7 +7,7 @@ import Tables
 
 /// The school's lists become schools, classes, people, places, guardianships and roles.
 ///
-/// Repeatable: the same numbers are the same people, a changed line changes them, a line that says what it said last
+/// Repeatable: within a school the same numbers are the same people, a changed line changes them, a line that says what it said last
 /// time does nothing, and who is missing stays unless the import is called complete. A bad line is reported and the
 /// rest goes on. Each batch is one transaction with its events.
 ///
@@ -53,6 +53,13 @@ struct ImportRoster: Sendable {
             account = all
         }
 
+        /// A line for each pupil whom the operator's lists have taken to another school; nil when there is nobody.
+        private(set) var moves: [String]?
+
+        mutating func noteMoves(_ lines: [String]) {
+            if !lines.isEmpty { moves = (moves ?? []) + lines }
+        }
+
         mutating func noteSkippedContacts(of names: [String]) {
             if !names.isEmpty { skippedContacts = (skippedContacts ?? []) + names }
         }
@@ -66,7 +73,7 @@ struct ImportRoster: Sendable {
         var roster = roster
         for stage in Stage.allCases {
             let known = roster
-            let understood = try await database.transaction { try self.understand(known, for: stage, in: $0) }
+            let understood = try await database.transaction { try self.understand(known, for: stage, in: $0, outbox) }
             roster = understood.roster
             report.badLines += understood.bad
             report.note(understood.guesses)
@@ -86,7 +93,7 @@ struct ImportRoster: Sendable {
         var trace = ImportTrace()
         var roster = roster
         for stage in Stage.allCases {
-            let understood = try understand(roster, for: stage, in: transaction)
+            let understood = try understand(roster, for: stage, in: transaction, outbox)
             roster = understood.roster
             report.badLines += understood.bad
             report.note(understood.guesses)
@@ -110,22 +117,45 @@ struct ImportRoster: Sendable {
     private typealias Part = @Sendable (borrowing Transaction, Outbox) throws -> ImportStep
 
     private func understand(
-        _ roster: Roster, for stage: Stage, in transaction: borrowing Transaction
+        _ roster: Roster, for stage: Stage, in transaction: borrowing Transaction, _ outbox: Outbox
     ) throws -> (roster: Roster, bad: [BadLine], guesses: [Sentence]) {
         var roster = roster
         var guesses: [Sentence] = []
         var bad: [BadLine] = []
         let meant = WhoIsMeant(scope: scope)
-        func take<Content: Sendable>(_ understood: WhoIsMeant.Understood<Content>, _ lines: WritableKeyPath<Roster, [Roster.Line<Content>]>) {
-            roster[keyPath: lines] = understood.lines
-            bad += understood.bad
-            guesses += understood.guesses
+        let schools = try RosterKnown.schools(in: transaction)
+        /// School by school: numbers mean people within one.
+        func take<Content: Sendable>(
+            _ placed: WhoIsMeant.Understood<Content>, _ school: (Content) -> String, _ claim: (Content) -> NumberClaim,
+            _ understand: ([Roster.Line<Content>]) throws -> WhoIsMeant.Understood<Content>
+        ) throws -> [Roster.Line<Content>] {
+            var taken: [Roster.Line<Content>] = []
+            bad += placed.bad
+            for (code, lines) in Roster.bySchool(placed.lines, school) {
+                if let id = schools[code] {
+                    guesses += try FreeNumbers(school: id, claims: lines.map { claim($0.content) }).run(in: transaction, outbox)
+                }
+                let understood = try understand(lines)
+                taken += understood.lines
+                bad += understood.bad
+                guesses += understood.guesses
+            }
+            return taken
         }
         switch stage {
         case .schools, .missing: break
-        case .pupils: take(try meant.pupils(roster.pupils, in: transaction), \.pupils)
-        case .guardians: take(try meant.guardians(roster.guardians, beside: roster.pupils, in: transaction), \.guardians)
-        case .staff: take(try meant.staff(roster.staff, in: transaction), \.staff)
+        case .pupils:
+            let placed = try meant.withSchools(roster.pupils, \.school, in: transaction)
+            roster.pupils = try take(placed, \.school, NumberClaim.init) { try meant.pupils($0, in: transaction) }
+        case .guardians:
+            let pupils = roster.pupils
+            let placed =
+                try scope == nil
+                ? SchoolsOfChildren(roster: roster).lines(in: transaction) : meant.withSchools(roster.guardians, \.school, in: transaction)
+            roster.guardians = try take(placed, \.school, NumberClaim.init) { try meant.guardians($0, beside: pupils, in: transaction) }
+        case .staff:
+            let placed = try meant.withSchools(roster.staff, \.school, in: transaction)
+            roster.staff = try take(placed, \.school, NumberClaim.init) { try meant.staff($0, in: transaction) }
         }
         roster.refuse(bad)
         return (roster, bad, guesses)
@@ -138,14 +168,16 @@ struct ImportRoster: Sendable {
         case .pupils:
             // On a page a new class is seen before it is made; a command is told that it is missing.
             let classes: [Part] = scope == nil ? [] : [{ try OpenMissingClasses(lines: roster.pupils).run(in: $0, $1) }]
-            let people = batches(of: roster.pupils, by: \.person.number).map { lines -> Part in { try ImportPupils(lines: lines).run(in: $0, $1) } }
+            let people = batches(of: roster.pupils, at: \.school, by: \.person.number).map { lines -> Part in
+                { try ImportPupils(lines: lines, joinsSchools: scope == nil).run(in: $0, $1) }
+            }
             return classes + people
         case .guardians:
-            return batches(of: roster.guardians, by: \.person.number).map { lines -> Part in
+            return batches(of: roster.guardians, at: \.school, by: \.person.number).map { lines -> Part in
                 { try ImportGuardians(lines: lines, scope: scope).run(in: $0, $1) }
             }
         case .staff:
-            return batches(of: roster.staff, by: \.person.number).map { lines -> Part in
+            return batches(of: roster.staff, at: \.school, by: \.person.number).map { lines -> Part in
                 { try ImportStaff(lines: lines, scope: scope).run(in: $0, $1) }
             }
         case .missing: return isComplete ? [{ try EndMissing(roster: roster, scope: scope).run(in: $0, $1) }] : []
@@ -169,6 +201,13 @@ struct ImportRoster: Sendable {
                     "added": sum(\.added), "changed": sum(\.changed), "ended": sum(\.ended), "lines refused": "\(report.badLines.count)",
                 ], at: Date(), in: transaction)
         }
+    }
+
+    /// Slices that are each of one school.
+    private func batches<Content>(
+        of lines: [Roster.Line<Content>], at school: (Content) -> String, by number: (Content) -> String
+    ) -> [[Roster.Line<Content>]] {
+        Roster.bySchool(lines, school).flatMap { batches(of: $0.lines, by: number) }
     }
 
     /// Slices of the lines in which all lines about one person are together.
@@ -201,6 +240,7 @@ struct ImportRoster: Sendable {
 struct ImportStep: Sendable {
     var report = ImportRoster.Report()
     var trace = ImportTrace()
+    var guesses: [Sentence] = []
 
     var people: Int { [report.pupils, report.guardians, report.staff].map { $0.added + $0.changed + $0.unchanged }.reduce(0, +) }
 
@@ -217,6 +257,8 @@ struct ImportStep: Sendable {
         add(\.guardians)
         add(\.staff)
         whole.badLines += report.badLines
+        whole.note(guesses)
+        whole.noteMoves(report.moves ?? [])
         whole.noteSkippedContacts(of: report.skippedContacts ?? [])
     }
 }
@@ -352,12 +394,12 @@ enum RosterKnown {
         return known
     }
 
-    static func people(_ numbers: [String], in transaction: borrowing Transaction) throws -> [String: Person] {
+    static func people(_ numbers: [String], at school: UUID, in transaction: borrowing Transaction) throws -> [String: Person] {
         var known: [String: Person] = [:]
         for (number, id, kind, isMerged) in try transaction.rows(
             """
-            select roster_number, coalesce(merged_into, id), kind, merged_into is not null
-            from person where roster_number = any(\(numbers))
+            select n.number, coalesce(p.merged_into, p.id), p.kind, p.merged_into is not null
+            from list_number n join person p on p.id = n.person_id where n.school_id = \(school) and n.number = any(\(numbers))
             """,
             as: String.self, UUID.self, String.self, Bool.self)
         {

@@ -12,8 +12,9 @@ struct ImportRosterCommand: AsyncParsableCommand {
         abstract: "Bring in a school's lists: schools, classes, pupils, guardians, staff.",
         discussion: """
             CSV in UTF-8 with a header row; a file is known by its columns, a folder gives school.csv, classes.csv, \
-            pupils.csv, guardians.csv, staff.csv and contacts.csv. The same numbers are the same people: it may be \
-            repeated as often as the lists change. Bad lines are reported with file, line and reason, the rest is taken.
+            pupils.csv, guardians.csv, staff.csv and contacts.csv. Within a school the same numbers are the same people: it may be \
+            repeated as often as the lists change. A pupil moves from another school only if number, name and birthday agree. \
+            Bad lines are reported with file, line and reason, the rest is taken.
             """)
 
     @OptionGroup var options: ServiceOptions
@@ -50,6 +51,7 @@ struct ImportRosterCommand: AsyncParsableCommand {
         for table in roster.tables {
             for line in table.account.lines { print("\(table.name): \(line)") }
         }
+        for line in report.moves ?? [] { print(line) }
         for line in report.account?.lines ?? [] { print(line) }
         for (line, _, subject) in roster.described(report.badLines) {
             FileHandle.standardError.write(Data("\(line)\(subject.map { " (\($0))" } ?? "")\n".utf8))

@@ -29,25 +29,23 @@ struct ImportScope: Sendable {
         return Known(
             code: own?.code ?? "", name: own?.name ?? "", others: Set(schools.filter { $0.id != school }.flatMap { [$0.code, $0.name] }),
             appointment: try Appointment.of(by, at: school, about: nil, in: transaction),
-            ownNumber: try transaction.first("select roster_number from person where id = \(by)", as: String?.self) ?? nil)
+            ownNumber: try transaction.first("select number from list_number where person_id = \(by) and school_id = \(school)", as: String.self))
     }
 
-    /// People whom the numbers of a list mean and who have to do with other schools only: their data are not this one's to change.
-    func strangers(among numbers: [String], in transaction: borrowing Transaction) throws -> Set<String> {
+    /// The school's numbers of those who have gone from it to another: their data are no longer this one's to change.
+    func strangers(in transaction: borrowing Transaction) throws -> Set<String> {
         Set(
             try transaction.rows(
                 """
-                select p.roster_number from person p
-                where p.roster_number = any(\(numbers)) and not p.ended
-                  and not exists (
-                    select from pupil u where u.person_id = p.id and u.school_id = \(school)
-                    union all select from role_held r where r.person_id = p.id and r.school_id = \(school)
-                    union all select from guardianship g join pupil u on u.person_id = g.child_id
-                        where g.guardian_id = p.id and u.school_id = \(school) and not g.ended)
+                select n.number from list_number n join person o on o.id = n.person_id join person p on p.id = coalesce(o.merged_into, o.id)
+                where n.school_id = \(school)
+                  and exists (select from list_number k where k.person_id = p.id and k.school_id <> \(school))
+                  and not \(ListNumbers.isPresent(at: school))
                   and exists (
-                    select from pupil u where u.person_id = p.id and not u.ended
+                    select from pupil u where u.person_id = p.id and u.school_id <> \(school)
                     union all select from role_held r where r.person_id = p.id and not r.ended
-                    union all select from guardianship g where g.guardian_id = p.id and not g.ended)
+                    union all select from guardianship g join pupil u on u.person_id = g.child_id
+                        where g.guardian_id = p.id and u.school_id <> \(school) and not g.ended)
                 """, as: String.self))
     }
 }

@@ -6,21 +6,21 @@ import Postgres
 
 /// A batch of `staff.csv`: people and the roles they hold, one line per role.
 struct ImportStaff: Sendable {
+    /// Of one school.
     let lines: [Roster.Line<StaffLine>]
     var scope: ImportScope?
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> ImportStep {
         var step = ImportStep()
-        let schools = try RosterKnown.schools(in: transaction)
+        guard let school = try RosterKnown.schools(in: transaction)[lines.first?.content.school ?? ""] else {
+            step.report.badLines = lines.map { $0.refused("there is no school «%@»", $0.content.school) }
+            return step
+        }
         let classes = try RosterKnown.classes(in: transaction)
-        let known = try RosterKnown.people(lines.map(\.content.person.number), in: transaction)
+        let known = try RosterKnown.people(lines.map(\.content.person.number), at: school, in: transaction)
         var good: [(line: StaffLine, school: UUID, schoolClass: UUID?)] = []
         for line in lines {
             let number = line.content.person.number
-            guard let school = schools[line.content.school] else {
-                step.report.badLines.append(line.refused("there is no school «%@»", line.content.school))
-                continue
-            }
             var schoolClass: UUID?
             if let name = line.content.className {
                 schoolClass = classes[.init(school: school, name: name)]
@@ -35,7 +35,7 @@ struct ImportStaff: Sendable {
             }
             good.append((line.content, school, schoolClass))
         }
-        let alike = try GiveNumbers.askAbout(staff: good.map { ($0.school, $0.line) }, in: transaction)
+        let alike = try GiveNumbers.askAbout(staff: good.map(\.line), at: school, in: transaction)
         good.removeAll { alike[$0.line.person.number] != nil }
         for line in lines {
             guard let made = alike[line.content.person.number] else { continue }
@@ -47,14 +47,16 @@ struct ImportStaff: Sendable {
         var seen: Set<String> = []
         let firsts = good.map(\.line).filter { seen.insert($0.person.number).inserted }
         guard !firsts.isEmpty else { return step }
+        if scope == nil { step.guesses = try JoinAcrossSchools(school: school, claims: firsts.map(NumberClaim.init)).run(in: transaction) }
         let people = try UpsertPeople(
-            kind: "staff",
+            kind: "staff", school: school,
             entries: firsts.map {
                 UpsertPeople.Entry(
                     number: $0.person.number, name: $0.person.name, gender: $0.person.gender, room: $0.room,
                     fingerprint: $0.fingerprint)
-            }
+            }, scope: scope
         ).run(in: transaction)
+        step.guesses += people.notes
 
         var touched = TouchedPeople()
         touched.people = people.touched
@@ -89,7 +91,8 @@ struct ImportStaff: Sendable {
             try transaction.rows(
                 """
                 insert into role_held as r (id, person_id, school_id, role, class_id, subject)
-                select t.id, t.person, t.school, t.role, nullif(t.class, '')::uuid, nullif(t.subject, '')
+                select distinct on (t.person, t.role, t.class, t.subject)
+                    t.id, t.person, t.school, t.role, nullif(t.class, '')::uuid, nullif(t.subject, '')
                 from unnest(\(rows.map { _ in UUID.v7() })::uuid[], \(rows.map(\.id))::uuid[],
                             \(rows.map(\.entry.school))::uuid[], \(rows.map(\.entry.line.role.rawValue))::text[],
                             \(rows.map { $0.entry.schoolClass?.text ?? "" })::text[],

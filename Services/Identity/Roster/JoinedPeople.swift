@@ -13,6 +13,10 @@ enum JoinedPeople {
         for line in understood.lines {
             let who = line.content[keyPath: person]
             if let place = first[who.number] {
+                guard kept[place].content[keyPath: person].name.listed.foldedLine == who.name.listed.foldedLine else {
+                    understood.bad.append(line.refused("number %@ has another name or contact on line %@", who.number, kept[place].row))
+                    continue
+                }
                 guard let together = kept[place].content[keyPath: contact].joined(with: line.content[keyPath: contact]) else {
                     understood.bad.append(line.refused("%@ has another phone or e-mail in row %@.", who.name.full, kept[place].row))
                     continue

@@ -32,7 +32,6 @@ extension CellAccount {
     /// Names what a list of parents says of the children and is not needed to find them.
     mutating func noteColumnsOfChildren(in table: Table) {
         let why = Sentence("The child is found by its number, or by its name and class.")
-        table.skip("school", why: why, in: &self)
         if table.rows.allSatisfy({ !$0["pupil_number"].isEmpty }) { table.skip("class", why: why, in: &self) }
     }
 

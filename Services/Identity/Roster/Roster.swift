@@ -141,8 +141,47 @@ struct Roster: Sendable {
         accounted.account.noteGenders(of: children.map(\.person) + adults.map(\.person) + staff[before.staff...].map(\.content.person))
         accounted.account.noteOddities(children, adults, today: today)
         tables.append(accounted)
-        if !adults.isEmpty { guardians = agreeing(guardians, \.person, \.contact) }
-        if kind == .staff { staff = agreeing(staff, \.person, \.contact) }
+        if !adults.isEmpty { guardians = agreeing(guardians, \.school, \.person, \.contact) }
+        if kind == .staff { staff = Self.alikeAtAllSchools(agreeing(staff, \.school, \.person, \.contact)) }
+        refusePupilsOfTwoSchools()
+    }
+
+    /// Lines by the codes of their schools, in the order of the files.
+    static func bySchool<Content>(_ lines: [Line<Content>], _ school: (Content) -> String) -> [(code: String, lines: [Line<Content>])] {
+        var groups = Dictionary(grouping: lines) { school($0.content) }
+        return lines.map { school($0.content) }.compactMap { code in groups.removeValue(forKey: code).map { (code, $0) } }
+    }
+
+    /// One child in the lists of two schools would move there and back with every import.
+    private mutating func refusePupilsOfTwoSchools() {
+        var first: [String: Line<PupilLine>] = [:]
+        var kept: [Line<PupilLine>] = []
+        for line in pupils {
+            let pupil = line.content
+            let key = "\(pupil.person.number)|\(pupil.person.name.listed)|\(pupil.birthDate)"
+            if let other = first[key], other.content.school != pupil.school {
+                bad.append(line.refused("the same as line %@: %@", other.row, pupil.key))
+            } else {
+                first[key] = line
+                kept.append(line)
+            }
+        }
+        pupils = kept
+    }
+
+    /// Somebody who works at two schools has one room and one contact: lines that differ would change him with every import.
+    private static func alikeAtAllSchools(_ lines: [Line<StaffLine>]) -> [Line<StaffLine>] {
+        func key(_ line: StaffLine) -> String { "\(line.person.number)|\(line.person.fingerprint)" }
+        let all = Dictionary(grouping: lines.map(\.content).filter { !$0.person.number.isEmpty }, by: key)
+        return lines.map { line in
+            var line = line
+            guard let same = all[key(line.content)], same.contains(where: { $0.school != line.content.school }) else { return line }
+            for other in same.reversed() {
+                guard let together = line.content.contact.joined(with: other.contact) else { continue }
+                (line.content.contact, line.content.room) = (together, other.room)
+            }
+            return line
+        }
     }
 
     /// The good lines of a table; the others, and those that say again what an earlier line said, become bad ones.
@@ -150,16 +189,16 @@ struct Roster: Sendable {
         _ table: Table, _ read: (Table.Row) throws -> [Content], key: (Content) -> String
     ) -> [Line<Content>] {
         let names = RowNames(table)
-        var seen: [String: Int] = [:]
+        var seen: [[String]: Int] = [:]
         var good: [Line<Content>] = []
         for row in table.rows {
             do {
                 let contents = try read(row)
                 for content in contents {
-                    if let first = seen[key(content)] { throw LineRefused("the same as line %@: %@", names[first], key(content)) }
+                    if let first = seen[[row["school"], key(content)]] { throw LineRefused("the same as line %@: %@", names[first], key(content)) }
                 }
                 for content in contents {
-                    seen[key(content)] = row.line
+                    seen[[row["school"], key(content)]] = row.line
                     good.append(Line(content: content, file: table.name, number: row.line, rows: names))
                 }
             } catch {
@@ -172,15 +211,17 @@ struct Roster: Sendable {
     /// Of lines about one person, those that call him as his first line does. A cell that is empty contradicts nothing: what only a later
     /// line says counts for all.
     private mutating func agreeing<Content>(
-        _ all: [Line<Content>], _ person: KeyPath<Content, RosterPerson>, _ contact: WritableKeyPath<Content, RosterContact>
+        _ all: [Line<Content>], _ school: KeyPath<Content, String>, _ person: KeyPath<Content, RosterPerson>,
+        _ contact: WritableKeyPath<Content, RosterContact>
     ) -> [Line<Content>] {
-        var first: [String: Int] = [:]
+        var first: [[String]: Int] = [:]
         var agreeing: [Line<Content>] = []
         for line in all {
             let number = line.content[keyPath: person].number
+            let key = [line.content[keyPath: school], number]
             // Without a number nobody says that two lines mean one person.
-            guard !number.isEmpty, let place = first[number] else {
-                first[number] = agreeing.count
+            guard !number.isEmpty, let place = first[key] else {
+                first[key] = agreeing.count
                 agreeing.append(line)
                 continue
             }

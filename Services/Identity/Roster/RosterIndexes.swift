@@ -49,7 +49,7 @@ struct NumberIndex: Sendable {
     }
 }
 
-/// The pupils of some schools, found by what lists say of them.
+/// The pupils of a school, found by what lists say of them.
 struct PupilIndex: Sendable {
     private struct Entry: Sendable {
         let number: String
@@ -57,6 +57,7 @@ struct PupilIndex: Sendable {
         let birthDate: Day?
         let className: ClassName?
         let hasLeft: Bool
+        let isBorrowed: Bool
     }
 
     enum Meant: Equatable {
@@ -67,32 +68,35 @@ struct PupilIndex: Sendable {
 
     let numbers: NumberIndex
     private let byName: [String: [Entry]]
+    private let borrowed: Set<String>
 
-    /// - Parameter schools: their codes; all when nil.
-    static func read(of schools: Set<String>?, in transaction: borrowing Transaction) throws -> PupilIndex {
+    /// - Parameter school: its code.
+    static func read(of school: String, in transaction: borrowing Transaction) throws -> PupilIndex {
         PupilIndex(
             try transaction.records(
                 """
-                select p.roster_number, p.surname, p.given_name, p.patronymic, p.birth_on, c.grade, c.letter, u.ended
+                select n.number, p.surname, p.given_name, p.patronymic, p.birth_on, c.grade, c.letter, u.ended, n.is_borrowed
                 from pupil u join person p on p.id = u.person_id join school s on s.id = u.school_id left join class c on c.id = u.class_id
-                where p.roster_number is not null and (\(schools == nil) or s.code = any(\(Array(schools ?? []))))
+                    join list_number n on n.person_id = p.id and n.school_id = s.id
+                where s.code = \(school)
                 """
             ) { row in
                 try Entry(
-                    number: row["roster_number"], name: row.name(), birthDate: row["birth_on"], className: row.optionalClassName(),
-                    hasLeft: row["ended"])
+                    number: row["number"], name: row.name(), birthDate: row["birth_on"], className: row.optionalClassName(),
+                    hasLeft: row["ended"], isBorrowed: row["is_borrowed"])
             })
     }
 
     private init(_ entries: [Entry]) {
         numbers = NumberIndex(entries.map { ($0.number, $0.name) })
+        borrowed = Set(entries.filter(\.isBorrowed).map(\.number))
         byName = Dictionary(grouping: entries) { $0.name.listed.foldedLine }
     }
 
     /// The number under which the pupil of a line is known, where the line has another that nobody has.
     func otherNumber(of line: PupilLine) -> String? {
         guard !line.person.number.isEmpty, !numbers.contains(line.person.number), case .known(let other) = number(of: line),
-            !MadeNumber.isOne(other)
+            !MadeNumber.isOne(other), !borrowed.contains(other)
         else { return nil }
         return other
     }
@@ -130,8 +134,7 @@ struct FamilyIndex {
     private var unnumbered: [String: UUID] = [:]
     private var given: [(id: UUID, number: String)] = []
 
-    /// - Parameter children: their numbers; the guardians of their schools are read too.
-    static func read(of school: String, andSchoolsOf children: [String], in transaction: borrowing Transaction) throws -> FamilyIndex {
+    static func read(of school: String, in transaction: borrowing Transaction) throws -> FamilyIndex {
         var index = FamilyIndex()
         var people: [(number: String, name: PersonName)] = []
         struct Guardian {
@@ -143,18 +146,16 @@ struct FamilyIndex {
         }
         let guardians = try transaction.records(
             """
-            select g.id, g.roster_number, g.surname, g.given_name, g.patronymic, c.roster_number as child_number, k.phone, k.email
+            select g.id, n.number, g.surname, g.given_name, g.patronymic, c.roster_number as child_number, k.phone, k.email
             from guardianship x join person g on g.id = x.guardian_id join person c on c.id = x.child_id
             join pupil u on u.person_id = c.id left join contact k on k.person_id = g.id
-            where u.school_id in (
-                    select id from school where code = \(school)
-                    union select v.school_id from pupil v join person p on p.id = v.person_id
-                        where \(school.isEmpty) and p.roster_number = any(\(children)))
+            left join list_number n on n.person_id = g.id and n.school_id = u.school_id
+            where u.school_id = (select id from school where code = \(school))
                 and not x.ended and x.source <> 'family' and not g.ended and c.roster_number is not null
             """
         ) { row in
             try Guardian(
-                id: row["id"], number: row["roster_number"], name: row.name(), childNumber: row["child_number"],
+                id: row["id"], number: row["number"], name: row.name(), childNumber: row["child_number"],
                 contacts: [row["phone", as: String?.self], row["email", as: String?.self]].compactMap(\.self))
         }
         for guardian in guardians {
@@ -195,34 +196,34 @@ struct FamilyIndex {
     }
 
     /// Gives their numbers to guardians who had none.
-    func write(in transaction: borrowing Transaction) throws {
-        guard !given.isEmpty else { return }
-        try transaction.execute(
-            """
-            update person p set roster_number = t.number from unnest(\(given.map(\.id))::uuid[], \(given.map(\.number))::text[]) as t (id, number)
-            where p.id = t.id and p.roster_number is null
-            """)
+    func write(at school: UUID, in transaction: borrowing Transaction) throws {
+        // One by one: a guardian of two children may have been given two, and a number may be his namesake's already.
+        var done: Set<UUID> = []
+        for (id, number) in given where try done.insert(id).inserted && ListNumbers.owner(of: number, at: school, in: transaction) == nil {
+            try ListNumbers.give([(id, number)], at: school, in: transaction)
+        }
     }
 }
 
-/// The staff of some schools, for lists without numbers.
+/// The staff of a school, for lists without numbers.
 struct StaffIndex: Sendable {
     private(set) var numbers = NumberIndex([])
     private var byName: [String: Set<String>] = [:]
     private var held: Set<String> = []
 
-    static func read(of schools: Set<String>, in transaction: borrowing Transaction) throws -> StaffIndex {
+    static func read(of code: String, in transaction: borrowing Transaction) throws -> StaffIndex {
         var index = StaffIndex()
         var people: [(number: String, name: PersonName)] = []
         let roles = try transaction.records(
             """
-            select p.roster_number, p.surname, p.given_name, p.patronymic, s.code, r.role, r.ended
+            select n.number, p.surname, p.given_name, p.patronymic, s.code, r.role, r.ended
             from role_held r join person p on p.id = r.person_id join school s on s.id = r.school_id
-            where s.code = any(\(Array(schools))) and p.roster_number is not null and p.kind = 'staff' and not p.ended
+                join list_number n on n.person_id = p.id and n.school_id = s.id
+            where s.code = \(code) and p.kind = 'staff' and not p.ended
             """
         ) { row in
             try (
-                number: row["roster_number", as: String.self], name: row.name(), school: row["code", as: String.self],
+                number: row["number", as: String.self], name: row.name(), school: row["code", as: String.self],
                 heldRole: row["ended", as: Bool.self] ? nil : row["role", as: String.self] as String?
             )
         }

@@ -48,7 +48,7 @@ struct ClassLine: Equatable, Sendable {
 
 /// Who a line is about, in every file that names people.
 ///
-/// The number is unique over the whole installation, not only within one school.
+/// The number means somebody within one school.
 struct RosterPerson: Equatable, Sendable {
     /// Empty in a list without numbers, until it is known who is meant.
     var number: String
@@ -202,6 +202,8 @@ struct GuardianLine: Equatable, Sendable {
     }
 
     let child: Child
+    /// The code of the child's school, whose numbers the line has; a list may leave it out.
+    var school = ""
     /// Empty until it is known who is meant, where the list gives no number.
     var pupilNumber = ""
     var person: RosterPerson
@@ -221,6 +223,7 @@ struct GuardianLine: Equatable, Sendable {
             child: try Child(row, name: PersonName(written: row["pupil_name"]), column: "pupil_name"),
             person: try RosterPerson(row, number: "guardian_number", surname: "guardian_surname"), relation: row["relation"],
             contact: try RosterContact(row))
+        school = row["school"]
     }
 
     /// By which two lines are known to say the same.
@@ -237,7 +240,7 @@ struct StaffLine: Equatable, Sendable {
     let role: Role
     let className: ClassName?
     let subject: String
-    let room: String
+    var room: String
     var contact: RosterContact
 
     private static let noPost = Sentence(

@@ -2,6 +2,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Tables
 
 /// People of one kind, written with one statement however many they are.
 struct UpsertPeople {
@@ -21,28 +22,42 @@ struct UpsertPeople {
         var changed: Set<UUID> = []
         /// Numbers of accounts that became part of another (ID-29); what their lines say of name and contact is not the other's.
         var merged: Set<String> = []
+        /// What the report says of names that were left as they are.
+        var notes: [Sentence] = []
         var touched: Set<UUID> { added.union(changed) }
     }
 
     let kind: String
+    /// Whose numbers the entries have.
+    let school: UUID
     let entries: [Entry]
+    /// Of a list that is brought on a page: it leaves the name of whoever has to do with another school too.
+    var scope: ImportScope?
 
     func run(in transaction: borrowing Transaction) throws -> Result {
         let proposed = entries.map { _ in UUID.v7() }
+        try transaction.execute(
+            """
+            insert into list_number (school_id, person_id, number)
+            select \(school), * from unnest(\(proposed)::uuid[], \(entries.map(\.number))::text[]) on conflict do nothing
+            """)
+        let spared = scope == nil ? [] : try sharedUnderOtherNames(in: transaction)
         let written = try transaction.rows(
             """
             insert into person as p (id, kind, roster_number, surname, given_name, patronymic, gender, birth_on, room,
                                      accent, roster_line)
-            select t.id, \(kind), t.number, t.surname, t.given, nullif(t.patronymic, ''), t.gender,
+            select n.person_id, \(kind), t.number, t.surname, t.given, nullif(t.patronymic, ''), t.gender,
                    nullif(t.birth, '')::date, nullif(t.room, ''), t.accent, t.line
-            from unnest(\(proposed)::uuid[], \(entries.map(\.number))::text[], \(entries.map(\.name.surname))::text[],
+            from unnest(\(entries.map(\.number))::text[], \(entries.map(\.name.surname))::text[],
                         \(entries.map(\.name.given))::text[], \(entries.map { $0.name.patronymic ?? "" })::text[],
                         \(entries.map(\.gender.rawValue))::text[], \(entries.map { $0.birthDate?.iso ?? "" })::text[],
                         \(entries.map(\.room))::text[],
                         \(entries.map { Accents.first(for: $0.number).rawValue })::text[],
                         \(entries.map(\.fingerprint))::text[])
-                 as t (id, number, surname, given, patronymic, gender, birth, room, accent, line)
-            on conflict (roster_number) do update set
+                 as t (number, surname, given, patronymic, gender, birth, room, accent, line)
+                 join list_number n on n.school_id = \(school) and n.number = t.number
+            where t.number <> all(\(spared.map(\.number))::text[])
+            on conflict (id) do update set
                 surname = excluded.surname, given_name = excluded.given_name, patronymic = excluded.patronymic,
                 gender = excluded.gender, birth_on = excluded.birth_on, room = excluded.room,
                 roster_line = excluded.roster_line, version = p.version + 1,
@@ -57,10 +72,23 @@ struct UpsertPeople {
         for id in written {
             if fresh.contains(id) { result.added.insert(id) } else { result.changed.insert(id) }
         }
-        let known = try RosterKnown.people(entries.map(\.number), in: transaction)
+        let known = try RosterKnown.people(entries.map(\.number), at: school, in: transaction)
         result.ids = known.mapValues(\.id)
         result.merged = Set(known.filter(\.value.isMerged).keys)
+        result.notes = spared.map { Sentence("%@ has to do with another school too: a list does not change this person's name.", $0.name.full) }
         return result
+    }
+
+    private func sharedUnderOtherNames(in transaction: borrowing Transaction) throws -> [NumberOwner] {
+        let listed = Dictionary(entries.map { ($0.number, $0) }) { first, _ in first }
+        let renamed = try transaction.records(
+            """
+            select \(NumberOwner.columns) from list_number n join person p on p.id = n.person_id
+            where n.school_id = \(school) and n.number = any(\(entries.map(\.number))) order by n.number
+            """, as: NumberOwner.self
+        ).filter { listed[$0.number]?.name != $0.name && listed[$0.number]?.fingerprint != $0.lastLine }
+        let shared = try SchoolsOf.shared(renamed.map(\.id), beyond: [school], in: transaction)
+        return renamed.filter { shared.contains($0.id) }
     }
 }
 

@@ -5,7 +5,7 @@ import Postgres
 import Tables
 
 /// Fills in what a list leaves to be understood: the school, and by which number somebody is known whom it names without one, or with one that
-/// a spreadsheet has shortened. What could mean two people is refused.
+/// a spreadsheet has shortened. What could mean two people is refused. The lines about people that one call gets are of one school.
 struct WhoIsMeant: Sendable {
     let scope: ImportScope?
 
@@ -56,17 +56,14 @@ struct WhoIsMeant: Sendable {
 
     func pupils(_ lines: [Roster.Line<PupilLine>], in transaction: borrowing Transaction) throws -> Understood<PupilLine> {
         var understood = try withSchools(lines, \.school, in: transaction)
-        let index = try PupilIndex.read(of: Set(understood.lines.map(\.content.school)), in: transaction)
-        let strangers = try scope?.strangers(among: understood.lines.map(\.content.person.number), in: transaction) ?? []
+        let code = understood.lines.first?.content.school ?? ""
+        let index = try PupilIndex.read(of: code, in: transaction)
+        let strangers = try scope?.strangers(in: transaction) ?? []
         var taken: [String: Int] = [:]
         var renumbered: [String] = []
         var good: [Roster.Line<PupilLine>] = []
         for var line in understood.lines {
             let person = line.content.person
-            if strangers.contains(person.number) {
-                understood.bad.append(line.refused("%@ learns at another school: he comes by a transfer", person.number))
-                continue
-            }
             do throws(NumberIndex.Shortened) {
                 line.content.person.number = try index.numbers.full(person)
             } catch {
@@ -83,6 +80,10 @@ struct WhoIsMeant: Sendable {
                     continue
                 }
             }
+            if strangers.contains(line.content.person.number) {
+                understood.bad.append(line.refused("%@ learns at another school: he comes by a transfer", line.content.person.number))
+                continue
+            }
             if let scope, let other = index.otherNumber(of: line.content) {
                 guard scope.renumbers else {
                     understood.bad.append(line.refused(Self.otherNumber, person.name.listed, other))
@@ -96,13 +97,11 @@ struct WhoIsMeant: Sendable {
             }
             good.append(line)
         }
-        // With a number that was made here they are given the list's as it comes in.
-        try transaction.execute(
-            """
-            update person set roster_number = \(MadeNumber.beginning) || nextval('number_made_here') where roster_number = any(\(renumbered))
-            """)
         understood.lines = good
-        try LastYearsPlaces(of: good.map(\.content.person.number), in: transaction).refuse(in: &understood)
+        guard let school = try RosterKnown.schools(in: transaction)[code] else { return understood }
+        // With a number that was made here they are given the list's as it comes in.
+        try ListNumbers.free(of: RosterKnown.people(renumbered, at: school, in: transaction).values.map(\.id), at: school, in: transaction)
+        try LastYearsPlaces(of: good.map(\.content.person.number), at: school, in: transaction).refuse(in: &understood)
         return understood
     }
 
@@ -116,11 +115,11 @@ struct WhoIsMeant: Sendable {
         _ lines: [Roster.Line<GuardianLine>], beside pupils: [Roster.Line<PupilLine>], in transaction: borrowing Transaction
     ) throws -> Understood<GuardianLine> {
         guard !lines.isEmpty else { return Understood() }
-        let code = try schools(in: transaction)("") ?? ""
+        let code = try scope?.known(in: transaction).code ?? lines[0].content.school
         var understood = try withChildren(lines, beside: pupils, at: code, in: transaction)
         let lines = understood.lines
-        let unnumbered = lines.filter(\.content.person.number.isEmpty).map(\.content.pupilNumber)
-        var families = try FamilyIndex.read(of: code, andSchoolsOf: unnumbered, in: transaction)
+        var families = try FamilyIndex.read(of: code, in: transaction)
+        let strangers = try scope?.strangers(in: transaction) ?? []
         understood.lines = []
         for var line in lines {
             let content = line.content
@@ -140,9 +139,13 @@ struct WhoIsMeant: Sendable {
                             content.person.name.full, line.row, PhoneNumber.spaced(contact)))
                 }
             }
+            if let stranger = [content.pupilNumber, line.content.person.number].first(where: strangers.contains) {
+                understood.bad.append(line.refused("%@ is at another school", stranger))
+                continue
+            }
             understood.lines.append(line)
         }
-        try families.write(in: transaction)
+        if let school = try RosterKnown.schools(in: transaction)[code] { try families.write(at: school, in: transaction) }
         JoinedPeople.joinContacts(in: &understood, \.person, \.contact)
         understood.guesses += JoinedPeople.apart(understood.lines.filter { MadeNumber.isOne($0.content.person.number) })
         return understood
@@ -154,22 +157,10 @@ struct WhoIsMeant: Sendable {
         in transaction: borrowing Transaction
     ) throws -> Understood<GuardianLine> {
         var understood = Understood<GuardianLine>()
-        // Where there are several schools, only a list that calls children by name needs all their pupils.
-        let hasNames = lines.contains { line in
-            switch line.content.child {
-            case .name, .number(_, .some): true
-            default: false
-            }
-        }
-        let index = try PupilIndex.read(of: code.isEmpty && hasNames ? nil : [code], in: transaction)
+        let index = try PupilIndex.read(of: code, in: transaction)
         let entered = Dictionary(pupils.map { ("\($0.number) \($0.file)", $0.content.person.number) }) { first, _ in first }
-        let strangers =
-            try scope?.strangers(among: lines.flatMap { [$0.content.person.number, $0.content.pupilNumber] }, in: transaction) ?? []
         for var line in lines {
-            if let stranger = [line.content.pupilNumber, line.content.person.number].first(where: strangers.contains) {
-                understood.bad.append(line.refused("%@ is at another school", stranger))
-                continue
-            }
+            line.content.school = code
             switch line.content.child {
             case .line(let row):
                 guard let number = entered["\(row) \(line.file)"] else {
@@ -205,18 +196,13 @@ struct WhoIsMeant: Sendable {
 
     func staff(_ lines: [Roster.Line<StaffLine>], in transaction: borrowing Transaction) throws -> Understood<StaffLine> {
         var understood = try withSchools(lines, \.school, in: transaction)
-        let known = try StaffIndex.read(of: Set(understood.lines.map(\.content.school)), in: transaction)
-        let strangers = try scope?.strangers(among: understood.lines.map(\.content.person.number), in: transaction) ?? []
+        let known = try StaffIndex.read(of: understood.lines.first?.content.school ?? "", in: transaction)
+        let strangers = try scope?.strangers(in: transaction) ?? []
         let giver = try scope?.known(in: transaction)
         var made: [String: String] = [:]
         var good: [Roster.Line<StaffLine>] = []
         for var line in understood.lines {
             let person = line.content.person
-            if strangers.contains(person.number) {
-                understood.bad.append(
-                    line.refused("%@ is at another school: give the role by number on the page of the staff", person.number))
-                continue
-            }
             do throws(NumberIndex.Shortened) {
                 line.content.person.number = try known.numbers.full(person)
             } catch {
@@ -232,6 +218,11 @@ struct WhoIsMeant: Sendable {
                 let key = "\(line.content.school) \(person.name.full.foldedLine)"
                 line.content.person.number = try found.first ?? made[key] ?? MadeNumber.next(in: transaction)
                 made[key] = line.content.person.number
+            }
+            if strangers.contains(line.content.person.number) {
+                understood.bad.append(
+                    line.refused("%@ is at another school: give the role by number on the page of the staff", line.content.person.number))
+                continue
             }
             // Nobody gives by a list what he could not give by hand.
             if let giver, !known.holds(line.content.person.number, line.content.role, at: line.content.school) {

@@ -59,7 +59,8 @@ struct FoundSchool: Sendable {
         let number = try MadeNumber.next(in: transaction)
         let person = RosterPerson(number: number, name: curator, gender: gender)
         let written = try UpsertPeople(
-            kind: "staff", entries: [.init(number: number, name: curator, gender: gender, fingerprint: person.fingerprint + "|")]
+            kind: "staff", school: school,
+            entries: [.init(number: number, name: curator, gender: gender, fingerprint: person.fingerprint + "|")]
         ).run(in: transaction)
         guard let id = written.ids[number] else { return (school, proposed) }
         for role in isMunicipality ? Role.ofMunicipalities : Self.roles {

@@ -27,14 +27,16 @@ struct ListedPerson: Sendable, Equatable {
             """, as: UUID.self)
     }
 
-    static func read(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [UUID: ListedPerson] {
+    static func read(_ ids: [UUID], at school: UUID, in transaction: borrowing Transaction) throws -> [UUID: ListedPerson] {
         let people = try transaction.records(
             """
-            select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, k.grade, k.letter, p.gender, p.roster_number, t.phone, t.email,
-                coalesce((select array_agg(distinct r.role order by r.role) from role_held r where r.person_id = p.id and not r.ended), '{}')
-                    as roles,
+            select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, k.grade, k.letter, p.gender, t.phone, t.email,
+                \(ListNumbers.number(at: [school])) as roster_number,
+                coalesce((select array_agg(distinct r.role order by r.role) from role_held r
+                    where r.person_id = p.id and r.school_id = \(school) and not r.ended), '{}') as roles,
                 coalesce((select array_agg(c.surname || ' ' || c.given_name order by c.search_name)
-                    from guardianship g join person c on c.id = g.child_id where g.guardian_id = p.id and not g.ended), '{}') as children
+                    from guardianship g join person c on c.id = g.child_id join pupil v on v.person_id = c.id
+                    where g.guardian_id = p.id and v.school_id = \(school) and not g.ended), '{}') as children
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
                 left join contact t on t.person_id = p.id
             where p.id = any(\(ids))
@@ -83,7 +85,7 @@ struct TriedList: Sendable {
                 let added = try ListedPerson.first(shown, of: trace.added, in: transaction)
                 let changed = try ListedPerson.first(shown, of: trace.changed, in: transaction)
                 let ended = Array(trace.ended.prefix(named))
-                let after = try ListedPerson.read(added + changed + ended, in: transaction)
+                let after = try ListedPerson.read(added + changed + ended, at: school, in: transaction)
                 throw Found(
                     report: report, classes: trace.classes, added: added.compactMap { after[$0] }, changed: changed, after: after,
                     missing: ended.compactMap { after[$0] }.sorted { $0.name.full < $1.name.full }, pupils: pupils)
@@ -91,7 +93,7 @@ struct TriedList: Sendable {
         } catch let taken as Found {
             found = taken
         }
-        let before = try await database.read { try ListedPerson.read(found.changed, in: $0) }
+        let before = try await database.read { try ListedPerson.read(found.changed, at: school, in: $0) }
         return TriedList(
             report: found.report, classes: found.classes, added: found.added,
             changed: found.changed.compactMap { id in before[id].flatMap { was in found.after[id].map { (was, $0) } } },

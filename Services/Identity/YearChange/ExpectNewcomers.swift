@@ -71,8 +71,9 @@ struct ExpectNewcomers: Sendable {
         report.badLines += understood.bad
         let owners = try tx.rows(
             """
-            select p.roster_number, u.ended, p.birth_on from person p left join pupil u on u.person_id = p.id and u.school_id = \(school)
-            where p.roster_number = any(\(understood.lines.map(\.content.person.number)))
+            select n.number, u.ended, p.birth_on from list_number n join person p on p.id = n.person_id
+                left join pupil u on u.person_id = p.id and u.school_id = \(school)
+            where n.school_id = \(school) and n.number = any(\(understood.lines.map(\.content.person.number)))
             """, as: String.self, Bool?.self, Day?.self)
         let known = Dictionary(owners.map { ($0.0, (hasLeft: $0.1, birthDate: $0.2)) }) { first, _ in first }
         return understood.lines.filter { line in

@@ -12,13 +12,13 @@ struct LastYearsPlaces: Sendable {
     private let classes: [String: ClassName]
 
     /// - Parameter numbers: of the pupils whom a list names.
-    init(of numbers: [String], in tx: borrowing Transaction) throws {
+    init(of numbers: [String], at school: UUID, in tx: borrowing Transaction) throws {
         let rows = try tx.rows(
             """
             select p.roster_number, k.grade, k.letter
             from person p join pupil u on u.person_id = p.id join year_change_step s on s.person_id = p.id
                 join year_change c on c.id = s.change_id and c.school_id = u.school_id join class k on k.id = s.from_class_id
-            where p.roster_number = any(\(numbers)) and s.to_class_id is distinct from s.from_class_id
+            where u.school_id = \(school) and p.roster_number = any(\(numbers)) and s.to_class_id is distinct from s.from_class_id
                 and (u.ended or u.class_id <> s.from_class_id)
                 and c.year = (select max(year) from year_change y where y.school_id = c.school_id and y.state = 'applied')
             """, as: String.self, Int.self, String.self)

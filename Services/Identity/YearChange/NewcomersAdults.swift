@@ -35,8 +35,10 @@ enum NewcomersAdults {
         }
         let before = Set(try links(of: children, in: tx).map { [$0.child, $0.guardian] })
         let scope = ImportScope(school: change.schoolID, by: by)
+        try FreeNumbers(school: change.schoolID, claims: lines.map { NumberClaim($0.content) }).run(in: tx, outbox)
         let meant = try WhoIsMeant(scope: scope).guardians(lines, beside: [], in: tx)
-        let imported = try ImportGuardians(lines: sparingKnownParents(meant.lines, in: tx), scope: scope).run(in: tx, outbox)
+        let imported = try ImportGuardians(lines: sparingKnownParents(meant.lines, at: change.schoolID, in: tx), scope: scope)
+            .run(in: tx, outbox)
         let refused = meant.bad + imported.report.badLines
         let after = try links(of: children, in: tx)
 
@@ -81,16 +83,16 @@ enum NewcomersAdults {
     }
 
     /// The parent of an elder child keeps his name and contacts: what was typed in spring for the younger is older and often less.
-    private static func sparingKnownParents(_ lines: [Roster.Line<GuardianLine>], in tx: borrowing Transaction) throws
+    private static func sparingKnownParents(_ lines: [Roster.Line<GuardianLine>], at school: UUID, in tx: borrowing Transaction) throws
         -> [Roster.Line<GuardianLine>]
     {
         let parents = try tx.records(
             """
-            select p.roster_number, p.surname, p.given_name, p.patronymic, p.gender from person p
-            where p.roster_number = any(\(lines.map(\.content.person.number)))
+            select n.number, p.surname, p.given_name, p.patronymic, p.gender from list_number n join person p on p.id = n.person_id
+            where n.school_id = \(school) and n.number = any(\(lines.map(\.content.person.number)))
                 and exists (select from guardianship g where g.guardian_id = p.id and not g.ended)
             """
-        ) { try RosterPerson(number: $0["roster_number"], name: $0.name(), gender: Gender(rawValue: $0["gender"]) ?? .female) }
+        ) { try RosterPerson(number: $0["number"], name: $0.name(), gender: Gender(rawValue: $0["gender"]) ?? .female) }
         let known = Dictionary(parents.map { ($0.number, $0) }) { first, _ in first }
         return lines.map { line in
             guard let parent = known[line.content.person.number] else { return line }
@@ -103,9 +105,11 @@ enum NewcomersAdults {
     private static func links(of children: [UUID], in tx: borrowing Transaction) throws -> [Link] {
         try tx.records(
             """
-            select g.child_id, p.id, p.roster_number, p.surname, p.given_name, p.patronymic
-            from guardianship g join person p on p.id = g.guardian_id where g.child_id = any(\(children)) and not g.ended
+            select g.child_id, p.id, n.number, p.surname, p.given_name, p.patronymic
+            from guardianship g join person p on p.id = g.guardian_id join pupil u on u.person_id = g.child_id
+                left join list_number n on n.person_id = p.id and n.school_id = u.school_id
+            where g.child_id = any(\(children)) and not g.ended
             """
-        ) { try Link(child: $0["child_id"], guardian: $0["id"], number: $0["roster_number"], name: $0.name()) }
+        ) { try Link(child: $0["child_id"], guardian: $0["id"], number: $0["number"], name: $0.name()) }
     }
 }

@@ -109,7 +109,7 @@ struct YearOrders {
 
     /// An order names people, so a child whom the school does not know gets a row, of which nobody hears before his day.
     private func identify(_ arriving: [ExpectedPupil], in tx: borrowing Transaction) throws -> [ExpectedPupil] {
-        let taken = try RosterKnown.people(arriving.compactMap(\.number), in: tx)
+        let taken = try RosterKnown.people(arriving.compactMap(\.number), at: change.schoolID, in: tx)
         var newcomers = arriving
         for place in newcomers.indices where newcomers[place].personID == nil {
             let pupil = newcomers[place]

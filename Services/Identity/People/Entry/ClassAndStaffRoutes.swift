@@ -113,7 +113,7 @@ struct ClassAndStaffRoutes: Sendable {
             throw FieldErrors(refused, visit)
         } catch let refused as AppointmentRefused {
             throw FieldErrors([refused.field == inputs.person.number.name ? inputs.roles.name : refused.field: visit.tr(refused.text)])
-        } catch let error as PostgresError where error.constraint == "person_roster_number_once" {
+        } catch let error as PostgresError where error.constraint == ListNumbers.constraint {
             throw FieldErrors(EntryRefused.numberTaken, visit)
         }
     }

@@ -25,8 +25,12 @@ struct CorrectPerson: Sendable {
     /// - Returns: whether anything has changed.
     /// - Throws: ``EntryRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
+        let school = try ListNumbers.school(of: personID, keptBy: by, in: transaction)
         let differences = try transaction.record(
-            "select surname, given_name, patronymic, gender, birth_on, roster_number from person where id = \(personID) and not ended for update"
+            """
+            select surname, given_name, patronymic, gender, birth_on, \(ListNumbers.number(at: [school].compactMap(\.self))) as roster_number
+            from person p where id = \(personID) and not ended for update
+            """
         ) { row in
             var detail: [String: String] = [:]
             if try row.name() != name { detail["name"] = "corrected" }
@@ -40,10 +44,13 @@ struct CorrectPerson: Sendable {
             try transaction.execute(
                 """
                 update person set surname = \(name.surname), given_name = \(name.given), patronymic = \(name.patronymic),
-                    gender = \(gender.rawValue), birth_on = coalesce(\(birthDate), birth_on),
-                    roster_number = coalesce(\(number), roster_number)
+                    gender = \(gender.rawValue), birth_on = coalesce(\(birthDate), birth_on)
                 where id = \(personID)
                 """)
+        }
+        if let number, detail["number"] != nil {
+            guard let school else { throw EntryRefused.notOfThisSchool }
+            try ListNumbers.give([(personID, number)], at: school, in: transaction)
         }
         var touched = TouchedPeople(people: [personID])
         let (dates, movements) = (PupilDates(of: personID), try Movements(of: [personID], in: transaction))

@@ -24,7 +24,7 @@ struct EnterParent: Sendable {
             "select school_id from pupil where person_id = \(childID) and not ended for update", as: UUID.self)
         guard let school else { throw EntryRefused.notOfThisSchool }
         var touched = TouchedPeople()
-        let parent = try known(at: school, in: transaction) ?? enter(&touched, in: transaction)
+        let parent = try known(at: school, in: transaction) ?? enter(at: school, &touched, in: transaction)
         let hadParent = try transaction.first("select exists (select from guardianship where child_id = \(childID))", as: Bool.self)
         let granted = try transaction.execute(
             """
@@ -55,13 +55,13 @@ struct EnterParent: Sendable {
         return id
     }
 
-    private func enter(_ touched: inout TouchedPeople, in transaction: borrowing Transaction) throws -> UUID {
+    private func enter(at school: UUID, _ touched: inout TouchedPeople, in transaction: borrowing Transaction) throws -> UUID {
         let number = try number ?? MadeNumber.next(in: transaction)
-        let isTaken = try transaction.first("select exists (select from person where roster_number = \(number))", as: Bool.self)
-        guard isTaken == false, try ForgottenNumbers.among([number], in: transaction).isEmpty else { throw EntryRefused.numberTaken }
+        let isTaken = try ListNumbers.owner(of: number, at: school, in: transaction) != nil
+        guard !isTaken, try ForgottenNumbers.among([number], at: school, in: transaction).isEmpty else { throw EntryRefused.numberTaken }
         let person = RosterPerson(number: number, name: name, gender: gender)
         let written = try UpsertPeople(
-            kind: "guardian", entries: [.init(number: number, name: name, gender: gender, fingerprint: person.fingerprint)]
+            kind: "guardian", school: school, entries: [.init(number: number, name: name, gender: gender, fingerprint: person.fingerprint)]
         ).run(in: transaction)
         guard let id = written.ids[number] else { throw EntryRefused.numberTaken }
         touched.people.insert(id)

@@ -30,14 +30,14 @@ struct EnterPupil: Sendable {
         let returning = try whoReturns(in: transaction)
         let number = try returning ?? number ?? MadeNumber.next(in: transaction)
         if returning == nil {
-            let isTaken = try transaction.first("select exists (select from person where roster_number = \(number))", as: Bool.self)
-            guard isTaken == false else { throw EntryRefused.numberTaken }
+            let isTaken = try ListNumbers.owner(of: number, at: schoolID, in: transaction) != nil
+            guard !isTaken else { throw EntryRefused.numberTaken }
         }
         let line = PupilLine(
             school: school, className: ClassName(grade: grade, letter: letter),
             person: RosterPerson(number: number, name: name, gender: gender), birthDate: birthDate)
         _ = try ImportPupils(lines: [Roster.Line(content: line, file: "", number: 0)], firstDay: firstDay).run(in: transaction, outbox)
-        guard let id = try transaction.first("select id from person where roster_number = \(number)", as: UUID.self) else {
+        guard let id = try ListNumbers.owner(of: number, at: schoolID, in: transaction) else {
             throw EntryRefused.noSuchClass
         }
         try Audit.note(
@@ -57,13 +57,14 @@ struct EnterPupil: Sendable {
             // What his line said last counts no more: he comes as he is entered now.
             let found = try transaction.first(
                 """
-                update person p set ended_by = null, roster_line = '', roster_number = coalesce(\(number), p.roster_number)
+                update person p set ended_by = null, roster_line = ''
                 from pupil u
                 where p.id = \(id) and u.person_id = p.id and u.school_id = \(schoolID) and p.ended and p.roster_number is not null
                 returning p.roster_number
                 """, as: String.self)
             guard let found else { throw EntryRefused.notOfThisSchool }
-            return found
+            if let number { try ListNumbers.give([(id, number)], at: schoolID, in: transaction) }
+            return number ?? found
         }
     }
 }

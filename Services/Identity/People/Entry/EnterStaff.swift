@@ -53,11 +53,12 @@ struct EnterStaff: Sendable {
 
     private func enter(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> UUID {
         let number = try number ?? MadeNumber.next(in: transaction)
-        let isTaken = try transaction.first("select exists (select from person where roster_number = \(number))", as: Bool.self)
-        guard isTaken == false else { throw EntryRefused.numberTaken }
+        let isTaken = try ListNumbers.owner(of: number, at: schoolID, in: transaction) != nil
+        guard !isTaken else { throw EntryRefused.numberTaken }
         let person = RosterPerson(number: number, name: name, gender: gender)
         let written = try UpsertPeople(
-            kind: "staff", entries: [.init(number: number, name: name, gender: gender, fingerprint: person.fingerprint + "|")]
+            kind: "staff", school: schoolID,
+            entries: [.init(number: number, name: name, gender: gender, fingerprint: person.fingerprint + "|")]
         ).run(in: transaction)
         guard let id = written.ids[number] else { throw EntryRefused.numberTaken }
         let touched = TouchedPeople(

@@ -93,7 +93,8 @@ struct EntryRoutes: Sendable {
     private func dataPage(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> PersonDataPage {
         let id = try visit.uuid("person")
         let found = try await cabinet.database.read { transaction -> (PersonCard, String, [ListedClass])? in
-            guard let card = try PersonCard.read(id, in: transaction),
+            guard let own = try ListNumbers.school(of: id, keptBy: visit.viewer.personID, in: transaction),
+                let card = try PersonCard.read(id, at: [own], in: transaction),
                 let (gender, school) = try transaction.first(
                     "select p.gender, u.school_id from person p left join pupil u on u.person_id = p.id where p.id = \(id)",
                     as: String.self, UUID?.self)
@@ -185,7 +186,7 @@ extension Cabinet {
             return try await database.transaction { [outbox] in try work($0, outbox) }
         } catch let refused as EntryRefused {
             throw FieldErrors(refused, visit)
-        } catch let error as PostgresError where error.constraint == "person_roster_number_once" {
+        } catch let error as PostgresError where error.constraint == ListNumbers.constraint {
             throw FieldErrors(EntryRefused.numberTaken, visit)
         }
     }

@@ -55,7 +55,8 @@ struct KnownPeople: Sendable {
         let ids = pupils + ties.map(\.0) + held.map(\.0)
         let people = try transaction.records(
             """
-            select coalesce(p.merged_into, p.id) as id, p.roster_number, p.kind, p.gender, p.birth_on, coalesce(p.room, '') as room,
+            select coalesce(p.merged_into, p.id) as id, \(ListNumbers.number(at: [school])) as roster_number,
+                p.kind, p.gender, p.birth_on, coalesce(p.room, '') as room,
                 k.grade, k.letter, coalesce(c.roster_line, '') as contact
             from person p left join pupil u on u.person_id = p.id and not u.ended left join class k on k.id = u.class_id
                 left join contact c on c.person_id = p.id

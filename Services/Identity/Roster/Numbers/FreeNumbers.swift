@@ -1,0 +1,52 @@
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Tables
+
+/// A list gives a new person the number of somebody who has left, or one that somebody brought from another school. The owner makes way
+/// and gets a made number, so that the list does not overwrite him.
+struct FreeNumbers {
+    let school: UUID
+    let claims: [NumberClaim]
+
+    /// - Returns: what the report says of it.
+    @discardableResult
+    func run(in tx: borrowing Transaction, _ outbox: Outbox) throws -> [Sentence] {
+        let claims = Dictionary(claims.map { ($0.person.number, $0) }) { first, _ in first }
+        // A pupil without a class waits for his order: he has not left.
+        let owners = try tx.records(
+            """
+            select \(NumberOwner.columns), n.is_borrowed from list_number n join person p on p.id = n.person_id
+            where n.school_id = \(school) and n.number = any(\(Array(claims.keys)))
+                and (n.is_borrowed or not \(ListNumbers.isPresent(at: school)))
+                and not exists (select from pupil w where w.person_id = p.id and w.class_id is null and w.school_id = \(school))
+            order by n.number
+            """
+        ) { row in try (owner: NumberOwner(row: row), isBorrowed: row["is_borrowed", as: Bool.self]) }
+        var confirmed: [UUID] = []
+        var freed: [UUID] = []
+        var notes: [Sentence] = []
+        for (owner, isBorrowed) in owners {
+            guard let claim = claims[owner.number] else { continue }
+            if isBorrowed, claim.agrees(with: owner) {
+                confirmed.append(owner.id)
+            } else if isBorrowed || claim.isAnother(than: owner) {
+                freed.append(owner.id)
+                notes.append(
+                    Sentence(
+                        "The number %@ now means %@. Whoever had it before stays a different person and gets another number.",
+                        owner.number, claim.person.name.full))
+            }
+        }
+        try tx.execute("update list_number set is_borrowed = false where school_id = \(school) and person_id = any(\(confirmed))")
+        guard !freed.isEmpty else { return [] }
+        try ListNumbers.free(of: freed, at: school, in: tx)
+        try tx.execute("update person set version = version + 1 where id = any(\(freed))")
+        let pupils = try tx.rows(
+            "update pupil set version = version + 1 where person_id = any(\(freed)) and school_id = \(school) returning person_id",
+            as: UUID.self)
+        try TouchedPeople(people: Set(freed), pupils: Set(pupils)).publish(to: outbox, in: tx)
+        return notes
+    }
+}
