@@ -20,10 +20,10 @@ struct ChangeDevice {
         guard let known = try Device.device(device, in: transaction), !known.isEnded else { return false }
         try RegisterDevice.check(name: name, place: place)
         try settings.check(for: known.name, at: known.schoolID, in: transaction)
-        guard (name, place, direction, settings) != (known.name, known.place, known.direction, known.settings) else { return true }
+        guard (name, place, direction, settings) != (known.ownName, known.place, known.direction, known.settings) else { return true }
         do {
             try transaction.savepoint {
-                if name != known.name { try rename(known, in: transaction) }
+                if name != known.ownName { try rename(known, in: transaction) }
                 _ = try transaction.execute(
                     """
                     update device set place = \(place), direction = \(direction?.rawValue), settings = \(JSON(settings)),
@@ -32,7 +32,7 @@ struct ChangeDevice {
                     """)
             }
         } catch let error as PostgresError {
-            if error.constraint == "device_name_is_unique" { throw RegisterDevice.Refused.nameTaken }
+            if Device.nameConstraints.contains(error.constraint) { throw RegisterDevice.Refused.nameTaken }
             throw DeviceSettings.Refused.of(error) ?? error
         }
         if let changed = try Device.device(device, in: transaction)?.changed { try outbox.publish(changed, in: transaction) }
@@ -41,9 +41,12 @@ struct ChangeDevice {
 
     /// The name is also in its user at the broker, in the access points that sign in through it, and in what it sent unreadably.
     private func rename(_ known: Device, in transaction: borrowing Transaction) throws {
+        let ownName = name
+        let name = try Device.routingName(for: ownName, of: device, at: known.schoolID, in: transaction)
         try transaction.execute(
             """
-            update device set name = \(name), broker_user = \(broker.user(of: name)), former_name = name, renamed_at = now()
+            update device set name = \(name), broker_user = \(broker.user(of: name)), former_name = name, renamed_at = now(),
+                own_name = \(name == ownName ? nil : ownName)
             where id = \(device)
             """)
         try transaction.execute(

@@ -7,8 +7,10 @@ import Postgres
 struct Device: Sendable, Equatable {
     let id: UUID
     let schoolID: UUID
-    /// Its name in every routing key.
+    /// Its name in every routing key, which no other device of the installation has.
     let name: String
+    /// What its school calls it.
+    let ownName: String
     /// As which it signs in at the broker.
     let brokerUser: String
     let place: String
@@ -23,12 +25,12 @@ struct Device: Sendable, Equatable {
 
     /// The device as everyone else hears of it.
     var changed: DeviceChanged {
-        DeviceChanged(deviceID: id, version: version, schoolID: schoolID, name: name, place: place, ended: isEnded)
+        DeviceChanged(deviceID: id, version: version, schoolID: schoolID, name: ownName, place: place, ended: isEnded)
     }
 
     private static let columns: SQL = """
         select id, school_id, name, coalesce(broker_user, name) as broker_user, place, direction, password_hash, version, last_seen_at,
-            clock_ahead_seconds, ended, settings
+            clock_ahead_seconds, ended, settings, coalesce(own_name, name) as own_name
         from device
         """
 
@@ -111,7 +113,8 @@ struct Device: Sendable, Equatable {
 extension Device: Record {
     init(row: DatabaseRow) throws {
         try self.init(
-            id: row["id"], schoolID: row["school_id"], name: row["name"], brokerUser: row["broker_user"], place: row["place"],
+            id: row["id"], schoolID: row["school_id"], name: row["name"], ownName: row["own_name"],
+            brokerUser: row["broker_user"], place: row["place"],
             direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), passwordHash: row["password_hash"],
             version: row["version"], lastSeenAt: row["last_seen_at"], clockAheadSeconds: row["clock_ahead_seconds"], isEnded: row["ended"],
             settings: row["settings", as: JSON<DeviceSettings>.self].value)

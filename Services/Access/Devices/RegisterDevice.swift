@@ -46,26 +46,29 @@ struct RegisterDevice {
     /// - Throws: ``Refused``, or ``DeviceSettings/Refused``.
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Credentials {
         try Self.check(name: name, place: place)
+        let (id, ownName) = (UUID.v7(), name)
+        let name = try Device.routingName(for: ownName, of: id, at: school, in: transaction)
+        var settings = settings
+        if let server = settings.server { settings.server = try Device.called(server, at: school, in: transaction)?.name ?? server }
         try settings.check(for: name, at: school, in: transaction)
         let password = BrokerPassword.make()
-        let id = UUID.v7()
         let user = broker.user(of: name)
         do {
             try transaction.savepoint {
                 _ = try transaction.execute(
                     """
-                    insert into device (id, school_id, name, broker_user, place, direction, password_hash, settings)
+                    insert into device (id, school_id, name, broker_user, place, direction, password_hash, settings, own_name)
                     values (\(id), \(school), \(name), \(user), \(place), \(direction?.rawValue), \(BrokerPassword.hash(password)),
-                        \(JSON(settings)))
+                        \(JSON(settings)), \(name == ownName ? nil : ownName))
                     """)
             }
-        } catch let error as PostgresError where error.constraint == "device_name_is_unique" {
+        } catch let error as PostgresError where Device.nameConstraints.contains(error.constraint) {
             throw Refused.nameTaken
         } catch let error as PostgresError {
             throw DeviceSettings.Refused.of(error) ?? error
         }
         try outbox.publish(
-            DeviceChanged(deviceID: id, version: 1, schoolID: school, name: name, place: place, ended: false),
+            DeviceChanged(deviceID: id, version: 1, schoolID: school, name: ownName, place: place, ended: false),
             in: transaction)
         return Credentials(
             deviceID: id, user: user, password: password, mqttUser: broker.mqttUser(user), mqttTopic: "device/\(name)/reading", mqttQoS: 1,
@@ -82,7 +85,7 @@ struct RetireDevice {
         let retired = try transaction.first(
             """
             update device set ended = true, version = version + 1 where id = \(device) and not ended
-            returning name, version, school_id, place
+            returning coalesce(own_name, name), version, school_id, place
             """, as: String.self, Int64.self, UUID.self, String.self)
         guard let (name, version, school, place) = retired else { return false }
         try outbox.publish(

@@ -12,7 +12,7 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
         abstract: "Bring a device into service; prints its credentials as JSON, once.")
 
     @OptionGroup var options: ServiceOptions
-    @Option(help: "Its name in topics and routing keys: small Latin letters, digits, hyphens.") var name: String
+    @Option(help: "Its name within the school: small Latin letters, digits, hyphens.") var name: String
     @Option(help: "Where it stands, as people say it.") var place: String
     @Option(help: "The school's name; not needed where there is one.") var school: String?
     @Option(help: "entered or left, if there is only one way through it.") var direction: String?

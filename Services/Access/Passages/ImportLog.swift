@@ -48,10 +48,13 @@ struct ImportLog: Sendable {
     }
 
     /// - Returns: nil when there is no such device.
-    func run(_ database: Database, _ outbox: Outbox, at now: Date) async throws -> Done? {
+    /// - Throws: ``Device/Ambiguous`` where no school is given and several have a device of this name.
+    func run(_ database: Database, _ outbox: Outbox, at now: Date, school: UUID? = nil) async throws -> Done? {
         let found = try await database.read { [self] tx -> (Device, SchoolZone, [String: UUID], Set<String>)? in
-            guard let known = try Device.named([device], in: tx)[device] else { return nil }
-            let people = try Directory.people(rosterNumbers: Set(numbers.values), in: tx)
+            guard let known = try Device.called(device, at: school, in: tx) else { return nil }
+            let own = try Directory.people(rosterNumbers: Set(numbers.values), school: known.schoolID, in: tx)
+            let guests = try Directory.people(rosterNumbers: Set(numbers.values).subtracting(own.keys), in: tx)
+            let people = own.merging(guests) { own, _ in own }
             return (known, try Directory.zone(of: known.schoolID, in: tx), people, try log.listUsers(at: known, in: tx))
         }
         guard let (terminal, zone, people, listed) = found else { return nil }

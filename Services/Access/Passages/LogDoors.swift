@@ -10,7 +10,7 @@ import Web
 extension ListDoor {
     private static let devices = [Home("devices", "Devices", "/access/schools/{school}/devices")]
     private static let terminal = About("Which terminal", nothing: "No terminal is registered yet: register it first.") { school, tx in
-        try Device.all(of: school, in: tx).filter { !$0.isEnded }.map { Choice($0.name, "\($0.place) (\($0.name))") }
+        try Device.all(of: school, in: tx).filter { !$0.isEnded }.map { Choice($0.name, "\($0.place) (\($0.ownName))") }
     }
 
     /// The device that was chosen; it may have been taken out of service since.

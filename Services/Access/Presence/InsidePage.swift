@@ -56,7 +56,8 @@ extension InsideList {
                     """, as: Date.self, String.self, String.self),
                 odd: try tx.rows(
                     """
-                    select received_at, device_name, outcome from raw_reading join device on device.name = device_name
+                    select received_at, coalesce(device.own_name, device_name), outcome
+                    from raw_reading join device on device.name = device_name
                     where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
                     order by received_at desc limit 10
                     """, as: Date.self, String.self, String.self)

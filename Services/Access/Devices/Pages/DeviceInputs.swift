@@ -93,13 +93,13 @@ struct DeviceInputs: Inputs {
         let renaming = device == nil ? nil : visit.tr("After a change of its name the device must be set up anew; its password stays.")
         let ways: [(Direction?, String)] = [(.entered, visit.tr("in only")), (.left, visit.tr("out only"))]
         var fields = [
-            form.field(name, device?.name, hint: renaming), form.field(place, device?.place),
+            form.field(name, device?.ownName, hint: renaming), form.field(place, device?.place),
             form.field(direction, device?.direction, among: ways, blank: visit.tr("both ways")),
         ]
         if make.has(.serial) { fields.append(form.field(serial, settings.serial, label: make == .sigur ? visit.tr("Access point") : nil)) }
         if make.has(.server) {
             let servers = others.filter { !$0.isEnded && $0.settings.make == .sigur && $0.settings.server == nil && $0.id != device?.id }
-            let choices: [(String?, String)] = servers.map { ($0.name, visit.tr("as the device %@", $0.name)) }
+            let choices: [(String?, String)] = servers.map { ($0.name, visit.tr("as the device %@", $0.ownName)) }
             fields.append(form.field(server, settings.server, among: choices, blank: visit.tr("as this device")))
         }
         if make.has(.addresses) { fields.append(form.field(addresses, settings.addresses.joined(separator: ", "))) }

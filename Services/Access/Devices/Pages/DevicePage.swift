@@ -59,7 +59,7 @@ extension DevicePage {
         title = device.place
         address = Routes.address("/access/devices/{device}", id)
         back = Routes.address("/access/schools/{school}/devices", device.schoolID)
-        name = device.name
+        name = device.ownName
         make = visit.title(of: device.settings.make)
         seen = visit.lastHeard(read.health)
         warnings =
@@ -84,7 +84,7 @@ extension DevicePage {
         settings = DeviceDesk.inputs.shown(device, of: device.settings.make, among: read.others, in: form)
         isRefused = form.typed != nil
         renew = Confirmation(
-            id: "renew", button: visit.tr("New password"), heading: visit.tr("Give %@ a new password?", device.name),
+            id: "renew", button: visit.tr("New password"), heading: visit.tr("Give %@ a new password?", device.ownName),
             sentence: visit.tr("The old one stops working, and the device is cut off until the new one is typed into it."),
             action: Routes.address("/access/devices/{device}/password", id), decision: visit.tr("Change the password"))
         retire = visit.retirement(of: device)

@@ -109,7 +109,7 @@ extension Visit {
     /// Taken out of service a device is known no more, so it is asked twice.
     func retirement(of device: Device) -> Confirmation {
         Confirmation(
-            id: "end-\(device.id.text)", button: tr("Take out of service"), heading: tr("Take %@ out of service?", device.name),
+            id: "end-\(device.id.text)", button: tr("Take out of service"), heading: tr("Take %@ out of service?", device.ownName),
             sentence: tr("What it sends will be refused. To come back it is registered anew."),
             action: Routes.address("/access/devices/{device}/end", device.id), decision: tr("Take out of service"))
     }

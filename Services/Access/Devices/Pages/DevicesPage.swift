@@ -73,7 +73,7 @@ extension DevicesPage {
         address = Routes.address("/access/schools/{school}/devices", school)
         let rows = devices.map { device in
             Row(
-                name: device.name, place: device.place, seen: visit.lastHeard(health[device.id]), clock: visit.clock(of: device),
+                name: device.ownName, place: device.place, seen: visit.lastHeard(health[device.id]), clock: visit.clock(of: device),
                 retire: visit.retirement(of: device), address: Routes.address("/access/devices/{device}", device.id),
                 warnings: visit.warnings(about: device, health[device.id], among: all))
         }

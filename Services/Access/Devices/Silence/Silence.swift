@@ -102,7 +102,7 @@ enum Silence {
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [SilenceChanged] {
         try transaction.records(
             """
-            select s.id, s.version, s.since, s.ended, s.device_id, d.school_id, d.name, d.place
+            select s.id, s.version, s.since, s.ended, s.device_id, d.school_id, coalesce(d.own_name, d.name) as name, d.place
             from device_silence s join device d on d.id = s.device_id where \(condition)
             """
         ) { row in
