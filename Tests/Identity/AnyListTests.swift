@@ -174,10 +174,14 @@ import Testing
             ("school.csv", "school,name\nother,Другая школа\n"), ("classes.csv", "school,class\nother,7Б\n"),
             ("pupils.csv", "school,class,pupil_number,surname,given_name,gender,birth_date\nother,7Б,X5,Дальняя,Ева,f,2013-01-01\n"),
         ])
-        let stolen = try await bring("Номер;Фамилия;Имя;Пол;Дата рождения;Класс\nX5;Дальняя;Ева;ж;01.01.2013;7Б\n")
-        #expect(stolen.badLines.count == 1 && stolen.pupils == .init())
         let parent = try await bring("pupil_number;guardian_number;surname;given_name;gender\nX5;G77;Чужая;Инна;f\n")
         #expect(parent.badLines.count == 1 && parent.guardians == .init())
+        let far = try await school.id("X5")
+        let alike = try await bring("Номер;Фамилия;Имя;Пол;Дата рождения;Класс\nX5;Дальняя;Ева;ж;01.01.2013;7Б\n")
+        #expect(alike.badLines.isEmpty && alike.pupils == .init(added: 1))
+        let place = try await school.database.rows(
+            "select s.code from pupil u join school s on s.id = u.school_id where u.person_id = \(far)", as: String.self)
+        #expect(place == ["other"])
         #expect(try await bring("Школа;Класс\nДругая школа;9Я\n").badLines.count == 1)
         let above = try await bring(
             "ФИО;Должность\nЗуева Вера Львовна;Директор\nСавина Инна Петровна;Бухгалтер\nЗуева Вера Львовна;Повар\n")

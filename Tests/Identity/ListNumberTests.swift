@@ -1,0 +1,149 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Support
+import Testing
+
+@testable import Identity
+
+@Suite("A number means somebody within one school", .database(School.migrations)) struct ListNumberTests {
+    let school = School(database: TestDatabase.current.database)
+
+    private static let pupils = "school,class,pupil_number,surname,given_name,patronymic,gender,birth_date\n"
+    private static let parents = "pupil_number,guardian_number,surname,given_name,patronymic,gender\n"
+    private static let staff = "school,staff_number,surname,given_name,patronymic,gender,role\n"
+    /// Other people under the first school's numbers.
+    private static let alike = [
+        pupils + "other,7А,P1,Новикова,Мария,Олеговна,f,2013-09-09\nother,7А,P3,Носов,Ян,,m,2013-10-10\n",
+        parents + "P1,G1,Новикова,Зоя,,f\nP3,G3,Носова,Ада,,f\n", staff + "other,S3,Новосёлов,Пётр,Ильич,m,subjectTeacher\n",
+    ]
+
+    init() async throws { try await TwoSchools(school: school).open() }
+
+    private func id(of code: String) async throws -> UUID {
+        try #require(try await school.database.rows("select id from school where code = \(code)", as: UUID.self).first)
+    }
+
+    private func owner(_ number: String, at code: String?) async throws -> UUID? {
+        try await school.database.read { try NumberedPerson(number: number, school: code).find(in: $0) }
+    }
+
+    /// - Parameter page: the school whose curator brings the lists; nil for the operator's command.
+    @discardableResult
+    private func bring(_ texts: [String], page: String? = nil, complete: Bool = false) async throws -> ImportRoster.Report {
+        var list = ImportRoster(roster: try Roster(files: texts.enumerated().map { ("\($0).csv", $1) }), isComplete: complete)
+        if let page { list.scope = ImportScope(school: try await id(of: page), by: try await school.id(page == "demo" ? "S1" : "X1")) }
+        return try await list.run(school.database, school.outbox)
+    }
+
+    private func rows() async throws -> Set<String> {
+        Set(
+            try await school.database.rows(
+                """
+                select t::text from person t union all select t::text from pupil t union all select t::text from guardianship t
+                union all select t::text from role_held t union all select t::text from contact t union all select t::text from list_number t
+                """, as: String.self))
+    }
+
+    private func dismiss(_ number: String) async throws {
+        let command = DismissPupil(personID: try await school.id(number), by: try await school.id("S1"), now: Date())
+        try await school.database.transaction { try command.run(in: $0, school.outbox) }
+    }
+
+    private func transfer(_ pupil: UUID, askedBy parent: UUID) async throws {
+        let two = TwoSchools(school: school)
+        let ask = AskTransfer(childID: pupil, classID: try await two.classOfOther(7), by: parent, now: school.now)
+        try await two.confirm(try await school.database.transaction { try ask.run(in: $0, school.outbox) }, by: "X1")
+    }
+
+    private func children(of parent: UUID?) async throws -> [String] {
+        try await school.database.rows(
+            "select c.given_name from guardianship g join person c on c.id = g.child_id where g.guardian_id = \(parent) and not g.ended order by 1",
+            as: String.self)
+    }
+
+    @Test("BY-10: a second school numbers alike, and the first one's people and leavers stay as they are", arguments: ["other", nil])
+    func secondSchool(page: String?) async throws {
+        try await dismiss("P3")
+        try await school.database.execute("update role_held set ended = true where role = 'cashier'")
+        let before = try await rows()
+        let report = try await bring(Self.alike, page: page)
+        #expect(report.badLines == [])
+        #expect([report.pupils, report.guardians, report.staff] == [.init(added: 2), .init(added: 2), .init(added: 1)])
+        let after = try await rows()
+        #expect(after.isSuperset(of: before))
+        #expect(try await children(of: owner("G3", at: "other")) == ["Ян"])
+        try await bring(Array(Self.alike.prefix(2)), page: page, complete: true)
+        #expect(try await rows() == after)
+    }
+
+    @Test("A unique number finds its person, and an ambiguous one asks for the school") func commands() async throws {
+        try await bring(Self.alike)
+        #expect(try await owner("P2", at: nil) == school.id("P2"))
+        await #expect(throws: NumberedPerson.Ambiguous(number: "S3", schools: ["demo", "other"])) { try await school.give("S3", login: "vera") }
+        let unsaid = try await bring([Self.parents + "P1,G8,Лосева,Нина,,f\nP2,G9,Котова,Зоя,,f\n"])
+        #expect(unsaid.guardians.added == 1 && unsaid.badLines.map { $0.reason.contains("several schools") } == [true])
+        try await bring(["school," + Self.parents + "other,P1,G8,Лосева,Нина,,f\ndemo,P1,G8,Белова,Ада,,f\n"])
+        #expect(try await children(of: owner("G8", at: "other")) == ["Мария"])
+        #expect(try await children(of: owner("G8", at: "demo")) == ["Анна"])
+        let refused = try await bring([Self.pupils + "other,7А,P2,Котов,Лев,,m,never\n", Self.parents + "P2,G7,Котова,Ия,,f\n"])
+        #expect(refused.badLines.count == 2 && refused.guardians == .init())
+    }
+
+    @Test("A complete file of two schools misses a number at the school that lacks it") func complete() async throws {
+        try await bring(Self.alike)
+        let report = try await bring([School.files[2].text + "other,7А,P1,Новикова,Мария,Олеговна,f,2013-09-09\n"], complete: true)
+        #expect(report.badLines == [] && report.pupils == .init(unchanged: 4, ended: 1))
+        #expect(try await owner("P3", at: "other") == nil)
+    }
+
+    @Test("The operator moves a pupil whose number, name and birthday agree, and is told so") func move() async throws {
+        let (anna, olga) = (try await school.id("P1"), try await school.id("G1"))
+        let report = try await bring([
+            Self.pupils + "other,7А,P1,Ветрова,Анна,Михайловна,f,2013-03-07\nother,7А,P3,Ёлкин,Семён,,m,2013-06-16\n",
+            Self.parents + "P1,G1,Ветрова,Ольга,Игоревна,f\n", Self.staff + "other,S2,Орлов,Глеб,Ильич,m,subjectTeacher\n",
+        ])
+        #expect(report.pupils == .init(added: 1, changed: 1) && report.staff == .init(changed: 1))
+        #expect(report.moves == ["Ветрова Анна Михайловна (P1) moves from demo to other: number, name and birthday agree"])
+        #expect(try await [owner("P1", at: "other"), owner("G1", at: "other")] == [anna, olga])
+        #expect(try await bring([School.files[2].text], page: "demo").badLines.map(\.line) == [2])
+    }
+
+    @Test("A family that moves takes nobody's numbers, and gets the new school's from its lists", arguments: [true, false])
+    func transferred(numbersAreTaken: Bool) async throws {
+        let (anna, olga, other) = (try await school.id("P1"), try await school.id("G1"), try await id(of: "other"))
+        if numbersAreTaken { try await bring(Self.alike, page: "other") }
+        try await transfer(anna, askedBy: olga)
+        #expect(try await bring(Self.alike, page: "other").badLines == [])
+        #expect(try await children(of: olga) == ["Анна", "Пётр"])
+        let report = try await bring(
+            [Self.pupils + "other,7А,50,Ветрова,Анна,Михайловна,f,2013-03-07\n", Self.parents + "50,51,Ветрова,Ольга,Игоревна,f\n"],
+            page: "other")
+        #expect(report.badLines == [])
+        #expect(try await [owner("50", at: "other"), owner("51", at: "other"), owner("G1", at: "demo")] == [anna, olga, olga])
+        let heard = try await school.database.read { try Directory.people(rosterNumbers: ["50", "51", "G1"], school: other, in: $0) }
+        #expect(try await [heard["50"], heard["51"], heard["G1"]] == [anna, olga, owner("G1", at: "other")])
+        // The former school's old file neither brings her back nor makes her anew.
+        let old = try await bring([School.files[2].text])
+        #expect(old.pupils == .init(unchanged: 2) && old.badLines.count == 1)
+        try await bring([Self.parents + "50,51,Чужая,Зоя,,f\n"], page: "other")
+        #expect(try await school.database.rows("select surname from person where id = \(olga)", as: String.self) == ["Ветрова"])
+    }
+
+    @Test("A school gives its own leaver's number to a new child, whom the leaver's mother does not get") func reused() async throws {
+        let mother = try await school.id("G3")
+        try await dismiss("P3")
+        let report = try await bring([Self.pupils + "demo,7Б,P3,Носов,Ян,,m,2013-10-10\n", Self.parents + "P3,G3,Носова,Ада,,f\n"], page: "demo")
+        #expect(report.pupils == .init(added: 1) && report.guardians == .init(added: 1))
+        #expect(try await children(of: mother) == ["Семён"])
+    }
+
+    @Test("A forgotten parent's number is barred at her own school only") func forgotten() async throws {
+        let erase = ErasePerson(personID: try await school.id("G3"), now: school.now)
+        try await school.database.transaction { try erase.run(in: $0, school.outbox) }
+        #expect(try await bring(Self.alike, page: "other").badLines == [])
+        #expect(try await bring([School.files[3].text], page: "demo").badLines.map(\.line) == [5])
+    }
+}
