@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -16,7 +17,7 @@ struct AccessRoutes {
 
     var book: RouteBook {
         let (database, outbox, pages, users) = (parts.database, parts.outbox, parts.pages, users)
-        var book = RouteBook(service: "/access")
+        var book = RouteBook(service: "/access", logFile: { [outbox] in try outbox.publish($0, in: $1) })
         book.page("/access/attendance", .seeAttendance, about: .oneself, inputs: AttendanceMonth.asked) {
             try await AttendancePage(for: $0, children: nil, database)
         }
@@ -37,9 +38,9 @@ struct AccessRoutes {
         LibraryRoutes(parts: parts).add(to: &book)
         WardrobeForm(database: database).add(to: &book)
         VisitorRoutes(parts: parts).add(to: &book)
-        let (ofSchool, export) = (RouteSubject.school(parameter: "school"), SchoolExport(database: database, outbox: outbox))
+        let (ofSchool, export) = (RouteSubject.school(parameter: "school"), SchoolExport(database: database))
         book.page("/access/schools/{school}/year-change/line", .changeYear, about: ofSchool) { try await YearChangeLine(for: $0, database) }
-        book.get("/access/schools/{school}/export.zip", .exportSchool, about: ofSchool, inputs: SchoolExport.year) { try await export.answer($0) }
+        book.file("/access/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData, inputs: SchoolExport.year) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "access", in: parts.database)
         book.askAgain(before: .get, "/access/schools/{school}/export.zip")
         return book

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Lists
@@ -18,7 +19,7 @@ struct CanteenRoutes {
         let till = TillForm(database: database, outbox: outbox)
         let kitchen = KitchenForm(database: database)
         let presented: @Sendable (String, borrowing Transaction) throws -> UUID? = { try Till.presenting($0, in: $1)?.id }
-        var book = RouteBook(service: "/canteen")
+        var book = RouteBook(service: "/canteen", logFile: { [outbox] in try outbox.publish($0, in: $1) })
         book.page("/canteen/meals", .seeMenu, about: .oneself, inputs: CanteenInputs.day.and(OrderDone.query)) {
             try await MealsPage(for: $0, children: nil, database)
         }
@@ -85,8 +86,8 @@ struct CanteenRoutes {
         month(in: &book)
         purchases(in: &book)
         yearChange(in: &book)
-        let export = ExportCanteen(database: database, outbox: outbox)
-        book.get("/canteen/schools/{school}/export.zip", .exportSchool, about: ofSchool) { try await export.answer($0) }
+        let export = ExportCanteen(database: database)
+        book.file("/canteen/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "canteen", in: database)
         book.askAgain(before: .get, "/canteen/schools/{school}/export.zip")
         return book

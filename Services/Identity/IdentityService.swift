@@ -33,14 +33,14 @@ import Web
         [
             DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing,
             WhenBankDetailsChange.hearing(AccessLetters(outbox: parts.outbox, publicAddress: parts.publicAddress)),
-            WhenCertificateChanges.hearing, WhenSchoolIsExported.hearing,
+            WhenCertificateChanges.hearing, WhenFileLeaves.hearing, WhenCategoryIsEdited.hearing,
             WhenYearIsFollowed.hearing,
         ]
     }
 
     static func routes(_ parts: Parts) -> RouteBook {
         let cabinet = Cabinet(parts)
-        var book = RouteBook(service: name)
+        var book = RouteBook(service: name, logFile: { try WhenFileLeaves.record($0, in: $1) })
         SignInRoutes(cabinet: cabinet).add(to: &book)
         GosuslugiRoutes(cabinet: cabinet, signIn: SignInRoutes(cabinet: cabinet)).add(to: &book)
         SnilsRoutes(cabinet: cabinet).add(to: &book)

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -20,7 +21,7 @@ struct JournalRoutes {
         let gradebook = GradebookForm(database: database, outbox: outbox)
         let remarks = RemarkForm(database: database, outbox: outbox)
         let lesson = GradebookForm.inputs.and(LessonLock.correction)
-        var book = RouteBook(service: "/journal")
+        var book = RouteBook(service: "/journal", logFile: { [outbox] in try outbox.publish($0, in: $1) })
         book.get("/journal/diary", .seeDiary, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seeDiary, database) { Routes.address("/journal/children/{child}/diary", $0, query: $1) }
         }
@@ -94,12 +95,12 @@ struct JournalRoutes {
         SubstitutionRoutes.add(to: &book, database, outbox)
         for door in ListDoor.ofYear { door.add(to: &book, database, outbox, pages) }
         ListDoor.groups.add(to: &book, database, outbox, pages)
-        ExportRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
+        ExportRoutes(database: database, pages: pages).add(to: &book)
         ResultRoutes.add(to: &book, database, outbox, reports: JournalReports.all)
         ReportRoutes(kinds: JournalReports.all, database: database).add(to: &book)
         PaperRoutes.add(to: &book, database)
         LeaverRoutes(database: database).add(to: &book)
-        ArchiveRoutes.add(to: &book, database, outbox, pages)
+        ArchiveRoutes.add(to: &book, database, pages)
         AbsenceRoutes.add(to: &book, database, outbox, pages)
         AttendanceRoutes.add(to: &book, database, outbox)
         SchoolTodayRoutes.add(to: &book, database)

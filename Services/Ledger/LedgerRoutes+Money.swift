@@ -22,7 +22,7 @@ extension LedgerRoutes {
         addRegister(to: &book)
         addServices(to: &book)
         book.page("/ledger/settlement", .topUpAtDesk, about: .anySchool) { try await SettlementPage(for: $0, database) }
-        book.get("/ledger/settlement.xlsx", .topUpAtDesk, about: .anySchool) { try await SettlementPage.sheet($0, database) }
+        book.file("/ledger/settlement.xlsx", .topUpAtDesk, about: .anySchool, holding: .noNames) { try await SettlementPage.sheet($0, database) }
     }
 
     /// AC-12: whoever paid or sold asks, a tutor decides.

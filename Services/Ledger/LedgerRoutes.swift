@@ -1,4 +1,5 @@
 import Directory
+import Events
 import HTTPTypes
 import Lists
 import Logging
@@ -19,12 +20,12 @@ struct LedgerRoutes {
         let database = database
         let limits = LimitForm(database: database, outbox: outbox)
         let desk = DeskForm(database: database, outbox: outbox)
-        var book = RouteBook(service: "/ledger")
+        var book = RouteBook(service: "/ledger", logFile: { [outbox] in try outbox.publish($0, in: $1) })
         book.page("/ledger/money", .seeMoney, about: .oneself) { try await PursePage(for: $0, database) }
         book.page("/ledger/children/{child}/statement", .seeMoney, about: .child(parameter: "child")) {
             try await StatementPage(for: $0, database)
         }
-        book.get("/ledger/children/{child}/statement.xlsx", .seeMoney, about: .child(parameter: "child")) {
+        book.file("/ledger/children/{child}/statement.xlsx", .seeMoney, about: .child(parameter: "child"), holding: .noNames) {
             try await StatementSheet.answer($0, database)
         }
         let ofSchool = RouteSubject.school(parameter: "school")
@@ -114,6 +115,7 @@ struct LedgerRoutes {
             "/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: ReconciliationForm.inputs,
             again: { try await ReconciliationPage(for: $0, database, wrong: $1) }
         ) { try await registers.bring($0) }
+        book.markHeavy(from: "/ledger/desk/registers")
         book.form(
             "/ledger/schools/{school}/registers/{number}/credit", .topUpAtDesk, about: .school(parameter: "school"),
             inputs: ReconciliationForm.inputs.partner, again: { try await ReconciliationPage(for: $0, database, wrong: $1) }

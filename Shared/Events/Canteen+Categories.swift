@@ -100,10 +100,12 @@ public struct MealEntitlementChanged: VersionedEvent {
     public let validUntil: Day?
     /// True when it holds on no day at all.
     public let ended: Bool
+    /// For the school's log; none when the state is only published again.
+    public let edit: EntitlementEdit?
 
     public init(
         entitlementID: UUID, version: Int64, categoryID: UUID, personID: UUID, schoolID: UUID, validFrom: Day, validUntil: Day? = nil,
-        ended: Bool = false
+        ended: Bool = false, edit: EntitlementEdit? = nil
     ) {
         self.entitlementID = entitlementID
         self.version = version
@@ -113,6 +115,7 @@ public struct MealEntitlementChanged: VersionedEvent {
         self.validFrom = validFrom
         self.validUntil = validUntil
         self.ended = ended
+        self.edit = edit
     }
 
     public var aggregate: UUID { entitlementID }
@@ -120,7 +123,25 @@ public struct MealEntitlementChanged: VersionedEvent {
     public static var example: MealEntitlementChanged {
         MealEntitlementChanged(
             entitlementID: Example.mealEntitlement, version: 1, categoryID: Example.mealCategory, personID: Example.child,
-            schoolID: Example.school, validFrom: Example.day, validUntil: Example.lastDay, ended: false)
+            schoolID: Example.school, validFrom: Example.day, validUntil: Example.lastDay, ended: false,
+            edit: EntitlementEdit(editID: Example.mealEntitlement, by: Example.teacher, at: Example.moment, takesAway: false))
+    }
+}
+
+/// Who made a version of a child's document, and when.
+public struct EntitlementEdit: Codable, Sendable, Equatable {
+    public let editID: UUID
+    /// None for the installation itself.
+    public let by: UUID?
+    public let at: Date
+    /// Whether he deleted it or ended it before its term.
+    public let takesAway: Bool
+
+    public init(editID: UUID, by: UUID?, at: Date, takesAway: Bool) {
+        self.editID = editID
+        self.by = by
+        self.at = at
+        self.takesAway = takesAway
     }
 }
 

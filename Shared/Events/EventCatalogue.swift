@@ -78,7 +78,8 @@ public enum EventCatalogue {
             people + [
                 AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
                 CertificateAccountChanged.self, YearResultsChanged.self, LedgerFollowedYear.self, CanteenFollowedYear.self,
-                AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self, SupplyAccountChanged.self,
+                AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self, MealEntitlementChanged.self,
+                SupplyAccountChanged.self,
             ]
         ),
         (

@@ -1,6 +1,14 @@
 public import Foundation
 import Kernel
 
+/// The kinds of files that name people. They travel as text, so that an older Identity logs a newer kind too.
+public enum NamedPaper: String, CaseIterable, Sendable {
+    case alphabeticalBook, classList, order, certificateRegister
+    case classBook, subjectPages, archiveVolume, reportCard, report, leaverMarks, studyCertificate, substitutions
+    case mealSheet, compensation
+    case refusedRows
+}
+
 /// Asks Identity to write into a school's log that somebody has taken a file of the school's data away (EX-3).
 public struct RecordExport: Command {
     public static let name = "identity.export.record.v1"
@@ -10,17 +18,29 @@ public struct RecordExport: Command {
     public let takenBy: UUID
     /// “journal”: where he took it.
     public let service: String
-    /// The name under which he got it.
+    /// The name under which he got an export; of a paper the last step of its address, which names nobody.
     public let fileName: String
     public let at: Date
+    /// A ``NamedPaper``; none for a part of the school's export.
+    public let paper: String?
+    /// Those that the paper is about, as they were called that day.
+    public let classes: String?
+    /// Of a paper about one pupil.
+    public let pupilID: UUID?
 
-    public init(exportID: UUID, schoolID: UUID, takenBy: UUID, service: String, fileName: String, at: Date) {
+    public init(
+        exportID: UUID, schoolID: UUID, takenBy: UUID, service: String, fileName: String, at: Date, paper: String? = nil,
+        classes: String? = nil, pupilID: UUID? = nil
+    ) {
         self.exportID = exportID
         self.schoolID = schoolID
         self.takenBy = takenBy
         self.service = service
         self.fileName = fileName
         self.at = at
+        self.paper = paper
+        self.classes = classes
+        self.pupilID = pupilID
     }
 
     public var aggregate: UUID { exportID }
@@ -30,6 +50,6 @@ public struct RecordExport: Command {
     public static var example: RecordExport {
         RecordExport(
             exportID: .derived(from: Example.school, "export"), schoolID: Example.school, takenBy: Example.teacher, service: "journal",
-            fileName: "oneroster-2026-11-20.zip", at: Example.moment)
+            fileName: "oneroster-2026-11-20.zip", at: Example.moment, paper: "reportCard", classes: "7 «Б»", pupilID: Example.child)
     }
 }

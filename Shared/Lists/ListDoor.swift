@@ -157,14 +157,15 @@ public struct ListDoor: Sendable {
         book.form(path, permission, about: school, most: 10 << 20, inputs: inputs, again: { try await forms.start($0, errors: $1) }) {
             try await forms.bring($0)
         }
-        if !example.isEmpty { book.get(path + "-example", permission, about: school) { try forms.example($0) } }
+        if !example.isEmpty { book.file(path + "-example", permission, about: school, holding: .noNames) { try forms.example($0) } }
         book.page(list, permission, about: school) { try await forms.page($0) }
         book.form(list, permission, about: school, again: { try await forms.page($0, errors: $1) }) { try await forms.load($0) }
-        book.get(list + "/refused", permission, about: school) { try await forms.refused($0) }
+        book.file(list + "/refused", permission, about: school, holding: .refusedRows) { try await forms.refused($0) }
         book.page(list + "/columns", permission, about: school, inputs: answer.kind) { try await forms.columns($0) }
         book.form(list + "/columns", permission, about: school, inputs: answer, again: { try await forms.columns($0, errors: $1) }) {
             try await forms.name($0)
         }
+        book.markHeavy(from: path)
         book.live(list + "/loading", permission, about: school) { visit in
             let id = try await forms.read(visit).id
             return LoadingNow.live(id, for: visit, database, pages)

@@ -136,7 +136,7 @@ struct ListForms: Sendable {
         let (list, school) = (try await read(visit), try visit.uuid("school"))
         let table = try await table(list, visit)
         let failed = visit.tr("Something went wrong on our side. Nothing was loaded.")
-        try await LongLoading(list.id, rows: table.rows.count, database).run(failure: { _ in failed }) { [self] done in
+        try await LongLoading(list.id, rows: table.rows.count, for: visit, database).run(failure: { _ in failed }) { [self] done in
             let bringing = try bringing(list, visit, isLook: false, done)
             do {
                 try await database.transaction { tx in

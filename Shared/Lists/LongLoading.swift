@@ -20,10 +20,13 @@ public struct LongLoading: Sendable {
     let list: UUID
     /// How many it has.
     let rows: Int
+    /// Whose turn it waits for.
+    let visit: Visit?
     /// How long somebody waits without being told anything.
     var patience: Duration = .seconds(4)
 
-    public init(_ list: UUID, rows: Int, _ database: Database) {
+    public init(_ list: UUID, rows: Int, for visit: Visit?, _ database: Database) {
+        self.visit = visit
         self.list = list
         self.rows = rows
         self.database = database
@@ -42,7 +45,12 @@ public struct LongLoading: Sendable {
         let (ends, end) = AsyncStream.makeStream(of: Result<Void, any Error>?.self)
         let loading = Task { () -> Result<Void, any Error> in
             let result: Result<Void, any Error>
-            do { result = .success(try await work(done)) } catch { result = .failure(error) }
+            do {
+                if let visit { try await visit.inBackgroundTurn { try await work(done) } } else { try await work(done) }
+                result = .success(())
+            } catch {
+                result = .failure(error)
+            }
             end.yield(result)
             return result
         }

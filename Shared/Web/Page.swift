@@ -76,6 +76,8 @@ public struct Answer: Sendable {
     var status: HTTPResponse.Status
     var body: Body
     var fields = HTTPFields()
+    var fileName: String?
+    var school: UUID?
 
     /// A page, or its JSON for programs.
     public static func page(_ page: some Page, _ status: HTTPResponse.Status = .ok) -> Answer {
@@ -111,7 +113,16 @@ public struct Answer: Sendable {
 
     /// A file that the service has made itself, to be saved under its name.
     public static func download(_ data: Data, name: String, type: String) -> Answer {
-        bytes(data, type: type).with(.contentDisposition, DownloadName(name).disposition)
+        var answer = bytes(data, type: type).with(.contentDisposition, DownloadName(name).disposition)
+        answer.fileName = name
+        return answer
+    }
+
+    /// Says whose log notes the file, on a route about any school. Otherwise all the reader's schools note it.
+    public func about(school: UUID) -> Answer {
+        var answer = self
+        answer.school = school
+        return answer
     }
 
     /// A ZIP archive, to be saved as `name` with that ending.

@@ -1,4 +1,5 @@
 public import Directory
+public import Events
 public import Foundation
 public import HTTPTypes
 public import Postgres
@@ -45,6 +46,9 @@ public struct RouteBook: Sendable {
         var isStart = false
         /// Whether it needs a fresh proof of who the reader is, where his school requires the second step.
         var asksAgain = false
+        /// Whether it waits for its reader's turn.
+        var isHeavy = false
+        var file: FileRoute? = nil
         /// The most that a request may weigh.
         var most = Oversize.usual
         /// What it shows, where that is known: for the document of the interface.
@@ -58,12 +62,17 @@ public struct RouteBook: Sendable {
         case live(@Sendable (Visit) async throws -> AsyncStream<ServerEvent>)
     }
 
+    /// Writes into the school's log that a file has left, or asks Identity to.
+    public typealias FileLog = @Sendable (RecordExport, borrowing Transaction) throws -> Void
+
     /// `/ledger`.
     public let prefix: String
-    public private(set) var routes: [Route] = []
+    public internal(set) var routes: [Route] = []
+    let logFile: FileLog?
 
     /// - Parameter service: the service's name or prefix.
-    public init(service: String) {
+    public init(service: String, logFile: FileLog? = nil) {
+        self.logFile = logFile
         prefix = service.hasPrefix("/") ? service : "/\(service)"
     }
 
@@ -85,7 +94,7 @@ public struct RouteBook: Sendable {
         routes[routes.count - 1].isStart = true
     }
 
-    /// Something to look at that is not always a page: a redirection, a file.
+    /// Something to look at that is not always a page: a redirection, an attachment.
     public mutating func get(
         _ path: String, _ permission: Permission, about subject: RouteSubject, inputs: (any Inputs)? = nil,
         _ act: @escaping @Sendable (Visit) async throws -> Answer

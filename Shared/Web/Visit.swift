@@ -45,6 +45,7 @@ public struct Visit: Sendable {
     var isShownAgain = false
     /// Where looks at a child are noted.
     var noted: (@Sendable (UUID) -> Void)? = nil
+    var backgroundTurns: Turns? = nil
     let parameters: [String: String]
     let queryItems: Form
     let body: Data

@@ -51,6 +51,8 @@ public struct WebHost: Sendable {
     private let heartbeat: Duration
     private let looks: (@Sendable (Look) -> Void)?
     private let schools = SchoolCache()
+    let turns: Turns
+    let backgroundTurns: Turns
 
     /// - Parameters:
     ///   - publicAddress: scheme and host, as browsers see them.
@@ -65,6 +67,8 @@ public struct WebHost: Sendable {
         self.pages = pages
         self.database = database
         keys = TokenKeys(database)
+        turns = .ofRequests(poolSize: database.configuration.poolSize)
+        backgroundTurns = .ofBackground(poolSize: database.configuration.poolSize)
         self.publicAddress = publicAddress
         self.logger = logger
         self.clock = clock
@@ -160,6 +164,8 @@ public struct WebHost: Sendable {
         var outside = outline(request, parameters, now)
         var visit = outside
         var looked: (@Sendable () -> Void)?
+        var turn: UUID?
+        defer { if let turn { turns.end(turn) } }
         do {
             // Much is read of nobody before the door has let him in.
             let isLarge = route.most > Oversize.usual
@@ -205,6 +211,11 @@ public struct WebHost: Sendable {
                 if let refusal = try refusal(found.decision, outside, request) { return refusal }
                 // A program gets the empty list that it asked for; a person is told why it is empty.
                 if let topic = found.closed, !outside.wantsJSON, let refusal = try refusal(.notEntitled(topic), outside, request) { return refusal }
+                // Before a large body is read: who waits holds neither a connection nor his upload.
+                if route.isHeavy {
+                    try await turns.begin(outside.viewer.personID)
+                    turn = outside.viewer.personID
+                }
                 if sent == nil {
                     body = try await Sent.with(request, most: route.most)
                     sent = body
@@ -212,6 +223,7 @@ public struct WebHost: Sendable {
                 visit = outline(
                     request, parameters, now, token: token, body: body, subject: found.subject, zone: found.zone,
                     schools: found.schools)
+                visit.backgroundTurns = backgroundTurns
                 visit.noted = noting(permission, visit)
                 looked = { [visit] in for look in found.looks { note(look, permission, visit) } }
                 // Whoever asks about one child has looked, whatever he is answered.
@@ -231,6 +243,7 @@ public struct WebHost: Sendable {
             switch route.act {
             case .answer(let act):
                 let answer = try await once(visit, route, act)
+                try await FileRoute.release(answer, of: route, to: visit, database)
                 // A family's page shows its children; a redirection shows nobody.
                 if answer.status.kind == .successful { looked?() }
                 return try await deliver(answer, to: visit, route)
@@ -248,7 +261,9 @@ public struct WebHost: Sendable {
             return await again(errors, visit, route)
         } catch let problem as Problem {
             if problem.status == .notFound, visit.device == nil { return notFound(outside) }
-            return problemResponse(problem, visit)
+            var response = problemResponse(problem, visit)
+            if route.isHeavy, problem.status == .tooManyRequests { response.headers[.retryAfter] = "60" }
+            return response
         } catch {
             logger.error("a request failed", metadata: ["path": "\(request.uri.path)", "error": "\(error)"])
             return problemResponse(Self.isAway(error) ? .unavailable : .failed, visit)

@@ -81,7 +81,7 @@ import Testing
             let taken = RecordExport(
                 exportID: .v7(), schoolID: office.id, takenBy: try await school.id("S9"), service: "journal", fileName: "oneroster.zip",
                 at: Date())
-            for _ in 1...2 { try await school.database.transaction { try WhenSchoolIsExported.record(taken, in: $0) } }
+            for _ in 1...2 { try await school.database.transaction { try WhenFileLeaves.record(taken, in: $0) } }
             let log = try await school.database.read { try AuditLog(schools: [office.id]).run(in: $0) }.filter {
                 $0.action == .schoolExported
             }

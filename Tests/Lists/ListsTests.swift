@@ -22,7 +22,7 @@ import Web
     func long() async throws {
         let id = UUID.v7()
         let (gate, open) = AsyncStream.makeStream(of: Void.self)
-        var long = LongLoading(id, rows: 10, database)
+        var long = LongLoading(id, rows: 10, for: nil, database)
         long.patience = .zero
         try await long.run(failure: { _ in "Не вышло" }) { done in
             done.add(4)
@@ -36,7 +36,7 @@ import Web
 
     @Test("A short one is waited for, and what it throws is thrown")
     func short() async throws {
-        let short = LongLoading(.v7(), rows: 1, database)
+        let short = LongLoading(.v7(), rows: 1, for: nil, database)
         try await short.run(failure: { _ in "" }) { $0.add(1) }
         await #expect(throws: Late.self) { try await short.run(failure: { _ in "" }) { _ in throw Late() } }
         #expect(try await database.rows("select count(*) from list_loading", as: Int.self) == [0])

@@ -3,7 +3,6 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Tables
 import Web
@@ -14,7 +13,6 @@ struct SchoolExport: Sendable {
     static let year = Input.whole("year", in: 2000...2198)
 
     let database: Database
-    let outbox: Outbox
 
     func answer(_ visit: Visit) async throws -> Answer {
         let (id, asked, name) = (try visit.uuid("school"), visit.query(Self.year), "access-\(visit.today.iso)")
@@ -29,11 +27,6 @@ struct SchoolExport: Sendable {
             try tables.write(passagesOf: year, to: zip, in: tx)
         }
         let bytes = try await zip.finish()
-        let record = RecordExport(
-            exportID: .v7(at: visit.now), schoolID: id, takenBy: visit.viewer.personID, service: AccessService.name,
-            fileName: name + ".zip",
-            at: visit.now)
-        try await database.transaction { [outbox] in try outbox.publish(record, in: $0) }
         return .zipFile(bytes, name: name)
     }
 

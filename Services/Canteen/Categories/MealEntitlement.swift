@@ -31,10 +31,10 @@ struct MealEntitlement: Sendable, Equatable {
 
     func overlaps(_ other: MealEntitlement) -> Bool { validFrom <= other.lastDay && other.validFrom <= lastDay }
 
-    var changed: MealEntitlementChanged {
+    func changed(_ edit: EntitlementEdit? = nil) -> MealEntitlementChanged {
         MealEntitlementChanged(
             entitlementID: id, version: version, categoryID: categoryID, personID: personID, schoolID: schoolID, validFrom: validFrom,
-            validUntil: validUntil, ended: isDeleted)
+            validUntil: validUntil, ended: isDeleted, edit: edit)
     }
 
     /// Everybody's in a category, or one child's, oldest first.
@@ -50,11 +50,13 @@ struct MealEntitlement: Sendable, Equatable {
     }
 
     static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MealEntitlementChanged] {
-        try found("\(after)::uuid is null or id > \(after) order by id limit \(limit)", in: transaction).map(\.changed)
+        try found("\(after)::uuid is null or id > \(after) order by id limit \(limit)", in: transaction).map { $0.changed() }
     }
 
     /// Stores and publishes it as it is; `GiveCategory` has the rules.
     func save(by person: UUID?, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        var takesAway = isDeleted
+        if isStopped, try Self.one(id, in: categoryID, in: transaction)?.isStopped == false { takesAway = true }
         var saved = self
         saved.version =
             try transaction.first(
@@ -68,7 +70,7 @@ struct MealEntitlement: Sendable, Equatable {
                     ended = excluded.ended, entered_by = excluded.entered_by, version = known.version + 1
                 returning version
                 """, as: Int64.self) ?? 1
-        try outbox.publish(saved.changed, in: transaction)
+        try outbox.publish(saved.changed(EntitlementEdit(editID: .v7(), by: person, at: Date(), takesAway: takesAway)), in: transaction)
     }
 
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [MealEntitlement] {

@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Tables
 import Web
@@ -14,7 +12,6 @@ import Web
 /// lists are read by.
 struct ExportCanteen {
     let database: Database
-    let outbox: Outbox
 
     func answer(_ visit: Visit) async throws -> Answer {
         let (school, name) = (try visit.uuid("school"), "canteen-\(visit.today.iso)")
@@ -26,12 +23,6 @@ struct ExportCanteen {
             ]
         }
         let bytes = try await ZipWriter.zip(files)
-        if visit.method != .head {
-            let record = RecordExport(
-                exportID: .v7(), schoolID: school, takenBy: visit.viewer.personID, service: "canteen", fileName: "\(name).zip",
-                at: visit.now)
-            try await database.transaction { [outbox] in try outbox.publish(record, in: $0) }
-        }
         return .zipFile(bytes, name: name)
     }
 

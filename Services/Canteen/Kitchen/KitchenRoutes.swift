@@ -28,6 +28,7 @@ extension CanteenRoutes {
         book.form("/canteen/kitchen/cycle", .editMenu, about: .anySchool, inputs: released, again: again) {
             try await files.load($0)
         }
+        book.markHeavy(from: "/canteen/kitchen/cycle")
         book.form(MenuFileForms.path, .editMenu, about: .anySchool, most: 10 << 20, inputs: DraftForm.upload, again: again) {
             try await files.bring($0)
         }
@@ -37,9 +38,10 @@ extension CanteenRoutes {
         book.page(columns, .editMenu, about: .anySchool, inputs: ColumnQuestion.inputs.kind) { try await files.columns($0) }
         let askAgain: @Sendable (Visit, FieldErrors) async throws -> ColumnsPage = { try await files.columns($0, errors: $1) }
         book.form(columns, .editMenu, about: .anySchool, inputs: ColumnQuestion.inputs, again: askAgain) { try await files.name($0) }
+        book.markHeavy(from: MenuFileForms.path)
         book.post(DraftPage.path + "/{day}/withdrawal", .editMenu, about: .anySchool) { try await draft.withdraw($0) }
         book.post(DraftPage.path + "/{day}/end", .editMenu, about: .anySchool) { try await draft.drop($0) }
-        book.get("/canteen/kitchen/day.pdf", .editMenu, about: .anySchool, inputs: CanteenInputs.day) {
+        book.file("/canteen/kitchen/day.pdf", .editMenu, about: .anySchool, holding: .noNames, inputs: CanteenInputs.day) {
             try await PrintedMenu.paper(for: $0, database).answer(.pdf, $0)
         }
         cycle(in: &book)

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Paper
 import Postgres
 import Web
@@ -16,16 +17,16 @@ extension CanteenRoutes {
         book.page("/canteen/schools/{school}/month/agreement", .seeMealMonth, about: school, inputs: month) {
             try await MonthAgreementPage(for: $0, database)
         }
-        book.page("/canteen/schools/{school}/meal-sheets", .seeMealSheets, about: school, inputs: month) {
+        book.report("/canteen/schools/{school}/meal-sheets", .seeMealSheets, about: school, inputs: month) {
             try await MealSheetsPage(for: $0, database)
         }
-        book.page("/canteen/schools/{school}/meal-sheet", .seeMealSheets, about: MealSheets.subject, inputs: MealSheets.query) {
+        book.report("/canteen/schools/{school}/meal-sheet", .seeMealSheets, about: MealSheets.subject, inputs: MealSheets.query) {
             try await MealSheetPage(for: $0, database)
         }
         book.page("/canteen/schools/{school}/meal-sheet/lines", .seeMealSheets, about: MealSheets.subject, inputs: SheetLinesPage.query) {
             try await SheetLinesPage(for: $0, database)
         }
-        book.page("/canteen/schools/{school}/compensation", .seeMealMonth, about: school, inputs: month.and(Input.saved)) {
+        book.report("/canteen/schools/{school}/compensation", .seeMealMonth, about: school, inputs: month.and(Input.saved)) {
             try await CompensationPage(for: $0, database)
         }
         let days = StrikeOutDays(database: database)
@@ -38,16 +39,23 @@ extension CanteenRoutes {
             again: { try await CompensationPage(for: $0, database, errors: $1) }
         ) { try await days.restore($0) }
         for file in Paper.File.allCases {
-            book.get("/canteen/schools/{school}/meal-sheets.\(file.rawValue)", .seeMealSheets, about: school, inputs: month) { visit in
+            book.file(
+                "/canteen/schools/{school}/meal-sheets.\(file.rawValue)", .seeMealSheets, about: school, holding: .names(.mealSheet),
+                inputs: month
+            ) { visit in
                 try await database.read { try MealSheets(for: visit, isOne: false, in: $0) }.paper.answer(file, visit)
             }
-            book.get(
-                "/canteen/schools/{school}/meal-sheet.\(file.rawValue)", .seeMealSheets, about: MealSheets.subject, inputs: MealSheets.query
+            book.file(
+                "/canteen/schools/{school}/meal-sheet.\(file.rawValue)", .seeMealSheets, about: MealSheets.subject,
+                holding: .names(.mealSheet), inputs: MealSheets.query
             ) {
                 visit in
                 try await database.read { try MealSheets(for: visit, isOne: true, in: $0) }.paper.answer(file, visit)
             }
-            book.get("/canteen/schools/{school}/compensation.\(file.rawValue)", .seeMealMonth, about: school, inputs: month) { visit in
+            book.file(
+                "/canteen/schools/{school}/compensation.\(file.rawValue)", .seeMealMonth, about: school, holding: .names(.compensation),
+                inputs: month
+            ) { visit in
                 try await database.read { try CompensationList(SheetMonth(askedIn: visit), for: visit, in: $0) }.paper.answer(file, visit)
             }
         }

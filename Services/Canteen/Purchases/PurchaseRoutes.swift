@@ -17,10 +17,10 @@ extension CanteenRoutes {
         book.page("/canteen/till/goods", .sellAtTill, about: .anySchool, inputs: ShiftGoods.query) {
             try await ShiftGoodsPage(ShiftGoods(for: $0, database), $0)
         }
-        book.get("/canteen/till/goods.pdf", .sellAtTill, about: .anySchool, inputs: ShiftGoods.query) {
+        book.file("/canteen/till/goods.pdf", .sellAtTill, about: .anySchool, holding: .noNames, inputs: ShiftGoods.query) {
             try await ShiftGoods(for: $0, database).paper($0).answer(.pdf, $0)
         }
-        book.get("/canteen/till/goods.xlsx", .sellAtTill, about: .anySchool, inputs: ShiftGoods.query) {
+        book.file("/canteen/till/goods.xlsx", .sellAtTill, about: .anySchool, holding: .noNames, inputs: ShiftGoods.query) {
             try await ShiftGoods(for: $0, database).paper($0).answer(.xlsx, $0)
         }
         let form = ComplaintForm(database: database, outbox: outbox)

@@ -55,6 +55,10 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
     case orderCancelled = "order-cancelled"
     case bookCorrected = "book-corrected"
     case schoolExported = "school-exported"
+    case fileTaken = "file-taken"
+    case categoryGiven = "category-given"
+    case categoryCorrected = "category-corrected"
+    case categoryTaken = "category-taken"
     case contractMade = "contract-made"
     case pinGiven = "pin-given"
     case terminalRegistered = "terminal-registered"
@@ -123,6 +127,10 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
         case .orderCancelled: "An order about pupils was cancelled"
         case .bookCorrected: "The alphabetical book was corrected"
         case .schoolExported: "The school's data were exported"
+        case .fileTaken: "A file with names was downloaded"
+        case .categoryGiven: "A category of free meals was given"
+        case .categoryCorrected: "A document of free meals was changed"
+        case .categoryTaken: "A category of free meals was taken away"
         case .contractMade: "A contract was made"
         case .pinGiven: "A PIN was given"
         case .terminalRegistered: "A terminal was registered"
@@ -151,15 +159,16 @@ enum Audit {
     ///   - by: who did it; nil for the installation itself or its operator at the command line.
     ///   - about: whom it concerns.
     ///   - school: whose affair it is besides the schools that the person has to do with at this moment.
+    ///   - onlyAt: whose affair alone it is, wherever the person is now.
     ///   - detail: facts by an English word that the catalogue translates: `["role": "cashier", "class": "7 «Б»"]`. Never a name,
     ///     telephone, address, login or secret: the log outlives those whom it is about.
     ///   - id: of a line that may be reported twice; it is written once.
     static func note(
-        _ action: AuditAction, by: UUID?, about: UUID? = nil, school: UUID? = nil, detail: [String: String] = [:], at: Date,
-        id: UUID? = nil, in transaction: borrowing Transaction
+        _ action: AuditAction, by: UUID?, about: UUID? = nil, school: UUID? = nil, onlyAt: [UUID]? = nil,
+        detail: [String: String] = [:], at: Date, id: UUID? = nil, in transaction: borrowing Transaction
     ) throws {
-        var schools = Set([school].compactMap(\.self))
-        if let about { schools.formUnion(try SchoolsOf.person(about, in: transaction)) }
+        var schools = Set(onlyAt ?? [school].compactMap(\.self))
+        if let about, onlyAt == nil { schools.formUnion(try SchoolsOf.person(about, in: transaction)) }
         try transaction.execute(
             """
             insert into audit (id, at, action, by_person_id, about_person_id, schools, detail)

@@ -19,6 +19,9 @@ struct AuditLog: Sendable {
 
     /// The schools of whoever reads.
     let schools: [UUID]
+    /// Those of them whose director he is.
+    var directed: [UUID] = []
+    var kind: AuditKind?
     /// Only what somebody did or what concerns him.
     var person: UUID?
     /// Only people whose name contains these words.
@@ -36,6 +39,8 @@ struct AuditLog: Sendable {
                    p.surname, p.given_name, p.patronymic, a.about_person_id, a.detail
             from audit a left join person b on b.id = a.by_person_id left join person p on p.id = a.about_person_id
             where a.schools && \(schools)
+              and (a.action <> all(\(AuditKind.categories.actions.map(\.rawValue))) or a.schools && \(directed))
+              and (\(kind == nil) or a.action = any(\((kind?.actions ?? []).map(\.rawValue))))
               and (\(person == nil) or \(person ?? UUID.least) in (a.by_person_id, a.about_person_id))
               and (\(words.isEmpty) or exists (
                     select from person x where x.id in (a.by_person_id, a.about_person_id)

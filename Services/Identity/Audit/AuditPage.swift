@@ -28,6 +28,7 @@ struct AuditPage: Page {
     let person: UUID?
     let personName: String?
     let name: Field
+    let kind: Field
     let from: Field
     let to: Field
     let entries: [Entry]
@@ -37,12 +38,17 @@ struct AuditPage: Page {
     let older: String?
 
     init(
-        _ visit: Visit, _ found: [AuditLog.Entry], filter: AuditFilter, person: UUID?, personName: PersonName?, wrong: [String: String]
+        _ visit: Visit, _ found: [AuditLog.Entry], filter: AuditFilter, person: UUID?, personName: PersonName?, isDirector: Bool,
+        wrong: [String: String]
     ) {
         title = visit.tr("Log of changes")
         self.person = person
         self.personName = personName?.full
         name = .text("q", visit.tr("Name of who did it or whom it concerns"), value: filter.text, type: "search", most: 100)
+        var kinds: [(kind: AuditKind?, title: String)] = [(nil, visit.tr("all entries")), (.files, visit.tr("downloaded files"))]
+        if isDirector { kinds.append((.categories, visit.tr("categories of free meals"))) }
+        kind = .choice(
+            "kind", visit.tr("What to show"), kinds.map { Field.Choice($0.kind?.rawValue ?? "all", $0.title, isChosen: $0.kind == filter.kind) })
         from = .day("from", visit.tr("From the day"), value: filter.fromText, wrong: wrong["from"])
         to = .day("to", visit.tr("To the day"), value: filter.toText, wrong: wrong["to"])
         let pageSize = visit.wantsJSON ? AuditFilter.pageSize : AuditFilter.shownToPeople
@@ -69,12 +75,14 @@ struct AuditFilter: Sendable, Equatable {
     var fromText = ""
     var toText = ""
     var person: UUID?
+    var kind: AuditKind?
 
     /// The address of the page after an entry.
     func address(after id: UUID) -> String {
         func given(_ text: String) -> String? { text.isEmpty ? nil : text }
         return Routes.address(
-            "/identity/audit", query: ["q": given(text), "from": given(fromText), "to": given(toText), "person": person, "after": id])
+            "/identity/audit",
+            query: ["q": given(text), "kind": kind?.rawValue, "from": given(fromText), "to": given(toText), "person": person, "after": id])
     }
 }
 

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Lists
 import Service
 import Web
@@ -15,7 +16,8 @@ struct CertificateDeskRoutes {
             "/identity/schools/{school}/certificates", .keepCertificates, about: register,
             inputs: CertificateDeskPage.search.and(CertificateDeskPage.sent)
         ) { try await CertificateDeskPage.read(for: $0, database) }
-        book.get("/identity/schools/{school}/certificates.xlsx", .keepCertificates, about: register) {
+        book.file("/identity/schools/{school}/certificates.xlsx", .keepCertificates, about: register, holding: .names(.certificateRegister))
+        {
             try await RegisterSheet.answer($0, database)
         }
         book.post("/identity/schools/{school}/certificate-issues/{member}", .keepCertificates, about: register) {

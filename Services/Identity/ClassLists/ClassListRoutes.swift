@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Paper
 import Postgres
 import Web
@@ -10,8 +11,10 @@ struct ClassListRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let schoolClass = RouteSubject.schoolClass(parameter: "class")
         book.page("/identity/classes/{class}/list", .seeClassToday, about: schoolClass) { ClassListPage(try await list($0), $0) }
-        book.get("/identity/classes/{class}/list.pdf", .seeClassToday, about: schoolClass) { try await list($0).paper($0).answer(.pdf, $0) }
-        book.get("/identity/classes/{class}/list.xlsx", .seeClassToday, about: schoolClass) {
+        book.file("/identity/classes/{class}/list.pdf", .seeClassToday, about: schoolClass, holding: .names(.classList)) {
+            try await list($0).paper($0).answer(.pdf, $0)
+        }
+        book.file("/identity/classes/{class}/list.xlsx", .seeClassToday, about: schoolClass, holding: .names(.classList)) {
             try await list($0).paper($0).answer(.xlsx, $0)
         }
     }

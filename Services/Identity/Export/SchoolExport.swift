@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Paper
 import Postgres
 import Spreadsheet
@@ -19,15 +17,10 @@ struct SchoolExport: Sendable {
     let visit: Visit
 
     static func add(to book: inout RouteBook, _ cabinet: Cabinet) {
-        book.get("/identity/schools/{school}/export.zip", .exportSchool, about: .school(parameter: "school")) { visit in
+        book.file("/identity/schools/{school}/export.zip", .exportSchool, about: .school(parameter: "school"), holding: .schoolData) {
+            visit in
             let (export, name) = (SchoolExport(school: try visit.uuid("school"), visit: visit), "identity-\(visit.today.iso)")
             let bytes = try await ZipWriter.zip(try await cabinet.database.read { try export.files(in: $0) })
-            if visit.method != .head {
-                let taken = RecordExport(
-                    exportID: .v7(at: visit.now), schoolID: export.school, takenBy: visit.viewer.personID, service: IdentityService.name,
-                    fileName: name + ".zip", at: visit.now)
-                try await cabinet.database.transaction { try WhenSchoolIsExported.record(taken, in: $0) }
-            }
             return .zipFile(bytes, name: name)
         }
     }

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Lists
 import Paper
 import Postgres
@@ -43,7 +44,7 @@ struct OrderRoutes: Sendable {
             inputs: OrderForms.keepsPlaces.and(OrderForms.released),
             again: { try await read(OrderPage.self, $0, $1) }
         ) { try await forms.cancelOrder($0) }
-        book.get("/identity/schools/{school}/orders/{order}/order.pdf", .keepOrders, about: school) { visit in
+        book.file("/identity/schools/{school}/orders/{order}/order.pdf", .keepOrders, about: school, holding: .names(.order)) { visit in
             try await database.read { try StoredOrder(visit, in: $0) }.printed(visit).answer(.pdf, visit)
         }
 
@@ -65,10 +66,12 @@ struct OrderRoutes: Sendable {
         {
             try await read(BookPage.self, $0)
         }
-        book.get("/identity/schools/{school}/alphabetical-book.pdf", .keepOrders, about: school) { visit in
+        book.file("/identity/schools/{school}/alphabetical-book.pdf", .keepOrders, about: school, holding: .names(.alphabeticalBook)) {
+            visit in
             try await database.read { try BookEntry.paper(visit, in: $0) }.answer(.pdf, visit)
         }
-        book.get("/identity/schools/{school}/alphabetical-book.xlsx", .keepOrders, about: school) { visit in
+        book.file("/identity/schools/{school}/alphabetical-book.xlsx", .keepOrders, about: school, holding: .names(.alphabeticalBook)) {
+            visit in
             try await database.read { try BookEntry.paper(visit, in: $0) }.answer(.xlsx, visit)
         }
         let entry = "/identity/schools/{school}/alphabetical-book/{person}"

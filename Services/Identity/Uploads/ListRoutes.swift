@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -36,9 +37,13 @@ struct ListRoutes: Sendable {
             let (_, upload) = try await upload(visit)
             return LoadingNow.live(upload.id, for: visit, cabinet.database, pages)
         }
-        book.get("/identity/schools/{school}/lists/{upload}/refused", .managePeople, about: school) { try await refused($0) }
+        book.file("/identity/schools/{school}/lists/{upload}/refused", .managePeople, about: school, holding: .refusedRows) {
+            try await refused($0)
+        }
+        book.markHeavy(from: "/identity/schools/{school}/lists")
         for kind in ExampleList.kinds {
-            book.get("/identity/schools/{school}/list-examples/\(kind.rawValue)", .managePeople, about: school) { visit in
+            book.file("/identity/schools/{school}/list-examples/\(kind.rawValue)", .managePeople, about: school, holding: .noNames) {
+                visit in
                 Self.file(try ExampleList.sheet(kind, visit).xlsx(), named: kind.rawValue)
             }
         }
@@ -184,7 +189,8 @@ struct ListRoutes: Sendable {
         let (database, outbox) = (cabinet.database, cabinet.outbox)
         let failed = visit.tr("Something went wrong on our side. Nothing was loaded.")
         let rows = roster.tables.map(\.rows.count).reduce(0, +)
-        try await LongLoading(upload.id, rows: rows, database).run(failure: { ($0 as? FieldErrors)?[inputs.leaving] ?? failed }) { done in
+        let loading = LongLoading(upload.id, rows: rows, for: visit, database)
+        try await loading.run(failure: { ($0 as? FieldErrors)?[inputs.leaving] ?? failed }) { done in
             do {
                 try await database.transaction { try command.run(in: $0, outbox) { done.add($0) } }
             } catch TakeList.Refused.confirm(let count) {

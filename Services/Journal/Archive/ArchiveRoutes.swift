@@ -1,22 +1,25 @@
 import Directory
+import Events
 import Foundation
-import Messaging
 import Postgres
 import Web
 
 /// Where heads keep the books of closed years.
 enum ArchiveRoutes {
-    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
+    static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         let (school, year, forms) = (RouteSubject.school(parameter: "school"), ArchiveInputs.year, ArchiveForms(database: database))
-        let zip = YearZip(database: database, outbox: outbox, pages: pages)
+        let zip = YearZip(database: database, pages: pages)
         book.page("/journal/schools/{school}/archive", .keepArchive, about: school, inputs: year.and(Input.saved)) {
             try await ArchivePage(for: $0, database)
         }
         book.live("/journal/schools/{school}/archive/progress", .keepArchive, about: school, inputs: year) {
             try ArchiveProgress.live($0, database, pages)
         }
-        book.get("/journal/schools/{school}/archive/year.zip", .keepArchive, about: school, inputs: year) { try await zip.answer($0) }
-        book.get("/journal/schools/{school}/archive/volumes/{volume}", .keepArchive, about: school) { visit in
+        book.file("/journal/schools/{school}/archive/year.zip", .keepArchive, about: school, holding: .schoolData, inputs: year) {
+            try await zip.answer($0)
+        }
+        book.file("/journal/schools/{school}/archive/volumes/{volume}", .keepArchive, about: school, holding: .names(.archiveVolume)) {
+            visit in
             let (home, id) = (try visit.uuid("school"), try visit.uuid("volume"))
             return try await database.read { tx in
                 guard let volume = try StoredVolume.all(of: home, where: "v.id = \(id)", in: tx).first else { throw Problem.notFound }

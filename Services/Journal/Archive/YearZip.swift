@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Tables
 import Web
@@ -37,25 +35,7 @@ struct YearZip: Sendable {
         let volume: UUID
     }
 
-    /// A ZIP holds a connection and a thread for seconds, so a process makes one at a time.
-    private actor Queue {
-        private var last: Task<Void, Never>?
-
-        func run(_ work: @escaping @Sendable () async throws -> Data) async throws -> Data {
-            let task = Task { [last] in
-                await last?.value
-                try Task.checkCancellation()
-                return try await work()
-            }
-            last = Task { _ = await task.result }
-            return try await withTaskCancellationHandler(operation: { try await task.value }, onCancel: { task.cancel() })
-        }
-    }
-
-    private static let queue: Queue = Queue()
-
     let database: Database
-    let outbox: Outbox
     let pages: Pages
 
     func answer(_ visit: Visit) async throws -> Answer {
@@ -63,16 +43,8 @@ struct YearZip: Sendable {
         guard let found = try await database.read({ try ArchivedYear.find(asked, of: school, in: $0) }), found.isStored else {
             throw Problem.notFound
         }
-        let bytes = try await Self.queue.run {
-            try await database.read { try fill(found.year, of: school, at: visit.now, in: $0) }.finish()
-        }
+        let bytes = try await database.read { try fill(found.year, of: school, at: visit.now, in: $0) }.finish()
         let name = "archive-\(StoredVolume.span(of: found.year))"
-        if visit.method != .head {
-            let taken = RecordExport(
-                exportID: .v7(at: visit.now), schoolID: school, takenBy: visit.viewer.personID, service: "journal",
-                fileName: "\(name).zip", at: visit.now)
-            try await database.transaction { try outbox.publish(taken, in: $0) }
-        }
         return .zipFile(bytes, name: name)
     }
 

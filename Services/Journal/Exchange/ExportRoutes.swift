@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -22,7 +20,6 @@ struct ExportRoutes: Sendable {
     static let inputs = Asking()
 
     let database: Database
-    let outbox: Outbox
     let pages: Pages
 
     func add(to book: inout RouteBook) {
@@ -40,8 +37,12 @@ struct ExportRoutes: Sendable {
         book.live("/journal/schools/{school}/export/progress", .exportSchool, about: school) {
             progress(of: try $0.uuid("school"), for: $0)
         }
-        book.get("/journal/schools/{school}/export/oneroster.zip", .exportSchool, about: school) { try await download(.oneRoster, $0) }
-        book.get("/journal/schools/{school}/export/tables.zip", .exportSchool, about: school) { try await download(.tables, $0) }
+        book.file("/journal/schools/{school}/export/oneroster.zip", .exportSchool, about: school, holding: .schoolData) {
+            try await download(.oneRoster, $0)
+        }
+        book.file("/journal/schools/{school}/export/tables.zip", .exportSchool, about: school, holding: .schoolData) {
+            try await download(.tables, $0)
+        }
     }
 
     private func ask(_ visit: Visit) async throws -> Answer {
@@ -56,18 +57,11 @@ struct ExportRoutes: Sendable {
         return .seeOther(Routes.address("/journal/schools/{school}/export", school))
     }
 
-    /// No file leaves without its line in the school's log.
     private func download(_ file: SchoolExport.File, _ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let (name, content) = try await database.read { tx -> (String, Data) in
             guard let export = try SchoolExport.of(school, at: visit.now, in: tx), export.madeAt != nil else { throw Problem.notFound }
             return (export.name(of: file), try export.content(of: file, in: tx))
-        }
-        if visit.method != .head {
-            let record = RecordExport(
-                exportID: .v7(at: visit.now), schoolID: school, takenBy: visit.viewer.personID, service: "journal", fileName: name + ".zip",
-                at: visit.now)
-            try await database.transaction { try outbox.publish(record, in: $0) }
         }
         return .zipFile(content, name: name)
     }

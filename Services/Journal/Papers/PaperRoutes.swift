@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Paper
 import Postgres
 import Web
@@ -7,10 +8,11 @@ import Web
 enum PaperRoutes {
     static func add(to book: inout RouteBook, _ database: Database) {
         let (schoolClass, period) = (RouteSubject.schoolClass(parameter: "class"), PeriodSwitch.input)
-        book.page("/journal/classes/{class}/papers", .seeMarks, about: schoolClass, inputs: period) {
+        book.report("/journal/classes/{class}/papers", .seeMarks, about: schoolClass, inputs: period) {
             try await ClassPapersPage(for: $0, database)
         }
-        book.get("/journal/classes/{class}/book.pdf", .seeMarks, about: schoolClass, inputs: period) { visit in
+        book.file("/journal/classes/{class}/book.pdf", .seeMarks, about: schoolClass, holding: .names(.classBook), inputs: period) {
+            visit in
             let found = try await database.read { tx -> (stored: Answer?, computed: Paper?) in
                 let shown = try ClassPeriod(visit, in: tx)
                 if let volume = try StoredVolume.newestBook(of: shown, in: tx) { return (try volume.answer(visit, in: tx), nil) }
@@ -19,16 +21,26 @@ enum PaperRoutes {
             guard let answer = try await found.computed?.answer(.pdf, visit) ?? found.stored else { throw Problem.notFound }
             return answer
         }
-        book.get("/journal/classes/{class}/report-cards.pdf", .seeMarks, about: schoolClass, inputs: period) { visit in
+        book.file("/journal/classes/{class}/report-cards.pdf", .seeMarks, about: schoolClass, holding: .names(.reportCard), inputs: period)
+        { visit in
             try await database.read { try ReportCards.ofClass(visit, in: $0) }.answer(visit)
         }
-        book.get("/journal/children/{child}/results.pdf", .seeMarks, about: .child(parameter: "child"), inputs: period) { visit in
+        book.file(
+            "/journal/children/{child}/results.pdf", .seeMarks, about: .child(parameter: "child"), holding: .names(.reportCard),
+            inputs: period
+        ) { visit in
             try await database.read { try ReportCards.ofChild(visit, in: $0) }.answer(visit)
         }
-        book.get("/journal/classes/{class}/register.pdf", .enterLessons, about: schoolClass, inputs: RegisterPage.query) { visit in
+        book.file(
+            "/journal/classes/{class}/register.pdf", .enterLessons, about: schoolClass, holding: .names(.subjectPages),
+            inputs: RegisterPage.query
+        ) { visit in
             try await database.read { try ClassBook.register(visit, in: $0) }.answer(.pdf, visit)
         }
-        book.get("/journal/groups/{group}/register.pdf", .enterLessons, about: .group(parameter: "group"), inputs: RegisterPage.query) {
+        book.file(
+            "/journal/groups/{group}/register.pdf", .enterLessons, about: .group(parameter: "group"), holding: .names(.subjectPages),
+            inputs: RegisterPage.query
+        ) {
             visit in
             try await database.read { try ClassBook.register(visit, in: $0) }.answer(.pdf, visit)
         }

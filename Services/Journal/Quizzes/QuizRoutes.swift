@@ -65,7 +65,8 @@ enum QuizRoutes {
         book.post("\(list)/confirmation", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs.list) {
             try await forms.confirm($0)
         }
-        book.get("/journal/quizzes/{quiz}/gift", .enterLessons, about: Quiz.own) { try await forms.export($0) }
+        book.markHeavy(from: list)
+        book.file("/journal/quizzes/{quiz}/gift", .enterLessons, about: Quiz.own, holding: .noNames) { try await forms.export($0) }
     }
 
     private static func addResults(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Messaging
 import Postgres
 import Web
@@ -13,7 +14,7 @@ enum ResultRoutes {
         book.page("/journal/children/{child}/results", .seeMarks, about: child, inputs: period) {
             try await ReportCardPage(for: $0, database)
         }
-        book.get("/journal/children/{child}/results.xlsx", .seeMarks, about: child, inputs: period) {
+        book.file("/journal/children/{child}/results.xlsx", .seeMarks, about: child, holding: .names(.reportCard), inputs: period) {
             try await ReportCardSheet.answer($0, database)
         }
         book.page("/journal/children/{child}/results/homework", .seeMarks, about: child, inputs: period) {

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -41,7 +42,10 @@ enum SubstitutionRoutes {
         book.page("/journal/schools/{school}/substitution-hours", .manageTimetable, about: school, inputs: SubstitutionMonth.month) {
             try await SubstitutionHoursPage(for: $0, database)
         }
-        book.get("/journal/schools/{school}/substitution-hours.xlsx", .manageTimetable, about: school, inputs: SubstitutionMonth.month) {
+        book.file(
+            "/journal/schools/{school}/substitution-hours.xlsx", .manageTimetable, about: school, holding: .names(.substitutions),
+            inputs: SubstitutionMonth.month
+        ) {
             try await SubstitutionMonth.sheet($0, database)
         }
 

@@ -93,5 +93,6 @@ enum TimetableRoutes {
         book.form(columns, .manageTimetable, about: school, inputs: answer, again: { try await forms.columns($0, errors: $1) }) {
             try await forms.nameColumns($0)
         }
+        book.markHeavy(from: files)
     }
 }

@@ -1,9 +1,7 @@
 import Directory
 import Events
 import Foundation
-import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Tables
 import Web
@@ -13,7 +11,6 @@ import Web
 /// A child is his account number (D-05). An account goes with its pupil, so it has the entries of his earlier schools too.
 struct ExportBooks {
     let database: Database
-    let outbox: Outbox
 
     /// The entries of so many accounts are in memory at once.
     private static let accountsAtOnce = 50
@@ -30,12 +27,6 @@ struct ExportBooks {
             return zip
         }
         let bytes = try await zip.finish()
-        if visit.method != .head {
-            let record = RecordExport(
-                exportID: .v7(), schoolID: school, takenBy: visit.viewer.personID, service: "ledger", fileName: "\(name).zip", at: visit.now
-            )
-            try await database.transaction { [outbox] in try outbox.publish(record, in: $0) }
-        }
         return .zipFile(bytes, name: name)
     }
 

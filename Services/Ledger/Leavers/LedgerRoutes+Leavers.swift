@@ -6,11 +6,11 @@ extension LedgerRoutes {
     /// What is left when pupils go, and the books that a school takes away (BY-04, MV-13, EX-3).
     func addLeaversAndExport(to book: inout RouteBook) {
         let (database, school) = (database, RouteSubject.school(parameter: "school"))
-        let (settle, export) = (SettleLeaver(database: database, outbox: outbox), ExportBooks(database: database, outbox: outbox))
+        let (settle, export) = (SettleLeaver(database: database, outbox: outbox), ExportBooks(database: database))
         book.page("/ledger/leavers", .topUpAtDesk, about: .anySchool, inputs: AccountSearch.input.and(Input.saved)) {
             try await LeaversPage(for: $0, database)
         }
-        book.get("/ledger/leavers.xlsx", .topUpAtDesk, about: .anySchool) { try await LeaversPage.sheet($0, database) }
+        book.file("/ledger/leavers.xlsx", .topUpAtDesk, about: .anySchool, holding: .noNames) { try await LeaversPage.sheet($0, database) }
         book.form(
             "/ledger/schools/{school}/leavers/payouts", .topUpAtDesk, about: school, inputs: SettleLeaver.payout,
             again: { try await LeaversPage(for: $0, database, refused: .payout, errors: $1) }
@@ -25,7 +25,7 @@ extension LedgerRoutes {
         ) { try await settle.takeDebt($0) }
         book.page("/ledger/schools/{school}/year-change/line", .changeYear, about: school) { try await YearChangeLine(for: $0, database) }
         book.page("/ledger/export", .topUpAtDesk, about: .anySchool) { try await ExportPage(for: $0, database) }
-        book.get("/ledger/schools/{school}/export.zip", .topUpAtDesk, about: school, inputs: SchoolYear.input) {
+        book.file("/ledger/schools/{school}/export.zip", .topUpAtDesk, about: school, holding: .schoolData, inputs: SchoolYear.input) {
             try await export.answer($0)
         }
     }

@@ -20,14 +20,16 @@ extension LedgerRoutes {
             "/ledger/schools/{school}/month/closing", .closeMealMonth, about: school, inputs: MealMonthForms.closing,
             again: { try await MealMonthPage(for: $0, database, errors: $1) }
         ) { try await forms.close($0) }
-        book.page("/ledger/schools/{school}/meal-report", .seeMealMonth, about: school, inputs: month) {
+        book.report("/ledger/schools/{school}/meal-report", .seeMealMonth, about: school, inputs: month) {
             try await BudgetReportPage(for: $0, database)
         }
         book.page("/ledger/schools/{school}/meal-report/lines", .seeMealMonth, about: school, inputs: BudgetLinesPage.query) {
             try await BudgetLinesPage(for: $0, database)
         }
         for file in Paper.File.allCases {
-            book.get("/ledger/schools/{school}/meal-report.\(file.rawValue)", .seeMealMonth, about: school, inputs: month) {
+            book.file(
+                "/ledger/schools/{school}/meal-report.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames, inputs: month
+            ) {
                 try await BudgetReport.asked(in: $0, database).paper(for: $0).answer(file, $0)
             }
         }

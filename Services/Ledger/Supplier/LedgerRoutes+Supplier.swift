@@ -7,18 +7,21 @@ extension LedgerRoutes {
     /// The supplier's acts, the payments to him and the statement that reconciles both (SM-11, EX-9).
     func addSupplier(to book: inout RouteBook) {
         let (database, school) = (database, RouteSubject.school(parameter: "school"))
-        book.page("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: MealMonthForms.month) {
+        book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: MealMonthForms.month) {
             try await ActPage(ActPaper.of($0, database), $0)
         }
-        book.page("/ledger/schools/{school}/supplier/statement", .seeMealMonth, about: school, inputs: SupplierStatement.query) {
+        book.report("/ledger/schools/{school}/supplier/statement", .seeMealMonth, about: school, inputs: SupplierStatement.query) {
             try await SupplierStatementPage(SupplierStatement.of($0, database), $0)
         }
         for file in Paper.File.allCases {
-            book.get("/ledger/schools/{school}/act.\(file.rawValue)", .seeMealMonth, about: school, inputs: MealMonthForms.month) {
+            book.file(
+                "/ledger/schools/{school}/act.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames,
+                inputs: MealMonthForms.month
+            ) {
                 try await ActPaper.of($0, database).paper($0).answer(file, $0)
             }
-            book.get(
-                "/ledger/schools/{school}/supplier/statement.\(file.rawValue)", .seeMealMonth, about: school,
+            book.file(
+                "/ledger/schools/{school}/supplier/statement.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames,
                 inputs: SupplierStatement.query
             ) { try await SupplierStatement.of($0, database).paper($0).answer(file, $0) }
         }
@@ -53,7 +56,7 @@ extension LedgerRoutes {
         book.page("/ledger/schools/{school}/supplier/payments/{order}", .closeMealMonth, about: school, inputs: Input.saved) {
             try await SupplierPaymentPage(for: $0, database)
         }
-        book.get("/ledger/schools/{school}/supplier/payments/{order}/order.txt", .closeMealMonth, about: school) {
+        book.file("/ledger/schools/{school}/supplier/payments/{order}/order.txt", .closeMealMonth, about: school, holding: .noNames) {
             try await form.order($0)
         }
         book.form(

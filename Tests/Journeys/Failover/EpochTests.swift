@@ -23,6 +23,7 @@ import Testing
         "canteen.transfers identity.transfer.changed.v1": "answers each message",
         "journal.transfers identity.transfer.changed.v1": "answers each message",
         "ledger.transfers identity.transfer.changed.v1": "answers each message",
+        "identity.categories canteen.meal-entitlement.changed.v1": "logs each edit once",
         "journal.pupils identity.pupil.changed.v1": "only releases lines that wait for the pupil",
         "ledger.programmes journal.enrolment.changed.v1": "notes the first choice, which nothing takes back",
         "ledger.certificate-claims journal.certificate.typed.v1": "keeps every number, and orders requests by their moments",

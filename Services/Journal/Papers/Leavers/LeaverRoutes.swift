@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Paper
@@ -15,19 +16,25 @@ struct LeaverRoutes: Sendable {
         book.page("/journal/schools/{school}/leavers/{pupil}", .keepOrders, about: school) { visit in
             try await database.read { try LeaverPage(Leaver.ofSchool(visit, in: $0), school: visit.uuid("school"), visit, in: $0) }
         }
-        book.get("/journal/schools/{school}/leavers/{pupil}/marks.pdf", .keepOrders, about: school) {
+        book.file("/journal/schools/{school}/leavers/{pupil}/marks.pdf", .keepOrders, about: school, holding: .names(.leaverMarks)) {
             try await statement($0, isFamily: false)
         }
-        book.get("/journal/schools/{school}/leavers/{pupil}/study.pdf", .keepOrders, about: school) {
+        book.file("/journal/schools/{school}/leavers/{pupil}/study.pdf", .keepOrders, about: school, holding: .names(.studyCertificate)) {
             try await certificate($0, isFamily: false)
         }
         book.page("/journal/children/{child}/leaving", .seeMarks, about: child, inputs: Leaver.schoolInput) { visit in
             try await database.read { try LeaverPage(Leaver.ofFamily(visit, in: $0), school: nil, visit, in: $0) }
         }
-        book.get("/journal/children/{child}/leaving/marks.pdf", .seeMarks, about: child, inputs: Leaver.schoolInput) {
+        book.file(
+            "/journal/children/{child}/leaving/marks.pdf", .seeMarks, about: child, holding: .names(.leaverMarks),
+            inputs: Leaver.schoolInput
+        ) {
             try await statement($0, isFamily: true)
         }
-        book.get("/journal/children/{child}/leaving/study.pdf", .seeMarks, about: child, inputs: Leaver.schoolInput) {
+        book.file(
+            "/journal/children/{child}/leaving/study.pdf", .seeMarks, about: child, holding: .names(.studyCertificate),
+            inputs: Leaver.schoolInput
+        ) {
             try await certificate($0, isFamily: true)
         }
     }

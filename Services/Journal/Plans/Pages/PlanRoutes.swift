@@ -12,7 +12,7 @@ enum PlanRoutes {
         book.page("/journal/groups/{group}/plan", .enterLessons, about: group, inputs: subject.and(PlanInputs.line).and(Input.saved)) {
             try await PlanPage(for: $0, database)
         }
-        book.get("/journal/groups/{group}/plan.xlsx", .enterLessons, about: group, inputs: subject) {
+        book.file("/journal/groups/{group}/plan.xlsx", .enterLessons, about: group, holding: .noNames, inputs: subject) {
             try await PlanPage.sheet($0, database)
         }
         book.page("/journal/groups/{group}/plan/new", .enterLessons, about: group, inputs: subject) {
@@ -23,6 +23,7 @@ enum PlanRoutes {
             inputs: PlanInputs.bringing.and(subject),
             again: { try await BringPlanPage(for: $0, database, errors: $1) }
         ) { try await forms.bring($0) }
+        book.markHeavy(from: "/journal/groups/{group}/plan/new")
         book.page("/journal/groups/{group}/plan/preview", .enterLessons, about: group, inputs: subject.and(PlanInputs.plan)) {
             try await PlanPreviewPage(for: $0, database)
         }

@@ -22,13 +22,14 @@ extension ReportPage {
     }
 
     /// The same on paper.
-    static func paper(_ kind: any SchoolReport.Type, at door: ReportLevel.Kind, for visit: Visit, _ database: Database) async throws
-        -> Paper
-    {
-        try await database.read { tx in
+    static func file(
+        _ file: Paper.File, of kind: any SchoolReport.Type, at door: ReportLevel.Kind, for visit: Visit, _ database: Database
+    ) async throws -> Answer {
+        let (made, school) = try await database.read { tx in
             let scope = try scope(of: kind, at: door, isWhole: true, visit, in: tx)
-            return try paper(kind, scope, kind.read(scope, visit, in: tx), visit, in: tx)
+            return (try paper(kind, scope, kind.read(scope, visit, in: tx), visit, in: tx), scope.school.id)
         }
+        return try await made.answer(file, visit).about(school: school)
     }
 
     static func paper(

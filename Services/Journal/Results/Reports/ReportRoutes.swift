@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Paper
 import Postgres
 import Web
@@ -28,16 +29,19 @@ struct ReportRoutes {
     /// The two reports whose JSON also has fields of its own.
     private func addOwnPages(to book: inout RouteBook) {
         let (database, schoolClass) = (database, RouteSubject.schoolClass(parameter: "class"))
-        book.page("/journal/classes/{class}/report", .seeMarks, about: schoolClass, inputs: ReportScope.query.chosen) {
+        book.report("/journal/classes/{class}/report", .seeMarks, about: schoolClass, inputs: ReportScope.query.chosen) {
             try await ClassReportPage.read($0, database)
         }
-        book.get("/journal/classes/{class}/report.xlsx", .seeMarks, about: schoolClass, inputs: ReportScope.query.chosen) {
+        book.file(
+            "/journal/classes/{class}/report.xlsx", .seeMarks, about: schoolClass, holding: .names(.report),
+            inputs: ReportScope.query.chosen
+        ) {
             try await ClassReportPage.paper($0, database).answer(.xlsx, $0)
         }
-        book.page("/journal/report", .enterLessons, about: .anySchool, inputs: PeriodSwitch.input.and(TeacherReportPage.shownClass)) {
+        book.report("/journal/report", .enterLessons, about: .anySchool, inputs: PeriodSwitch.input.and(TeacherReportPage.shownClass)) {
             try await TeacherReportPage.read($0, database)
         }
-        book.get("/journal/report.xlsx", .enterLessons, about: .anySchool, inputs: PeriodSwitch.input) {
+        book.file("/journal/report.xlsx", .enterLessons, about: .anySchool, holding: .names(.report), inputs: PeriodSwitch.input) {
             try await TeacherReportPage.paper($0, database).answer(.xlsx, $0)
         }
     }
@@ -49,8 +53,9 @@ struct ReportRoutes {
         let copy = "/journal/schools/{school}/report-copies/{copy}"
         book.page(copy, .closePeriods, about: school, inputs: kind) { try await ReportCopyPage.read($0, database) }
         book.post(copy, .closePeriods, about: school) { try await copies.answer($0) }
+        book.markHeavy(from: copy)
         for file in Paper.File.allCases {
-            book.get("\(copy)/report.\(file.rawValue)", .closePeriods, about: school, inputs: kind) {
+            book.file("\(copy)/report.\(file.rawValue)", .closePeriods, about: school, holding: .names(.report), inputs: kind) {
                 try await ReportCopyPage.paper($0, database).answer(file, $0)
             }
         }
@@ -61,12 +66,12 @@ struct ReportRoutes {
     ) {
         let (kinds, database, query) = (kinds, database, ReportScope.query)
         book.page(hub, permission, about: subject, inputs: query) { try await ReportHubPage.read(kinds, at: door, for: $0, database) }
-        book.page("\(hub)/view", permission, about: subject, inputs: query) {
+        book.report("\(hub)/view", permission, about: subject, inputs: query) {
             try await ReportPage(kind(at: door, $0), at: door, for: $0, database)
         }
         for file in Paper.File.allCases {
-            book.get("\(hub)/view.\(file.rawValue)", permission, about: subject, inputs: query) {
-                try await ReportPage.paper(kind(at: door, $0), at: door, for: $0, database).answer(file, $0)
+            book.file("\(hub)/view.\(file.rawValue)", permission, about: subject, holding: .names(.report), inputs: query) {
+                try await ReportPage.file(file, of: kind(at: door, $0), at: door, for: $0, database)
             }
         }
     }

@@ -16,14 +16,18 @@ extension LedgerRoutes {
         book.page("/ledger/schools/{school}/certificate-registers/{organisation}", .seeCertificateMoney, about: school, inputs: ofPage) {
             try await MonthlyRegisterPage(.payer, for: $0, database)
         }
-        book.get(
+        book.file(
             "/ledger/schools/{school}/certificate-registers/{organisation}/register.xlsx", .seeCertificateMoney, about: school,
+            holding: .noNames,
             inputs: month
         ) { try await MonthlyRegisterPage.sheet(.payer, for: $0, database) }
         book.page("/ledger/schools/{school}/certificate-register", .seeOwnCertificateRegister, about: school, inputs: ofPage) {
             try await MonthlyRegisterPage(.organisation, for: $0, database)
         }
-        book.get("/ledger/schools/{school}/certificate-register.xlsx", .seeOwnCertificateRegister, about: school, inputs: month) {
+        book.file(
+            "/ledger/schools/{school}/certificate-register.xlsx", .seeOwnCertificateRegister, about: school, holding: .noNames,
+            inputs: month
+        ) {
             try await MonthlyRegisterPage.sheet(.organisation, for: $0, database)
         }
     }

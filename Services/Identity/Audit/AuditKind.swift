@@ -1,0 +1,13 @@
+/// A part of the log that can be read by itself.
+enum AuditKind: String, Sendable {
+    case files
+    /// Only the director reads these lines: the curator and the operator may not know who eats free.
+    case categories
+
+    var actions: [AuditAction] {
+        switch self {
+        case .files: [.schoolExported, .fileTaken]
+        case .categories: [.categoryGiven, .categoryCorrected, .categoryTaken]
+        }
+    }
+}

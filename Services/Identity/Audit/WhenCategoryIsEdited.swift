@@ -1,0 +1,24 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// A child was given a category of free meals, or lost it: one line in the school's log.
+///
+/// The line names neither the category nor the document. They tell of poverty or illness, and the log is never erased.
+enum WhenCategoryIsEdited {
+    static let hearing = Hearing(
+        queue: "identity.categories",
+        [.batch(MealEntitlementChanged.self) { received, tx, _ in for one in received { try record(one.event, in: tx) } }])
+
+    static func record(_ document: MealEntitlementChanged, in tx: borrowing Transaction) throws {
+        guard let edit = document.edit else { return }
+        let action: AuditAction = edit.takesAway ? .categoryTaken : document.version == 1 ? .categoryGiven : .categoryCorrected
+        var term = ["valid from": document.validFrom.iso]
+        term["valid until"] = document.validUntil?.iso
+        try Audit.note(
+            action, by: edit.by, about: document.personID, onlyAt: [document.schoolID], detail: document.ended ? [:] : term, at: edit.at,
+            id: edit.editID, in: tx)
+    }
+}
