@@ -62,6 +62,30 @@ extension CanteenOfTests {
         return (budget + [ledger.balances[canteen.masha] ?? .zero]).map { $0.kopecks / 100 }
     }
 
+    @Test("Each edit of a document tells the school's log who made it, and whether it took the category away") func edits() async throws {
+        struct Message: Decodable { let data: MealEntitlementChanged }
+        try await canteen.open()
+        let (today, clerk) = (canteen.today, UUID.v7())
+        let poor = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
+        for _ in 1...2 { try await canteen.give(poor, to: canteen.masha, from: today - 9, until: nil) }
+        try await canteen.database.transaction { [outbox = canteen.outbox] tx in
+            var document = try MealEntitlement.all(in: poor.id, in: tx)[0]
+            (document.validUntil, document.isStopped) = (today, true)
+            try document.save(by: clerk, in: tx, outbox: outbox)
+            document.documentNumber = "2"
+            try document.save(by: clerk, in: tx, outbox: outbox)
+            document.isDeleted = true
+            try document.save(by: clerk, in: tx, outbox: outbox)
+        }
+        let edits = try await canteen.database.rows(
+            "select convert_from(body, 'UTF8') from outbox where type = \(MealEntitlementChanged.name) order by seq", as: String.self
+        ).compactMap { try EventCoding.decoder.decode(Message.self, from: Data($0.utf8)).data.edit }
+        #expect(edits.map(\.takesAway) == [false, true, false, true])
+        #expect(edits.map(\.by) == [nil, clerk, clerk, clerk])
+        let republished = try await canteen.database.read { try MealEntitlement.told(after: nil, limit: 9, in: $0) }
+        #expect(republished.map(\.edit) == [nil])
+    }
+
     @Test("SM-2, SM-3, SM-9: a grade follows the class of the day, a document its term, a rate its date; at home nothing is paid")
     func whoHasIt() async throws {
         try await canteen.open()
