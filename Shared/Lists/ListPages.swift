@@ -68,7 +68,7 @@ struct BadCell: Sendable {
             guard let (key, why) = refused, let place = table.place(of: key), let row = rows[one.line] else {
                 return BadCell(line: one.line, column: nil, value: nil, why: one.why, subject: subject)
             }
-            let value = row.cells.indices.contains(place) ? CellValue.text.shown(row.cells[place]) : ""
+            let value = row.cells.indices.contains(place) ? CellValue.text.shown(row.cells[place].shortenedCell) : ""
             return BadCell(line: one.line, column: table.header[place], value: value, why: why, subject: subject)
         }
     }

@@ -6,10 +6,13 @@ public final class Archive {
     private let archive: OpaquePointer
     /// libzip reads from it as long as the archive is open.
     private let bytes: UnsafeMutableRawPointer
-    private var left = TableLimits.unpacked
+    private var left: Int
+    let budget: TableBudget
+    /// A part is looked for among all of them.
+    private static let maximumEntries = 10_000
 
     /// Nil when the bytes are no archive.
-    public init?(_ data: Data) {
+    public init?(_ data: Data, within budget: TableBudget = .command) {
         let bytes = UnsafeMutableRawPointer.allocate(byteCount: max(1, data.count), alignment: 1)
         data.copyBytes(to: UnsafeMutableRawBufferPointer(start: bytes, count: data.count))
         var error = zip_error_t()
@@ -24,6 +27,8 @@ public final class Archive {
         }
         self.archive = archive
         self.bytes = bytes
+        self.budget = budget
+        left = budget.unpacked
     }
 
     deinit {
@@ -35,7 +40,7 @@ public final class Archive {
 
     /// The names of the first ten thousand entries, without folders; `/` parts the folders in a name.
     public var names: [String] {
-        (0..<UInt64(clamping: min(zip_get_num_entries(archive, 0), 10_000)))
+        (0..<UInt64(clamping: min(zip_get_num_entries(archive, 0), Int64(Self.maximumEntries))))
             .compactMap { zip_get_name(archive, $0, 0).map { String(cString: $0).replacing("\\", with: "/") } }
             .filter { !$0.hasSuffix("/") }
     }
@@ -62,6 +67,7 @@ public final class Archive {
     ///
     /// - Returns: whether there is such a part.
     func read(_ name: String, _ take: (UnsafeRawBufferPointer) throws(FileRefused) -> Void) throws(FileRefused) -> Bool {
+        guard zip_get_num_entries(archive, 0) <= Self.maximumEntries else { throw TableLimits.tooComplex }
         let index = index(of: name)
         guard index >= 0 else { return false }
         guard let file = zip_fopen_index(archive, UInt64(index), 0) else { throw Self.damaged }
@@ -74,7 +80,7 @@ public final class Archive {
             if count == 0 { return true }
             guard count > 0 else { throw Self.damaged }
             left -= Int(count)
-            guard left >= 0 else { throw TableLimits.tooLarge }
+            guard left >= 0 else { throw budget.refusal }
             try take(UnsafeRawBufferPointer(start: piece, count: Int(count)))
         }
     }

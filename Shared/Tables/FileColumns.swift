@@ -18,6 +18,7 @@ public struct FileColumns: Sendable, Equatable {
 
     /// - Returns: nil when no row can be the one with the titles.
     public init?(of file: TableFile, as kind: TableKind) {
+        guard HeaderSearch.canSearch(file.sheets) else { return nil }
         guard let fit = (try? HeaderSearch(kinds: [kind]).best(in: file.sheets)) ?? Self.widest(in: file, as: kind) else { return nil }
         let sheet = file.sheets[fit.sheet]
         let layout = Layout(fit.header, of: kind, above: sheet.rows[fit.header.rows.upperBound...])
@@ -25,7 +26,7 @@ public struct FileColumns: Sendable, Equatable {
         var seen: Set<HeaderName> = []
         columns = fit.header.titles.enumerated().compactMap { index, title in
             guard !title.isEmpty, seen.insert(HeaderName(title)).inserted else { return nil }
-            let values = below.map { CellValue.text.shown($0[index]) }.filter { !$0.isEmpty }
+            let values = below.map { CellValue.text.shown($0[index].shortenedCell) }.filter { !$0.isEmpty }
             return Column(
                 title: title, examples: Array(values.prefix(3)), meaning: kind.columns.first { layout.places[$0.key] == index }?.key)
         }

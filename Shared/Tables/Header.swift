@@ -65,7 +65,7 @@ struct Header {
     let attributed: [String]
 
     init(_ written: [String], rows: Range<Int>, isCertain: Bool = false) {
-        var titles = written.prefix(TableLimits.columns).map { $0 }
+        var titles = written.prefix(TableLimits.columns).map(Self.title)
         var attributed: [String] = []
         func repeated() -> Set<Int> {
             let places = Dictionary(grouping: titles.indices.filter { !titles[$0].isEmpty }) { titles[$0].lowercased() }
@@ -112,7 +112,7 @@ struct Header {
         var (group, groups): (String, Set<String>) = ("", [])
         let titles = (0..<width).map { column -> String in
             if !upper[column].isEmpty {
-                group = lower[column].isEmpty && merges.isEmpty ? "" : upper[column]
+                group = lower[column].isEmpty && merges.isEmpty ? "" : Self.title(upper[column])
             } else if !merges.isEmpty, !merges.contains(where: { $0.columns.contains(column) }) {
                 group = ""
             }
@@ -129,6 +129,9 @@ struct Header {
         self.init(
             titles, rows: index..<(index + 2), isCertain: !filled.contains(where: Self.isValue) && (isDeep || namesParent && isGrouping))
     }
+
+    /// A title is repeated beside each of its values, so a long one is cut off.
+    private static func title(_ cell: String) -> String { cell.utf8.count > 300 ? String(cell.prefix(300)) : cell }
 
     private static func isUnit(_ text: String) -> Bool { CellValue.units.contains(text.lowercased().filter { $0.isLetter || $0 == "₽" }) }
 

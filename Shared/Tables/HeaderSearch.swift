@@ -4,6 +4,12 @@ import Kernel
 struct HeaderSearch {
     /// How far down a header is looked for.
     static let depth = 20
+    /// So many cells of all sheets together are tried as titles.
+    private static let maximumTitles = 100_000
+
+    static func canSearch(_ sheets: [Sheet]) -> Bool {
+        sheets.flatMap { $0.rows.prefix(depth) }.reduce(0) { $0 + min($1.cells.count, TableLimits.columns) } <= maximumTitles
+    }
 
     struct Fit {
         let sheet: Int
@@ -39,6 +45,7 @@ struct HeaderSearch {
 
     /// - Throws: ``FileRefused`` that names the columns which are missing.
     func best(in sheets: [Sheet]) throws(FileRefused) -> Fit {
+        guard Self.canSearch(sheets) else { throw TableLimits.tooComplex }
         var fits: [Fit] = []
         for (index, sheet) in sheets.enumerated() {
             for header in Header.candidates(in: sheet) { fits += kinds.map { Fit(header, of: $0, in: sheet, at: index) } }

@@ -1,24 +1,43 @@
 import CExpat
+import Glibc
 
 /// What hears of an XML text as it is read; names come without their prefixes.
 protocol MarkupReader: AnyObject {
     func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused)
-    func says(_ text: UnsafeBufferPointer<CChar>)
+    func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused)
     func ends(_ name: String) throws(FileRefused)
+}
+
+extension [UInt8] {
+    /// Adds to the text of one cell.
+    mutating func gather(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused) {
+        guard count + text.count <= TableLimits.cellLength else { throw TableLimits.longCell }
+        text.withMemoryRebound(to: UInt8.self) { append(contentsOf: $0) }
+    }
 }
 
 /// Reads XML in pieces, with expat. A text that defines a document type is refused: no office program writes one, and through it a
 /// little text can become a giant one.
+///
+/// Expat keeps every open element, every name that it has met and the whole of an unfinished tag, so each of the three has a limit.
 final class Markup {
+    private static let maximumDepth = 100
+    private static let maximumNames = 2000
+    private static let maximumNameLength = 256
+    private static let maximumTagLength = 1 << 20
+    private static let pieceLength = 1 << 16
+
     /// The attributes of an element, as expat lends them for the moment.
     struct Attributes {
         fileprivate let pairs: UnsafeMutablePointer<UnsafePointer<CChar>?>?
 
-        /// By the name without its prefix.
+        /// By the name without its prefix; the first kilobyte, which is more than a name, a number or a format has.
         subscript(_ name: StaticString) -> String? {
             guard var pair = pairs else { return nil }
             while let key = pair[0], let value = pair[1] {
-                if Markup.local(key, is: name) { return String(cString: value) }
+                if Markup.local(key, is: name) {
+                    return String(decoding: UnsafeRawBufferPointer(start: value, count: strnlen(value, 1024)), as: UTF8.self)
+                }
                 pair += 2
             }
             return nil
@@ -38,6 +57,11 @@ final class Markup {
     private let parser: XML_Parser
     private let reader: any MarkupReader
     private var refused: FileRefused?
+    private var depth = 0
+    /// The hashes of the names of elements and attributes.
+    private var names: Set<Int> = []
+    /// The bytes that expat has taken since it last reported anything.
+    private var pending = 0
 
     /// - Parameter isUTF8: whether the text was decoded already, so that the encoding which it declares no longer holds.
     init(_ reader: any MarkupReader, isUTF8: Bool = false) throws(FileRefused) {
@@ -49,7 +73,7 @@ final class Markup {
         XML_SetElementHandler(
             parser, { Markup.from($0)?.begins($1, $2) }, { Markup.from($0)?.ends($1) })
         XML_SetCharacterDataHandler(parser) { markup, text, count in
-            Markup.from(markup)?.reader.says(UnsafeBufferPointer(start: text, count: Int(count)))
+            Markup.from(markup)?.says(UnsafeBufferPointer(start: text, count: Int(count)))
         }
         XML_SetStartDoctypeDeclHandler(parser) { markup, _, _, _, hasDefinitions in
             if hasDefinitions != 0 { Markup.from(markup)?.stop(Archive.damaged) }
@@ -69,6 +93,17 @@ final class Markup {
 
     /// - Parameter isLast: whether the text must be whole with this piece.
     func take(_ piece: UnsafeRawBufferPointer, isLast: Bool = false) throws(FileRefused) {
+        var rest = piece[...]
+        repeat {
+            let next = rest.prefix(Self.pieceLength)
+            rest = rest.dropFirst(next.count)
+            try parse(UnsafeRawBufferPointer(rebasing: next), isLast: isLast && rest.isEmpty)
+        } while !rest.isEmpty
+    }
+
+    private func parse(_ piece: UnsafeRawBufferPointer, isLast: Bool) throws(FileRefused) {
+        pending += piece.count
+        guard pending <= Self.maximumTagLength else { throw TableLimits.tooComplex }
         let status = XML_Parse(parser, piece.baseAddress?.assumingMemoryBound(to: CChar.self), Int32(piece.count), isLast ? 1 : 0)
         if let refused { throw refused }
         guard status != XML_STATUS_ERROR else { throw Archive.damaged }
@@ -76,11 +111,17 @@ final class Markup {
 
     /// Reads a part of an archive.
     ///
+    /// - Parameter limit: in bytes. The default is for styles and links, which are kept without a budget.
     /// - Returns: whether there is such a part.
     @discardableResult
-    static func read(_ name: String, of archive: Archive, by reader: any MarkupReader) throws(FileRefused) -> Bool {
+    static func read(_ name: String, of archive: Archive, by reader: any MarkupReader, limit: Int = 16 << 20) throws(FileRefused) -> Bool {
         let markup = try Markup(reader)
-        return try archive.read(name) { piece throws(FileRefused) in try markup.take(piece) }
+        var left = limit
+        return try archive.read(name) { piece throws(FileRefused) in
+            left -= piece.count
+            guard left >= 0 else { throw TableLimits.tooComplex }
+            try markup.take(piece)
+        }
     }
 
     private static func from(_ pointer: UnsafeMutableRawPointer?) -> Markup? {
@@ -89,11 +130,34 @@ final class Markup {
 
     private func begins(_ name: UnsafePointer<CChar>?, _ attributes: UnsafeMutablePointer<UnsafePointer<CChar>?>?) {
         guard refused == nil, let name else { return }
+        (depth, pending) = (depth + 1, 0)
+        guard depth <= Self.maximumDepth, admits(name) else { return stop(TableLimits.tooComplex) }
+        var pair = attributes
+        while let key = pair?.pointee {
+            guard admits(key) else { return stop(TableLimits.tooComplex) }
+            pair = pair?.advanced(by: 2)
+        }
         do throws(FileRefused) { try reader.begins(Self.local(name), Attributes(pairs: attributes)) } catch { stop(error) }
+    }
+
+    /// Counts a name.
+    private func admits(_ name: UnsafePointer<CChar>) -> Bool {
+        let length = strlen(name)
+        var hasher = Hasher()
+        hasher.combine(bytes: UnsafeRawBufferPointer(start: name, count: length))
+        names.insert(hasher.finalize())
+        return length <= Self.maximumNameLength && names.count <= Self.maximumNames
+    }
+
+    private func says(_ text: UnsafeBufferPointer<CChar>) {
+        guard refused == nil else { return }
+        pending = 0
+        do throws(FileRefused) { try reader.says(text) } catch { stop(error) }
     }
 
     private func ends(_ name: UnsafePointer<CChar>?) {
         guard refused == nil, let name else { return }
+        (depth, pending) = (depth - 1, 0)
         do throws(FileRefused) { try reader.ends(Self.local(name)) } catch { stop(error) }
     }
 

@@ -29,9 +29,10 @@ public struct NamedRows: Sendable {
     ///
     /// - Parameter keys: the columns that the importer asks for, if the account is to name the others.
     /// - Throws: ``FileRefused`` when the text is over ``TableLimits``.
-    public init(text: String, using keys: [String]? = nil) throws(FileRefused) {
+    public init(text: String, using keys: [String]? = nil, within budget: TableBudget = .command) throws(FileRefused) {
         guard text.utf8.count <= TableLimits.bytes else { throw TableLimits.tooLarge }
-        let separated = SeparatedText(text.unicodeScalars.first == "\u{feff}" ? String(text.unicodeScalars.dropFirst()) : text)
+        let bare = text.unicodeScalars.first == "\u{feff}" ? String(text.unicodeScalars.dropFirst()) : text
+        let separated = SeparatedText(bare, within: budget)
         let sheet = try separated.sheet(by: separated.separatorOfHeader)
         let columns = sheet.rows.first?.cells.map { $0.lowercased() } ?? []
         var rows: [Table.Row] = []
@@ -49,18 +50,19 @@ public struct NamedRows: Sendable {
         self.columns = columns
         self.rows = rows
         self.damage = damage
-        for (index, title) in columns.enumerated() where keys?.contains(title) == false || columns.lastIndex(of: title) != index {
+        let places = Dictionary(zip(columns, 0...)) { _, last in last }
+        for (index, title) in columns.enumerated() where keys?.contains(title) == false || places[title] != index {
             account.skip(column: title, at: index, values: rows.map { $0.cells[index] }, why: CellAccount.unknownColumn)
         }
     }
 
-    /// Reads a file of any form as a list of one kind. A text in UTF-8 that is no such list is taken as it is written.
+    /// Reads a command's file of any form as a list of one kind. A text in UTF-8 that is no such list is taken as it is written.
     ///
     /// - Parameter name: of the file, as its sender calls it.
     public init(_ data: Data, name: String, as kind: TableKind) throws(FileRefused) {
         var list: NamedRows
         do {
-            list = NamedRows(try Table(try TableFile(data, name: name), as: [kind]))
+            list = NamedRows(try Table(try TableFile(data, name: name, within: .command), as: [kind]))
         } catch {
             guard !error.isTooLarge, let text = String(validating: data, as: UTF8.self), text.canBeKept else { throw error }
             list = try NamedRows(text: text, using: kind.columns.map(\.key))

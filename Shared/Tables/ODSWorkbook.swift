@@ -1,11 +1,11 @@
 /// A workbook of LibreOffice (OpenDocument).
 enum ODSWorkbook {
     static func sheets(_ archive: Archive) throws(FileRefused) -> [Sheet] {
-        let content = Content()
+        let content = Content(archive.budget)
         let manifest = Manifest()
         try Markup.read("META-INF/manifest.xml", of: archive, by: manifest)
         guard !manifest.isEncrypted else { throw Archive.locked }
-        try Markup.read("content.xml", of: archive, by: content)
+        try Markup.read("content.xml", of: archive, by: content, limit: .max)
         return content.sheets
     }
 
@@ -19,7 +19,7 @@ enum ODSWorkbook {
 
     private final class Content: MarkupReader {
         var sheets: [Sheet] = []
-        private var builder = SheetBuilder()
+        private var builder: SheetBuilder
         private var name = ""
         private var rowTimes = 1
         private var cellTimes = 1
@@ -35,17 +35,21 @@ enum ODSWorkbook {
         private var isHidden = false
         private var columns = 0
 
+        init(_ budget: TableBudget) { builder = SheetBuilder(budget) }
+
         func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
             switch name {
             case "style": style = attributes["name"] ?? ""
-            case "table-properties": if attributes["display"] == "false" { hidingStyles.insert(style) }
+            case "table-properties" where attributes["display"] == "false":
+                guard hidingStyles.count < TableLimits.sheets else { throw TableLimits.tooComplex }
+                hidingStyles.insert(style)
             case "table":
                 self.name = attributes["name"] ?? ""
                 isHidden = attributes["style-name"].map { hidingStyles.contains($0) } ?? false
                 columns = 0
             case "table-column":
                 let count = Self.times(attributes["number-columns-repeated"])
-                if attributes["visibility"].map({ $0 != "visible" }) ?? false { builder.hide(columns: columns, count: count) }
+                if attributes["visibility"].map({ $0 != "visible" }) ?? false { try builder.hide(columns: columns, count: count) }
                 columns = min(columns + count, SheetBuilder.last)
             case "table-row":
                 rowTimes = Self.times(attributes["number-rows-repeated"])
@@ -78,8 +82,8 @@ enum ODSWorkbook {
 
         private static func times(_ text: String?) -> Int { min(max(1, text.flatMap { Int($0) } ?? 1), SheetBuilder.last) }
 
-        func says(_ text: UnsafeBufferPointer<CChar>) {
-            if paragraphs > 0, !isRemark { self.text.append(contentsOf: text.lazy.map { UInt8(bitPattern: $0) }) }
+        func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused) {
+            if paragraphs > 0, !isRemark { try self.text.gather(text) }
         }
 
         func ends(_ name: String) throws(FileRefused) {

@@ -22,7 +22,10 @@ struct RowReader {
     private var classHalves: Set<Int> = []
     private var hidden: [Int] = []
     private var lastLine = 0
-    private var size = 0
+    /// Spent anew, for a row takes values from titles and from the rows above it.
+    private var budget: TableBudget
+    /// A header that comes again costs as much to read as many rows.
+    private var headersLeft: Int
     /// The keys by which the values of columns that nobody knows can be asked for.
     private var ownNames: [(place: Int, name: String)] = []
     /// What titles say of the rows below them.
@@ -32,7 +35,9 @@ struct RowReader {
     /// Why the rows below a title that was not understood have no class.
     private var lostClass: Sentence?
 
-    init(kind: TableKind, isText: Bool, account: CellAccount) {
+    init(kind: TableKind, isText: Bool, account: CellAccount, within budget: TableBudget) {
+        self.budget = budget
+        headersLeft = budget.rows / 20
         self.kind = kind
         self.isText = isText
         self.account = account
@@ -67,6 +72,8 @@ struct RowReader {
             guard index >= shape.start else { continue }
             let (row, line) = (sheet.rows[index], offset + sheet.rows[index].number)
             if let again = shape.header(at: index, in: sheet) {
+                headersLeft -= 1
+                guard headersLeft >= 0 else { throw TableLimits.tooComplex }
                 if again.titles == shape.layout.header.titles { shape.move(to: again) } else { shape = try adopt(again, in: sheet) }
                 last = [:]
                 continue
@@ -75,6 +82,7 @@ struct RowReader {
             case .passed(let why):
                 account.skip(row: row.number, of: name, cells: row.cells, why: why)
             case .total:
+                try budget.spend(cells: header.count)
                 totals.append(values(of: shape.arranged(row.cells, width: header.count), line: line))
                 account.skip(row: row.number, of: name, cells: row.cells, why: Sentence("It is a total."))
             case .title(let values):
@@ -88,9 +96,7 @@ struct RowReader {
             case .row(let mayBeTitle):
                 if mayBeTitle { loseClass(below: row) }
                 if row.isHidden { hidden.append(line) }
-                take(row, spread: spread.rows[index], merges[index] ?? [], line: line, shape, last: &last)
-                size += header.count
-                guard size <= TableLimits.cells else { throw TableLimits.tooLarge }
+                try take(row, spread: spread.rows[index], merges[index] ?? [], line: line, shape, last: &last)
             }
         }
         damage += sheet.damage.map { Table.Damage(line: offset + $0.row, why: $0.why, cells: []) }
@@ -135,7 +141,7 @@ struct RowReader {
             header.append(title)
             return header.count - 1
         }
-        guard header.count <= TableLimits.columns * 2 else { throw TableLimits.tooLarge }
+        guard header.count <= TableLimits.columns * 2, doubts.count <= CellAccount.limit else { throw TableLimits.tooComplex }
         ownNames = header.enumerated().map { ($0.offset, $0.element.lowercased()) }.filter { kind.column($0.1) == nil }
         if let half = layout.classHalf, half < targets.count, let target = targets[half] { classHalves.insert(target) }
         doubts += layout.doubts.filter { !doubts.contains($0) }
@@ -194,7 +200,7 @@ struct RowReader {
     /// - Parameter last: what the columns that name a value once for a block have said last.
     private mutating func take(
         _ row: Sheet.Row, spread: Sheet.Row, _ merges: [Sheet.Merge], line: Int, _ shape: RowShape, last: inout [String: String]
-    ) {
+    ) throws(FileRefused) {
         let (layout, titles) = (shape.layout, shape.layout.header.titles)
         if isText, let why = shape.misfit(row.cells) { return damage.append(Table.Damage(line: line, why: why, cells: row.cells)) }
         var cells = row.cells + repeatElement("", count: max(0, max(titles.count, spread.cells.count) - row.cells.count))
@@ -228,6 +234,7 @@ struct RowReader {
             }
         }
         var arranged = shape.arranged(cells, width: header.count)
+        try budget.spend(row: arranged)
         if let refusal { return damage.append(Table.Damage(line: line, why: refusal, cells: arranged)) }
         for place in cells.indices where !cells[place].isEmpty && !shape.used.contains(place) {
             if place < titles.count, !titles[place].isEmpty, let target = shape.targets[place] {
@@ -239,6 +246,7 @@ struct RowReader {
         var refusals: [String: Sentence] = [:]
         for (key, value) in block {
             guard let place = places[key], arranged[place].isEmpty else { continue }
+            try budget.spend(text: value.utf8.count)
             arranged[place] = value
             if let guess = blockGuesses.removeValue(forKey: key) { account.guess(guess) }
             if key == kind.blockClass?.key { refusals[key] = lostClass }

@@ -8,7 +8,7 @@ public struct Sentence: Sendable, Hashable, Codable, CustomStringConvertible {
 
     public init(_ text: String, all values: [String]) {
         self.text = text
-        self.values = values
+        self.values = values.map(\.shortenedCell)
     }
 
     public var description: String { filled(text) }
@@ -37,5 +37,5 @@ public struct FileRefused: Error, Sendable, Equatable, CustomStringConvertible {
     public var description: String { "\(sentence)" }
 
     /// Whether the file is over ``TableLimits``. No other way of reading it may be tried then.
-    public var isTooLarge: Bool { self == TableLimits.tooLarge }
+    public var isTooLarge: Bool { [TableLimits.tooLarge, TableLimits.longCell, TableLimits.tooComplex, TableBudget.page.refusal].contains(self) }
 }

@@ -8,10 +8,12 @@ struct SeparatedText {
     private let firstLine: Int
     /// What `sep=` names.
     private let named: UInt8?
+    private let budget: TableBudget
 
     var whole: String { String(decoding: text, as: UTF8.self) }
 
-    init(_ text: String) {
+    init(_ text: String, within budget: TableBudget) {
+        self.budget = budget
         self.text = Array(text.utf8)
         let line = self.text.prefix { $0 != 10 && $0 != 13 }
         if line.count == 5, line.prefix(4).elementsEqual("sep=".utf8) || line.prefix(4).elementsEqual("SEP=".utf8) {
@@ -41,8 +43,8 @@ struct SeparatedText {
         return dividing ?? UInt8(ascii: ",")
     }
 
-    /// - Parameter maximumRows: after how many rows to stop, for a first look.
-    /// - Throws: ``FileRefused`` when there are more rows than any list has.
+    /// - Parameter maximumRows: after how many rows to stop, for a first look. That cuts off a cell which is too long: the text may be no table.
+    /// - Throws: ``FileRefused`` when it needs more than the budget.
     func sheet(by separator: UInt8, maximumRows: Int = .max) throws(FileRefused) -> Sheet {
         var rows: [Sheet.Row] = []
         var damage: [(row: Int, why: Sentence)] = []
@@ -52,16 +54,23 @@ struct SeparatedText {
         var (line, begins) = (firstLine, firstLine)
         var place = start
 
-        var size = 0
+        var budget = budget
 
-        func endCell() {
-            size += 1
+        func endCell() throws(FileRefused) {
+            guard cells.count <= budget.cells else { throw budget.refusal }
+            if cell.count > TableLimits.cellLength {
+                guard maximumRows < .max else { throw TableLimits.longCell }
+                cell.removeLast(cell.count - TableLimits.cellLength)
+            }
             cells.append(String(decoding: cell, as: UTF8.self).cell)
             cell.removeAll(keepingCapacity: true)
         }
-        func endRow() {
-            endCell()
-            if !cells.allSatisfy(\.isEmpty) { rows.append(Sheet.Row(number: begins, cells: cells)) }
+        func endRow() throws(FileRefused) {
+            try endCell()
+            if !cells.allSatisfy(\.isEmpty) {
+                try budget.spend(row: cells)
+                rows.append(Sheet.Row(number: begins, cells: cells))
+            }
             cells = []
             hasCell = false
         }
@@ -89,29 +98,26 @@ struct SeparatedText {
                 case .ofWords: cell.append(byte)
                 case .stray:
                     damage.append((begins, Sentence("A quotation mark is opened in this row and not closed in it: close or remove it.")))
-                    guard damage.count <= TableLimits.rows else { throw TableLimits.tooLarge }
+                    try budget.spend(rows: 1)
                     while place < text.count, text[place] != 10, text[place] != 13 { place += 1 }
                     (cells, hasCell) = ([], false)
                 }
             case separator:
-                endCell()
+                try endCell()
                 hasCell = true
-                guard size <= TableLimits.cells else { throw TableLimits.tooLarge }
             case 10, 13:
                 if byte == 13, place < text.count, text[place] == 10 { place += 1 }
-                endRow()
+                try endRow()
                 line += 1
                 begins = line
-                guard rows.count <= TableLimits.rows else { throw TableLimits.tooLarge }
             default: cell.append(byte)
             }
         }
         if isQuoted, place >= text.count {
             damage.append((begins, Sentence("A quotation mark is opened here and never closed: everything behind it is unreadable.")))
         } else if place >= text.count, hasCell || !cell.isEmpty {
-            endRow()
+            try endRow()
         }
-        guard rows.count <= TableLimits.rows else { throw TableLimits.tooLarge }
         return Sheet(name: "", rows: rows, damage: damage)
     }
 
@@ -137,7 +143,7 @@ struct SeparatedText {
         guard text[start..<end].contains(where: { $0 == 10 || $0 == 13 }) else { return endsCell ? .ofCell : .ofWords }
         guard endsCell else { return .stray }
         // A cell may have several lines, but not such that are each a whole row.
-        guard let width, width > 1 else { return .ofCell }
+        guard let width, width > 1, end - start <= TableLimits.cellLength else { return .ofCell }
         let behind = text[end...].prefix { $0 != 10 && $0 != 13 }
         var counts = text[start..<behind.endIndex].split { $0 == 10 || $0 == 13 }.map { line in line.count { $0 == separator } + 1 }
         counts[0] += cellsBefore

@@ -71,7 +71,7 @@ public struct Sheet: Sendable, Equatable {
     }
 }
 
-/// How large a list may be: real ones stay far below, and everything above is refused at once.
+/// How large a list may be: real ones stay far below, and everything above is refused at once. Pages take less: ``TableBudget``.
 public enum TableLimits {
     public static let bytes = 20 << 20
     public static let rows = 200_000
@@ -79,16 +79,26 @@ public enum TableLimits {
     /// In all sheets together, with the empty ones between filled ones and those that merged ranges cover.
     public static let cells = 8_000_000
     public static let sheets = 1000
+    /// More than Excel allows.
+    static let styles = 100_000
     /// What an office file may weigh unpacked.
     public static let unpacked = 400 << 20
+    /// In bytes.
+    static let cellLength = 2 << 20
 
     public static let tooLarge = FileRefused(
         Sentence("The file is larger than any list of a school: it may have %@ MB and %@ rows.", "\(bytes >> 20)", "\(rows)"))
+    static let longCell = FileRefused(Sentence("One cell holds more than %@ MB of text: shorten it.", "\(cellLength >> 20)"))
+    static let tooComplex = FileRefused(
+        Sentence("The file has too many sheets, headers, styles or other parts: copy the list alone into a new file."))
     static let cannotBeKept = FileRefused(
         Sentence("The file holds signs that are no text: the character 0, or letters with dozens of accents."))
 }
 
 extension String {
+    /// As much of a cell as a page repeats.
+    public var shortenedCell: String { utf8.count > 2000 && !dropFirst(2000).isEmpty ? prefix(2000) + "…" : self }
+
     /// Without blanks, and without signs that nobody sees, at the ends.
     var cell: String {
         func isNothing(_ scalar: Unicode.Scalar) -> Bool {

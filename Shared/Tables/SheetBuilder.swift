@@ -8,12 +8,18 @@ struct SheetBuilder {
     private var isHidden = false
     private var merges: [Sheet.Merge] = []
     private var hiddenColumns: Set<Int> = []
-    /// What the workbook's earlier sheets and this one have used of the limits.
-    private var used = (rows: 0, cells: 0, sheets: 0)
+    /// What the workbook's earlier sheets and this one have left.
+    private var budget: TableBudget
+    private let sheetsBefore: Int
     /// Further than any program counts rows or columns: a damaged file may name any number.
     static let last = 1 << 30
     /// Where the next cell stands that does not say it.
     private(set) var column = 0
+
+    init(_ budget: TableBudget, sheetsBefore: Int = 0) {
+        self.budget = budget
+        self.sheetsBefore = sheetsBefore
+    }
 
     /// - Parameter number: of the row; nil for the one after the last.
     mutating func beginRow(_ number: Int? = nil, isHidden: Bool = false) {
@@ -27,12 +33,16 @@ struct SheetBuilder {
     mutating func add(_ text: String, at place: Int? = nil) throws(FileRefused) {
         let place = place ?? column
         column = place + 1
+        guard !text.isEmpty else { return }
+        guard text.utf8.count <= TableLimits.cellLength else { throw TableLimits.longCell }
+        try budget.spend(cells: 1, text: text.utf8.count)
         let text = text.cell
         guard !text.isEmpty else { return }
         guard text.canBeKept else { throw TableLimits.cannotBeKept }
         guard place < TableLimits.columns else {
             throw FileRefused(Sentence("Something stands in column %@: no list is so wide.", Sheet.letters(ofColumn: place)))
         }
+        try budget.spend(cells: max(0, place - cells.count))
         while cells.count < place { cells.append("") }
         if cells.count > place { cells[place] = text } else { cells.append(text) }
     }
@@ -45,10 +55,9 @@ struct SheetBuilder {
         guard !cells.isEmpty else { return }
         for time in 0..<times {
             rows.append(Sheet.Row(number: lastNumber + time, cells: cells, isHidden: isHidden))
-            used.rows += 1
-            guard used.rows <= TableLimits.rows else { throw TableLimits.tooLarge }
-            try use(cells: cells.count)
+            if time == 0 { try budget.spend(rows: 1) } else { try budget.spend(row: cells) }
         }
+        cells = []
     }
 
     /// Merges a range that begins at a column of the current row.
@@ -60,26 +69,21 @@ struct SheetBuilder {
     mutating func merge(rows: ClosedRange<Int>, columns: ClosedRange<Int>) throws(FileRefused) {
         guard rows.lowerBound < rows.upperBound || columns.lowerBound < columns.upperBound else { return }
         // A range takes the room of about four cells.
-        try use(cells: 4)
+        try budget.spend(cells: 4)
         merges.append(Sheet.Merge(rows: rows, columns: columns))
     }
 
-    mutating func hide(columns first: Int, count: Int) {
+    mutating func hide(columns first: Int, count: Int) throws(FileRefused) {
         guard (0..<TableLimits.columns).contains(first), count > 0 else { return }
+        try budget.spend(cells: min(count, TableLimits.columns))
         hiddenColumns.formUnion(first..<min(first + min(count, TableLimits.columns), TableLimits.columns))
-    }
-
-    private mutating func use(cells count: Int) throws(FileRefused) {
-        used.cells += count
-        guard used.cells <= TableLimits.cells else { throw TableLimits.tooLarge }
     }
 
     /// The sheet that was gathered; the builder then gathers the workbook's next one.
     mutating func finish(_ name: String, isHidden: Bool) throws(FileRefused) -> Sheet {
-        used.sheets += 1
-        guard used.sheets <= TableLimits.sheets else { throw TableLimits.tooLarge }
+        guard sheetsBefore < TableLimits.sheets else { throw TableLimits.tooComplex }
         guard name.canBeKept else { throw TableLimits.cannotBeKept }
-        var sheet = Sheet(name: name, isHidden: isHidden, rows: rows.sorted { $0.number < $1.number })
+        var sheet = Sheet(name: String(name.prefix(100)), isHidden: isHidden, rows: rows.sorted { $0.number < $1.number })
         sheet.hiddenColumns = hiddenColumns
         let width = rows.map(\.cells.count).max() ?? 0
         for merge in merges {
@@ -89,17 +93,12 @@ struct SheetBuilder {
             else { continue }
             // A range may reach to the end of the sheet; it counts as far as anything is written.
             let columns = merge.columns.clamped(to: 0...(width - 1))
-            try use(cells: covered.count * (covered.count > 1 ? columns.upperBound + 1 : columns.count))
+            try budget.spend(
+                cells: covered.count * (covered.count > 1 ? columns.upperBound + 1 : columns.count),
+                text: covered.count * columns.count * sheet.rows[first][merge.columns.lowerBound].utf8.count)
             sheet.merges.append(Sheet.Merge(rows: merge.rows, columns: columns))
         }
-        self = SheetBuilder(after: used)
+        self = SheetBuilder(budget, sheetsBefore: sheetsBefore + 1)
         return sheet
-    }
-}
-
-extension SheetBuilder {
-    private init(after used: (rows: Int, cells: Int, sheets: Int)) {
-        self.init()
-        self.used = used
     }
 }

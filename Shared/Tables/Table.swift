@@ -80,7 +80,7 @@ public struct Table: Sendable {
     /// - Throws: ``FileRefused`` when it is none of them, or could be two.
     public init(_ file: TableFile, as kinds: [TableKind]) throws(FileRefused) {
         let found = try HeaderSearch(kinds: kinds).best(in: file.sheets)
-        var reader = RowReader(kind: found.kind, isText: file.form == .text, account: file.leftOut)
+        var reader = RowReader(kind: found.kind, isText: file.form == .text, account: file.leftOut, within: file.budget)
         var parts = [(sheet: try file.whole(found.sheet), fit: found)]
         // The sheets of a text are the same text by other separators.
         for (index, sheet) in file.sheets.enumerated() where index != found.sheet && file.form != .text {
@@ -115,9 +115,9 @@ public struct Table: Sendable {
         kind.columns.compactMap { column in
             guard let place = places[column.key], !row[column.key].isEmpty else { return nil }
             if case .word = column.value, row.cells.indices.contains(place), !row.cells[place].isEmpty {
-                return (header[place], row.cells[place])
+                return (header[place], row.cells[place].shortenedCell)
             }
-            return (header[place], column.value.shown(row[column.key]))
+            return (header[place], column.value.shown(row[column.key].shortenedCell))
         }
     }
 

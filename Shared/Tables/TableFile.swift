@@ -17,18 +17,21 @@ public struct TableFile: Sendable {
     private let separators: [UInt8]
     /// What was left out by whoever has made these sheets of a file of another kind, and what a workbook has struck through.
     private(set) var leftOut = CellAccount()
+    /// What it was read within; a table that is made of it has the same.
+    public let budget: TableBudget
 
     /// Reads a file.
     ///
     /// It blocks its thread for a time that grows with the file; in a request handler use ``read(_:name:)``.
     /// - Throws: ``FileRefused`` with what to do about it.
-    public init(_ data: Data, name: String) throws(FileRefused) {
+    public init(_ data: Data, name: String, within budget: TableBudget = .page) throws(FileRefused) {
         self.name = name
+        self.budget = budget
         guard !data.isEmpty else { throw FileRefused(Sentence("The file is empty.")) }
         guard data.count <= TableLimits.bytes else { throw TableLimits.tooLarge }
         switch data.prefix(4) {
         case Data([0x50, 0x4B, 3, 4]):
-            guard let archive = Archive(data) else { throw Archive.damaged }
+            guard let archive = Archive(data, within: budget) else { throw Archive.damaged }
             if archive.contains("xl/workbook.xml") {
                 form = .xlsx
                 sheets = try XLSXWorkbook.sheets(archive, noting: &leftOut)
@@ -43,17 +46,17 @@ public struct TableFile: Sendable {
             (text, separators) = (nil, [])
         case Data([0xD0, 0xCF, 0x11, 0xE0]):
             form = .xls
-            sheets = try XLSWorkbook.sheets(data)
+            sheets = try XLSWorkbook.sheets(data, within: budget)
             (text, separators) = (nil, [])
         default:
             if let foreign = Self.foreign(data) { throw foreign }
             let decoded = try TextBytes.decode(data).text
-            if let (form, sheets) = try Self.markup(decoded) {
+            if let (form, sheets) = try Self.markup(decoded, budget) {
                 (self.form, self.sheets, text, separators) = (form, sheets, nil, [])
                 return
             }
             form = .text
-            let separated = SeparatedText(decoded)
+            let separated = SeparatedText(decoded, within: budget)
             var looks: [Sheet] = []
             for separator in separated.candidates { looks.append(try separated.sheet(by: separator, maximumRows: 60)) }
             (text, separators, sheets) = (separated, separated.candidates, looks)
@@ -63,11 +66,11 @@ public struct TableFile: Sendable {
     /// A text as if it were a file.
     public init(text: String, name: String = "") throws(FileRefused) { try self.init(Data(text.utf8), name: name) }
 
-    /// Reads a file or a pipe; one over the limit is refused by its size.
+    /// Reads a command's file or pipe; one over the limit is refused by its size.
     ///
     /// - Throws: ``FileRefused``, or why the file cannot be opened.
     public init(contentsOfFile path: String) throws {
-        try self.init(try Self.bytes(atPath: path), name: URL(filePath: path).lastPathComponent)
+        try self.init(try Self.bytes(atPath: path), name: URL(filePath: path).lastPathComponent, within: .command)
     }
 
     /// Rows that an importer has made of a file that is no table, such as a bank's statement: they are then read as any list is.
@@ -82,7 +85,7 @@ public struct TableFile: Sendable {
 
     /// The same of a ZIP of OneRoster.
     public init(_ roster: OneRoster, rows: [Sheet.Row], leftOut: CellAccount) {
-        (name, form, text, separators) = (roster.name, .xlsx, nil, [])
+        (name, form, text, separators, budget) = (roster.name, .xlsx, nil, [], .page)
         sheets = [Sheet(name: "", rows: rows)]
         self.leftOut = leftOut
     }
@@ -111,7 +114,7 @@ public struct TableFile: Sendable {
     }
 
     private init(_ file: TableFile, sheets: [Sheet]) {
-        (name, form, text, separators) = (file.name, file.form, nil, [])
+        (name, form, text, separators, budget) = (file.name, file.form, nil, [], file.budget)
         self.sheets = sheets
     }
 
@@ -153,11 +156,11 @@ public struct TableFile: Sendable {
             && beginning.contains("<table")
     }
 
-    private static func markup(_ text: String) throws(FileRefused) -> (Form, [Sheet])? {
+    private static func markup(_ text: String, _ budget: TableBudget) throws(FileRefused) -> (Form, [Sheet])? {
         guard isMarkup(text) else { return nil }
         let beginning = String(decoding: text.utf8.prefix(4000), as: UTF8.self).lowercased()
         let isPage = !beginning.contains("<?xml") && !beginning.contains("workbook") || beginning.contains("<html")
-        let sheets = isPage ? try XLSWorkbook.sheets(html: text) : try XMLWorkbook.sheets(text)
+        let sheets = isPage ? try XLSWorkbook.sheets(html: text, within: budget) : try XMLWorkbook.sheets(text, within: budget)
         guard sheets.contains(where: { !$0.rows.isEmpty }) else {
             throw FileRefused(Sentence("This is a web page or XML without a table: open it in Excel or LibreOffice and save it as XLSX."))
         }

@@ -21,7 +21,7 @@ enum WrittenNumber {
 
         /// - Parameter code: `dd\.mm\.yyyy;@`, as office files keep it.
         init(code: String) {
-            let first = code.prefix { $0 != ";" }
+            let first = code.prefix(255).prefix { $0 != ";" }
             var bare = ""
             var (isQuoted, isEscaped, isBracketed) = (false, false, false)
             for character in first {

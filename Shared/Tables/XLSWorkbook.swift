@@ -1,11 +1,13 @@
 import Foundation
 import Glibc
+import Synchronization
 
 /// A workbook of Excel before 2007. Debian's python3-xlrd reads it, as a program of its own with little time and memory: the format is old, and
 /// its readers were not written for strangers' files. The tables of a web page are read there too, by Python's own parser of HTML.
 enum XLSWorkbook {
     static let seconds = 30
-    static let memory = 1 << 30
+    /// One interpreter runs at a time, for its memory counts as the service's.
+    private static let interpreter = Mutex(())
 
     private struct Workbook: Decodable {
         struct Sheet: Decodable {
@@ -29,40 +31,42 @@ enum XLSWorkbook {
         Sentence("Web pages cannot be read on this server: open the file in Excel or LibreOffice and save it as XLSX."))
 
     /// The exit statuses by which `xls.py` refuses a file.
-    private static let refusals: [Int32: FileRefused] = [3: Archive.locked, 4: TableLimits.tooLarge]
+    private static func refusals(_ budget: TableBudget) -> [Int32: FileRefused] { [3: Archive.locked, 4: budget.refusal] }
 
-    static func sheets(_ data: Data) throws(FileRefused) -> [Sheet] {
+    static func sheets(_ data: Data, within budget: TableBudget) throws(FileRefused) -> [Sheet] {
         // A workbook of today with a password lies in a container of the old format.
         let name = Data("EncryptedPackage".utf8.flatMap { [$0, 0] })
         guard data.range(of: name) == nil else { throw Archive.locked }
-        return try sheets(data, form: "xls", needing: "/usr/lib/python3/dist-packages/xlrd/__init__.py", else: missing)
+        return try sheets(data, form: "xls", needing: "/usr/lib/python3/dist-packages/xlrd/__init__.py", else: missing, budget)
     }
 
     /// All tables of a web page, one below the other, as a spreadsheet opens it.
-    static func sheets(html: String) throws(FileRefused) -> [Sheet] {
-        try sheets(Data(html.utf8), form: "html", needing: "/usr/bin/python3", else: missingPython)
+    static func sheets(html: String, within budget: TableBudget) throws(FileRefused) -> [Sheet] {
+        try sheets(Data(html.utf8), form: "html", needing: "/usr/bin/python3", else: missingPython, budget)
     }
 
-    private static func sheets(_ data: Data, form: String, needing path: String, else missing: FileRefused) throws(FileRefused) -> [Sheet] {
+    private static func sheets(
+        _ data: Data, form: String, needing path: String, else missing: FileRefused, _ budget: TableBudget
+    ) throws(FileRefused) -> [Sheet] {
         let folder = FileManager.default.temporaryDirectory
         let (file, output) = (folder.appending(path: "\(UUID().uuidString).xls"), folder.appending(path: "\(UUID().uuidString).json"))
         defer { for path in [file, output] { try? FileManager.default.removeItem(at: path) } }
         guard let program = Bundle.module.path(forResource: "xls", ofType: "py"),
             FileManager.default.createFile(atPath: file.path, contents: data, attributes: [.posixPermissions: 0o600])
         else { throw missing }
-        let status = run(
-            [
-                "/usr/bin/prlimit", "--as=\(memory)", "--cpu=\(seconds)", "--fsize=\(TableLimits.unpacked)", "--core=0", "/usr/bin/timeout",
-                "--signal=KILL", "\(seconds * 2)", "/usr/bin/python3", "-I", "-B", program, form, file.path,
-                "\(TableLimits.rows)", "\(TableLimits.cells)",
-            ], output: output.path)
-        if let refused = refusals[status >> 8] { throw refused }
+        let command = [
+            "/usr/bin/prlimit", "--as=\(budget.interpreterMemory)", "--cpu=\(seconds)", "--fsize=\(2 * budget.text)", "--core=0",
+            "/usr/bin/timeout", "--signal=KILL", "\(seconds * 2)", "/usr/bin/python3", "-I", "-B", program, form, file.path,
+            "\(budget.rows)", "\(budget.cells)",
+        ]
+        let status = interpreter.withLock { _ in run(command, output: output.path) }
+        if let refused = refusals(budget)[status >> 8] { throw refused }
         guard status == 0, let said = try? Data(contentsOf: output), let book = try? JSONDecoder().decode(Workbook.self, from: said) else {
             // Without the package the interpreter itself says so, at once and with a status of its own.
             throw FileManager.default.fileExists(atPath: path) ? Archive.damaged : missing
         }
         var sheets: [Sheet] = []
-        var builder = SheetBuilder()
+        var builder = SheetBuilder(budget)
         for sheet in book.sheets {
             let hidden = Set(sheet.hiddenRows)
             for (number, row) in sheet.rows.enumerated() {
@@ -75,7 +79,7 @@ enum XLSWorkbook {
                 }
                 try builder.endRow()
             }
-            for column in sheet.hiddenColumns { builder.hide(columns: column, count: 1) }
+            for column in sheet.hiddenColumns { try builder.hide(columns: column, count: 1) }
             for ends in sheet.merges.map({ $0.map(Int.init) }) where ends.count == 4 && ends[0] <= ends[1] && ends[2] <= ends[3] {
                 try builder.merge(rows: (ends[0] + 1)...(ends[1] + 1), columns: ends[2]...ends[3])
             }

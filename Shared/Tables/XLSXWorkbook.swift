@@ -8,17 +8,17 @@ enum XLSXWorkbook {
         try Markup.read("xl/_rels/workbook.xml.rels", of: archive, by: links)
         let styles = Styles()
         try Markup.read("xl/styles.xml", of: archive, by: styles)
-        let texts = Texts()
-        try Markup.read("xl/sharedStrings.xml", of: archive, by: texts)
+        let texts = Texts(archive.budget)
+        try Markup.read("xl/sharedStrings.xml", of: archive, by: texts, limit: .max)
         var sheets: [Sheet] = []
-        var builder = SheetBuilder()
+        var builder = SheetBuilder(archive.budget)
         for sheet in book.sheets {
             guard let target = links.targets[sheet.link]?.replacing("\\", with: "/") else { continue }
-            let cells = Cells(texts: texts.all, formats: styles.formats, startsIn1904: book.startsIn1904)
-            (cells.builder, cells.struckStyles, cells.struckTexts) = (builder, styles.struck, texts.struck)
+            let cells = Cells(builder, texts: texts.all, formats: styles.formats, startsIn1904: book.startsIn1904)
+            (cells.struckStyles, cells.struckTexts) = (styles.struck, texts.struck)
             let path = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/" + target
             // A sheet of charts has no cells.
-            guard try Markup.read(path, of: archive, by: cells) else { continue }
+            guard try Markup.read(path, of: archive, by: cells, limit: .max) else { continue }
             sheets.append(try cells.builder.finish(sheet.name, isHidden: sheet.isHidden))
             builder = cells.builder
             guard !cells.struckRows.isEmpty else { continue }
@@ -59,8 +59,9 @@ enum XLSXWorkbook {
         var sheets: [(name: String, link: String, isHidden: Bool)] = []
         var startsIn1904 = false
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) {
+        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
             if name == "sheet" {
+                guard sheets.count < TableLimits.sheets else { throw TableLimits.tooComplex }
                 sheets.append((attributes["name"] ?? "", attributes["id"] ?? "", attributes["state"].map { $0 != "visible" } ?? false))
             } else if name == "workbookPr" {
                 startsIn1904 = ["1", "true"].contains(attributes["date1904"])
@@ -84,7 +85,7 @@ enum XLSXWorkbook {
     /// How cells show their numbers, by the number of their style.
     private final class Styles: MarkupReader {
         var formats: [WrittenNumber.Format] = []
-        private var codes: [Int: String] = [:]
+        private var codes: [Int: WrittenNumber.Format] = [:]
         private var isOfCells = false
         /// The styles whose font is struck through.
         var struck: Set<Int> = []
@@ -92,9 +93,12 @@ enum XLSXWorkbook {
         /// The number of the font that is being read; nil outside the list of fonts.
         private var font: Int?
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) {
+        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+            guard formats.count + codes.count <= TableLimits.styles else { throw TableLimits.tooComplex }
             switch name {
-            case "numFmt": if let id = attributes["numFmtId"].flatMap({ Int($0) }) { codes[id] = attributes["formatCode"] }
+            case "numFmt":
+                guard let id = attributes["numFmtId"].flatMap({ Int($0) }) else { return }
+                codes[id] = attributes["formatCode"].map { WrittenNumber.Format(code: $0) }
             case "cellXfs": isOfCells = true
             case "fonts": font = -1
             case "font": font = font.map { $0 + 1 }
@@ -102,7 +106,7 @@ enum XLSXWorkbook {
             case "xf" where isOfCells:
                 if struckFonts.contains(attributes["fontId"].flatMap { Int($0) } ?? 0) { struck.insert(formats.count) }
                 let id = attributes["numFmtId"].flatMap { Int($0) } ?? 0
-                formats.append(codes[id].map { WrittenNumber.Format(code: $0) } ?? WrittenNumber.Format(builtIn: id))
+                formats.append(codes[id] ?? WrittenNumber.Format(builtIn: id))
             default: break
             }
         }
@@ -122,6 +126,9 @@ enum XLSXWorkbook {
         private var isText = false
         /// Phonetic guides, which East Asian texts may have, are not part of the cell's text.
         private var isSpoken = false
+        private var budget: TableBudget
+
+        init(_ budget: TableBudget) { self.budget = budget }
 
         func begins(_ name: String, _ attributes: Markup.Attributes) {
             switch name {
@@ -132,10 +139,12 @@ enum XLSXWorkbook {
             default: break
             }
         }
-        func says(_ text: UnsafeBufferPointer<CChar>) { if isText { current.append(contentsOf: text.lazy.map { UInt8(bitPattern: $0) }) } }
-        func ends(_ name: String) {
+        func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused) { if isText { try current.gather(text) } }
+        func ends(_ name: String) throws(FileRefused) {
             switch name {
-            case "si": all.append(unescaped(current))
+            case "si":
+                try budget.spend(cells: 1, text: current.count)
+                all.append(unescaped(current))
             case "rPh": isSpoken = false
             case "t": isText = false
             default: break
@@ -144,7 +153,7 @@ enum XLSXWorkbook {
     }
 
     private final class Cells: MarkupReader {
-        var builder = SheetBuilder()
+        var builder: SheetBuilder
         var struckStyles: Set<Int> = []
         var struckTexts: Set<Int> = []
         private(set) var struckRows: [Int] = []
@@ -160,7 +169,8 @@ enum XLSXWorkbook {
         private var isSpoken = false
         private var (hasFormula, hasValue) = (false, false)
 
-        init(texts: [String], formats: [WrittenNumber.Format], startsIn1904: Bool) {
+        init(_ builder: SheetBuilder, texts: [String], formats: [WrittenNumber.Format], startsIn1904: Bool) {
+            self.builder = builder
             self.texts = texts
             self.formats = formats
             self.startsIn1904 = startsIn1904
@@ -184,7 +194,7 @@ enum XLSXWorkbook {
                 guard let first = attributes["min"].flatMap({ Int32($0) }), let last = attributes["max"].flatMap({ Int32($0) }) else {
                     return
                 }
-                builder.hide(columns: Int(first) - 1, count: Int(last) - Int(first) + 1)
+                try builder.hide(columns: Int(first) - 1, count: Int(last) - Int(first) + 1)
             case "mergeCell":
                 let corners = (attributes["ref"] ?? "").split(separator: ":")
                 let (columns, rows) = (
@@ -196,7 +206,7 @@ enum XLSXWorkbook {
             }
         }
 
-        func says(_ text: UnsafeBufferPointer<CChar>) { if isValue { value.append(contentsOf: text.lazy.map { UInt8(bitPattern: $0) }) } }
+        func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused) { if isValue { try value.gather(text) } }
 
         func ends(_ name: String) throws(FileRefused) {
             switch name {
@@ -208,6 +218,7 @@ enum XLSXWorkbook {
                 if isStruck || hasStruckText, !shown.cell.isEmpty, struckRows.last != builder.lastNumber {
                     struckRows.append(builder.lastNumber)
                 }
+                value.removeAll(keepingCapacity: true)
             case "row": try builder.endRow()
             default: break
             }

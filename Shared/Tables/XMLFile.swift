@@ -10,14 +10,14 @@ public enum XMLFile {
         case ends(String)
     }
 
-    /// The file is damaged or cut off, declares entities, is nested too deeply, or has an attribute that is no name of anything.
+    /// The file is damaged or cut off, declares entities, is too deep or too large, or has an attribute that is no name of anything.
     public struct Unreadable: Error, Sendable, Equatable {
         public let line: Int
     }
 
     /// Reads a file in UTF-8, UTF-16, or the encoding of one byte a letter that it declares.
     public static func read(_ data: Data, _ handle: @escaping (Event) -> Void) throws(Unreadable) {
-        guard data.count <= TableLimits.unpacked, let markup = try? Markup(Reader(handle)) else { throw Unreadable(line: 1) }
+        guard data.count <= TableLimits.bytes, let markup = try? Markup(Reader(handle)) else { throw Unreadable(line: 1) }
         do {
             try data.withUnsafeBytes { try markup.take($0, isLast: true) }
         } catch {
@@ -26,30 +26,27 @@ public enum XMLFile {
     }
 
     private final class Reader: MarkupReader {
-        private static let maximumDepth = 100
         /// In bytes; a list of all teachers of a school fits.
         private static let maximumAttributeLength = 8192
         private let handle: (Event) -> Void
-        private var depth = 0
+        /// Elements and attributes count as cells.
+        private var budget = TableBudget.page
 
         init(_ handle: @escaping (Event) -> Void) { self.handle = handle }
 
         func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
-            depth += 1
             let all = attributes.all
-            guard depth <= Self.maximumDepth, all.values.allSatisfy({ $0.utf8.count <= Self.maximumAttributeLength && $0.canBeKept }) else {
+            try budget.spend(cells: 1 + all.count)
+            guard all.values.allSatisfy({ $0.utf8.count <= Self.maximumAttributeLength && $0.canBeKept }) else {
                 throw Archive.damaged
             }
             handle(.begins(name, attributes: all))
         }
 
         func says(_ text: UnsafeBufferPointer<CChar>) {
-            handle(.text(String(decoding: text.map { UInt8(bitPattern: $0) }, as: UTF8.self)))
+            handle(.text(String(decoding: UnsafeRawBufferPointer(text), as: UTF8.self)))
         }
 
-        func ends(_ name: String) {
-            depth -= 1
-            handle(.ends(name))
-        }
+        func ends(_ name: String) { handle(.ends(name)) }
     }
 }

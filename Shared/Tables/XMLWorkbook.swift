@@ -1,8 +1,8 @@
 /// A workbook in the XML of Excel 2003 (SpreadsheetML), which programs save under the name of an XLS file.
 enum XMLWorkbook {
     /// - Returns: no sheets for XML of another kind.
-    static func sheets(_ text: String) throws(FileRefused) -> [Sheet] {
-        let content = Content()
+    static func sheets(_ text: String, within budget: TableBudget) throws(FileRefused) -> [Sheet] {
+        let content = Content(budget)
         let markup = try Markup(content, isUTF8: true)
         let bytes = Array(text.utf8.drop { $0 != UInt8(ascii: "<") })
         try bytes.withUnsafeBytes { piece in Result { () throws(FileRefused) in try markup.take(piece) } }.get()
@@ -19,12 +19,14 @@ enum XMLWorkbook {
 
         var sheets: [Sheet] = []
         var isInSheet = false
-        private var builder = SheetBuilder()
+        private var builder: SheetBuilder
         private var formats: [String: WrittenNumber.Format] = [:]
         private var (name, style, type) = ("", "", "")
         private var (isHidden, isData, isComment, hasFormula) = (false, false, false, false)
         private var (columns, place, across, rowTimes) = (0, 0, 0, 1)
         private var text: [UInt8] = []
+
+        init(_ budget: TableBudget) { builder = SheetBuilder(budget) }
 
         func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
             func number(_ name: StaticString) -> Int? { attributes[name].flatMap { Int($0) }.map { min(max(0, $0), SheetBuilder.last) } }
@@ -34,7 +36,7 @@ enum XMLWorkbook {
             case "Worksheet": (self.name, isHidden, isInSheet, columns) = (attributes["Name"] ?? "", false, true, 0)
             case "Column":
                 let (first, count) = (number("Index").map { $0 - 1 } ?? columns, 1 + (number("Span") ?? 0))
-                if attributes["Hidden"] == "1" { builder.hide(columns: first, count: count) }
+                if attributes["Hidden"] == "1" { try builder.hide(columns: first, count: count) }
                 columns = first + count
             case "Row":
                 builder.beginRow(number("Index"), isHidden: attributes["Hidden"] == "1")
@@ -50,8 +52,8 @@ enum XMLWorkbook {
             }
         }
 
-        func says(_ text: UnsafeBufferPointer<CChar>) {
-            if isData { self.text.append(contentsOf: text.lazy.map { UInt8(bitPattern: $0) }) }
+        func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused) {
+            if isData { try self.text.gather(text) }
         }
 
         func ends(_ name: String) throws(FileRefused) {
@@ -62,6 +64,7 @@ enum XMLWorkbook {
             case "Cell":
                 try builder.add(shown, at: place)
                 builder.skip(columns: across)
+                text = []
             case "Row": try builder.endRow(times: rowTimes)
             case "Worksheet":
                 sheets.append(try builder.finish(self.name, isHidden: isHidden))

@@ -3,7 +3,9 @@
 Numbers come with the code of their format, so that whoever reads this shows them as Excel does.
 """
 
+import errno
 import json
+import os
 import sys
 from html.parser import HTMLParser
 from typing import Any
@@ -27,7 +29,7 @@ def cell(sheet: Any, row: int, column: int) -> list[str]:
     return [str(value) if kind == xlrd.XL_CELL_TEXT else ""]
 
 
-def workbook(content: bytes) -> dict[str, Any]:
+def workbook(content: bytes, max_cells: int) -> dict[str, Any]:
     """The sheets of an XLS file. Web pages are read without xlrd, which a server may lack."""
     import xlrd
 
@@ -41,6 +43,8 @@ def workbook(content: bytes) -> dict[str, Any]:
     # Before Excel 97 texts are bytes, and programs that write such files often name no code page.
     if book is None or (book.biff_version < 80 and book.codepage is None):
         book = xlrd.open_workbook(encoding_override="cp1251", **options)
+    if sum(max(1, sheet.row_len(row)) for sheet in book.sheets() for row in range(sheet.nrows)) > max_cells:
+        sys.exit(TOO_LARGE)
     sheets = [
         {
             "name": sheet.name,
@@ -175,7 +179,12 @@ def main() -> None:
     form, path, max_rows, max_cells = sys.argv[1:]
     with open(path, "rb") as file:
         content = file.read()
-    sys.stdout.write(json.dumps(page(content, int(max_rows), int(max_cells)) if form == "html" else workbook(content)))
+    try:
+        book = page(content, int(max_rows), int(max_cells)) if form == "html" else workbook(content, int(max_cells))
+        print(json.dumps(book), flush=True)
+    except (MemoryError, OSError) as error:
+        # An orderly exit needs memory, and would try to write the rest.
+        os._exit(1 if isinstance(error, OSError) and error.errno != errno.EFBIG else TOO_LARGE)
 
 
 if __name__ == "__main__":

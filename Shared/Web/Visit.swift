@@ -110,6 +110,10 @@ public struct Visit: Sendable {
                 throw Problem(.badRequest, "The request cannot be understood", detail: "the form with files is not whole")
             }
         }
+        // The megabytes that a route allows for files would hold millions of values, each of which takes memory.
+        guard body.count <= 1 << 20 || body.count(where: { $0 == UInt8(ascii: "&") || $0 == UInt8(ascii: ",") }) <= 100_000 else {
+            throw Problem(.badRequest, "The request cannot be understood", detail: "the form has too many values")
+        }
         if head[.contentType]?.hasPrefix("application/json") == true {
             guard let object = try? JSONDecoder().decode([String: Scalar].self, from: body) else {
                 throw Problem(.badRequest, "The request cannot be understood", detail: "a JSON object of plain values is expected")

@@ -11,7 +11,7 @@ import Testing
             #expect(throws: FileRefused.self) { try TableFile(text: beginning + cell + ",7Б\n") }
             #expect(try NamedRows(text: beginning + cell + ",7Б\n").damage.map(\.line) == [502])
             #expect(throws: FileRefused.self) {
-                var builder = SheetBuilder()
+                var builder = SheetBuilder(.page)
                 try builder.add(cell)
             }
         }

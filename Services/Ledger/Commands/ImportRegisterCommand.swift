@@ -18,7 +18,7 @@ struct ImportRegisterCommand: AsyncParsableCommand {
     @OptionGroup var options: ServiceOptions
 
     func run() async throws {
-        let register = try PartnerRegister.read(TableFile.bytes(atPath: file), name: file)
+        let register = try PartnerRegister.read(TableFile.bytes(atPath: file), name: file, within: .command)
         guard register.damage.isEmpty else {
             for sentence in register.damage.prefix(20) { print(sentence) }
             throw ValidationError("nothing was brought in: \(register.damage.count) faults.")

@@ -37,6 +37,8 @@ struct BankStatement {
         guard let text = file.plainText, text.drop(while: { $0.isWhitespace || $0 == "\u{feff}" }).hasPrefix("1CClientBankExchange") else {
             return nil
         }
+        var budget = file.budget
+        try budget.spend(cells: text.count(where: \.isNewline))
         var statement = try BankStatement(text)
         let rows = statement.documents.compactMap { statement.row(of: $0) }
         guard !rows.isEmpty else {

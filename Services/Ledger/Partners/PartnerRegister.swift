@@ -50,25 +50,26 @@ struct PartnerRegister: Equatable, Sendable {
     /// Reads the file of a partner, whatever program has made it.
     ///
     /// - Throws: `FileRefused`.
-    static func read(_ file: Data, name: String) throws(FileRefused) -> PartnerRegister {
+    static func read(_ file: Data, name: String, within budget: TableBudget = .page) throws(FileRefused) -> PartnerRegister {
         var isStatement = false
         do {
-            return PartnerRegister(try table(file, name: name, isStatement: &isStatement))
+            return PartnerRegister(try table(file, name: name, budget, isStatement: &isStatement))
         } catch {
             // Nothing at all is the register of a day on which nothing was paid; and what is missing is said as it always was.
             guard !error.isTooLarge, !isStatement, let text = RegisterText.read(file) else { throw error }
-            return PartnerRegister(try NamedRows(text: text.allSatisfy(\.isWhitespace) ? "txn_id,date,account,sum" : text, using: keys))
+            let rows = text.allSatisfy(\.isWhitespace) ? "txn_id,date,account,sum" : text
+            return PartnerRegister(try NamedRows(text: rows, using: keys, within: budget))
         }
     }
 
     /// The rows of a register or of a bank's statement; nil where its columns are not recognised.
     static func table(_ file: Data, name: String) -> Table? {
         var isStatement = false
-        return try? table(file, name: name, isStatement: &isStatement)
+        return try? table(file, name: name, .page, isStatement: &isStatement)
     }
 
-    private static func table(_ content: Data, name: String, isStatement: inout Bool) throws(FileRefused) -> Table {
-        let file = try TableFile(content, name: name)
+    private static func table(_ content: Data, name: String, _ budget: TableBudget, isStatement: inout Bool) throws(FileRefused) -> Table {
+        let file = try TableFile(content, name: name, within: budget)
         // Set before the statement is read, so that a refused one is not tried as a table.
         isStatement = true
         let statement = try BankStatement.table(of: file)

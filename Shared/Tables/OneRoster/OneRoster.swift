@@ -21,6 +21,9 @@ public struct OneRoster: Sendable {
         }
     }
 
+    /// In bytes: a title is repeated for every row that refers to it.
+    private static let maximumCellLength = 2000
+
     /// Of the ZIP, as its sender calls it.
     public let name: String
     /// Whether roles have a file of their own, as in 1.2; in 1.1 they are a column of the users.
@@ -58,7 +61,7 @@ public struct OneRoster: Sendable {
 
     /// Nil for a file that is no ZIP of OneRoster.
     public init?(_ data: Data, name: String) throws(FileRefused) {
-        guard data.starts(with: [0x50, 0x4B, 3, 4]), let archive = Archive(data) else { return nil }
+        guard data.starts(with: [0x50, 0x4B, 3, 4]), let archive = Archive(data, within: .page) else { return nil }
         let names = archive.names.filter { !$0.hasPrefix("__MACOSX/") }
         func paths(of file: String) -> [String] { names.filter { $0.split(separator: "/").last?.lowercased() == file } }
         guard let path = paths(of: OneRosterFile.manifestName).min(by: { $0.count < $1.count }) else {
@@ -67,7 +70,8 @@ public struct OneRoster: Sendable {
         }
         // A ZIP that was unpacked and packed again has its files in a folder.
         let folder = String(path.dropLast(OneRosterFile.manifestName.count))
-        let said = try Self.rows(of: OneRosterFile.manifestName, in: archive, folder, needing: OneRosterFile.manifestColumns)
+        var budget = archive.budget
+        let said = try Self.rows(of: OneRosterFile.manifestName, in: archive, folder, &budget, needing: OneRosterFile.manifestColumns)
         let manifest = Dictionary(said.map { ($0["propertyName"].lowercased(), $0["value"].lowercased()) }) { first, _ in first }
         let version = manifest["oneroster.version", default: ""].replacing(",", with: ".")
         guard ["1.1", "1.2"].contains(where: { version == $0 || version.hasPrefix($0 + ".") }) else {
@@ -86,9 +90,9 @@ public struct OneRoster: Sendable {
                 if file == .users || file == .roles && hasRoles { throw Self.missing(file.name) }
                 continue
             }
-            let rows = try Self.rows(of: file.name, in: archive, folder, needing: ["sourcedId"] + file.needed(hasRoles: hasRoles))
+            let rows = try Self.rows(of: file.name, in: archive, folder, &budget, needing: ["sourcedId"] + file.needed(hasRoles: hasRoles))
             known[file] = try Self.identifiers(rows, of: file)
-            try Self.checkReferences(rows, of: file, known)
+            try Self.checkReferences(rows, of: file, known, &budget)
             keep(rows, of: file)
             used.insert((folder + file.name).lowercased())
         }
@@ -131,10 +135,18 @@ public struct OneRoster: Sendable {
 
     private static func missing(_ file: String) -> FileRefused { FileRefused(Sentence("The ZIP of OneRoster has no file %@.", file)) }
 
-    private static func rows(of file: String, in archive: Archive, _ folder: String, needing: [String]) throws(FileRefused) -> [Row] {
+    private static func rows(
+        of file: String, in archive: Archive, _ folder: String, _ budget: inout TableBudget, needing: [String]
+    ) throws(FileRefused) -> [Row] {
         guard let data = try archive.content(of: folder + file) else { throw missing(file) }
-        let text = SeparatedText(try TextBytes.decode(data).text)
+        let text = SeparatedText(try TextBytes.decode(data).text, within: budget)
         let sheet = try text.sheet(by: text.separatorOfHeader)
+        for row in sheet.rows {
+            try budget.spend(row: row.cells)
+            guard row.cells.allSatisfy({ $0.utf8.count <= maximumCellLength }) else {
+                throw FileRefused(Sentence("%@, row %@: a cell is too long for a name or an identifier.", file, "\(row.number)"))
+            }
+        }
         let header = sheet.rows.first?.cells ?? []
         let places = Dictionary(header.enumerated().map { ($0.element.lowercased(), $0.offset) }) { first, _ in first }
         if let column = needing.first(where: { places[$0.lowercased()] == nil }) {
@@ -155,11 +167,16 @@ public struct OneRoster: Sendable {
     }
 
     /// References into an absent file are passed over, unless the row means nothing without it.
-    private static func checkReferences(_ rows: [Row], of file: OneRosterFile, _ known: [OneRosterFile: Set<String>]) throws(FileRefused) {
+    private static func checkReferences(
+        _ rows: [Row], of file: OneRosterFile, _ known: [OneRosterFile: Set<String>], _ budget: inout TableBudget
+    ) throws(FileRefused) {
         for (column, target) in file.references {
             guard let ids = known[target] ?? (target == .classes ? [] : nil) else { continue }
             for row in rows {
-                guard let id = row.list(column).first(where: { !ids.contains($0) }) else { continue }
+                let named = row.list(column)
+                // Each further child of a parent becomes a row of the school's lists.
+                if target == .users { try budget.spend(rows: max(0, named.count - 1)) }
+                guard let id = named.first(where: { !ids.contains($0) }) else { continue }
                 let values = [file.name, "\(row.line)", column, CellAccount.excerpt([id]), target.name]
                 throw FileRefused(Sentence("%@, row %@: %@ names «%@», which is not in %@.", all: values))
             }

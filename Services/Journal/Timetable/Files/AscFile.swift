@@ -60,19 +60,28 @@ enum AscFile {
             func list(_ text: String?) -> [String] { (text ?? "").split(separator: ",").map(String.init) }
             var found = FileTimetable()
             var placed: Set<String> = []
-            var weight = 0
+            var bytes = 0
+            func spend(_ names: [String]) throws(FileTimetable.Refused) {
+                bytes += FileTimetable.bytes(of: names)
+                guard bytes <= TableLimits.bytes, found.lessons.count + found.left.count < FileTimetable.maximumLessons else {
+                    throw .tooManyLessons
+                }
+            }
             let numbering = DayNumbering(elements)
             let times = (elements["period"] ?? []).compactMap { $0["starttime"] }
             found.account.skip(Sentence("Times of lessons"), cells: times, why: FileTimetable.timesOfBells)
             for (index, card) in (elements["card"] ?? []).enumerated() {
                 // The cards of the older format say everything themselves.
                 guard let lesson = lessons[card["lessonid"] ?? ""] ?? (card["subjectid"] == nil ? nil : card) else {
+                    try spend([card["lessonid"] ?? ""])
                     found.left.append(.init(place: index + 1, reason: .damaged, what: card["lessonid"] ?? ""))
                     continue
                 }
                 placed.insert(card["lessonid"] ?? "")
                 let subject = subjects[lesson["subjectid"] ?? ""] ?? ""
                 let learners = Self.learners(lesson, groups, classes)
+                try spend(learners.flatMap { [$0.schoolClass, $0.group ?? ""] })
+                try spend([subject, lesson["groupids"] ?? "", lesson["classids"] ?? ""])
                 let what = "\(learners.map { [$0.schoolClass, $0.group ?? ""].joined(separator: " ") }.joined(separator: ", ")) \(subject)"
                 func leave(_ reason: FileTimetable.Left.Reason) { found.left.append(.init(place: index + 1, reason: reason, what: what)) }
                 guard !learners.isEmpty else { leave(.noClass); continue }
@@ -99,24 +108,22 @@ enum AscFile {
                 let whole = learners.filter { $0.group == nil }.map(\.schoolClass)
                 let parts: [(classes: [String], group: String?)] =
                     (whole.isEmpty ? [] : [(whole, nil)]) + learners.filter { $0.group != nil }.map { ([$0.schoolClass], $0.group) }
+                let (who, whereTaught) = (list(lesson["teacherids"]).map { teachers[$0] ?? $0 }, list(places).map { rooms[$0] ?? $0 })
                 for day in days.held.map(cycle.day) {
                     for part in parts {
-                        // A few bytes of a card stand for all names of its lesson.
-                        weight += 1 + (lesson["teacherids"]?.utf8.count ?? 0) / 100 + (places?.utf8.count ?? 0) / 100
-                        guard weight <= FileTimetable.maximumLessons else { throw .tooManyLessons }
+                        try spend(who + whereTaught + part.classes + [subject, part.group ?? ""])
                         found.lessons.append(
                             .init(
                                 place: index + 1, classes: part.classes, group: part.group, weekday: day.weekday, number: number,
-                                subject: subject,
-                                teachers: list(lesson["teacherids"]).map { teachers[$0] ?? $0 },
-                                rooms: list(places).map { rooms[$0] ?? $0 },
+                                subject: subject, teachers: who, rooms: whereTaught,
                                 weeks: cycle.weeks > 1 ? day.weeks.text : weeks.text))
                     }
                 }
             }
             for lesson in elements["lesson"] ?? [] where !placed.contains(lesson["id"] ?? "") {
-                let names = list(lesson["classids"]).map { classes[$0] ?? $0 }.joined(separator: ", ")
-                found.left.append(.init(place: 0, reason: .notPlaced, what: "\(names) \(subjects[lesson["subjectid"] ?? ""] ?? "")"))
+                let (names, subject) = (list(lesson["classids"]).map { classes[$0] ?? $0 }, subjects[lesson["subjectid"] ?? ""] ?? "")
+                try spend(names + [subject])
+                found.left.append(.init(place: 0, reason: .notPlaced, what: "\(names.joined(separator: ", ")) \(subject)"))
             }
             found.spreadGrades()
             found.joinWeeks()

@@ -50,6 +50,10 @@ struct FileTimetable: Codable, Sendable, Equatable {
     /// A school of a hundred classes has about 5,000.
     static let maximumLessons = 50_000
 
+    /// The memory that names take. A few bytes of XML can repeat all names of a lesson, so its readers count them.
+    static func bytes(of names: [String]) -> Int { names.reduce(0) { $0 + MemoryLayout<String>.size + $1.utf8.count } }
+
+
     enum Refused: Error, Equatable {
         /// It is neither a list nor a grid.
         case unknownKind

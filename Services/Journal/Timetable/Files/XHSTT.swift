@@ -45,9 +45,10 @@ struct XHSTTTimetable: Sendable, Equatable {
         let reader = ArchiveReader()
         do throws(XMLFile.Unreadable) { try XMLFile.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
         guard reader.solutions.indices.contains(solution) else { throw .noSolution }
-        guard reader.times.count <= Self.mostTimes else { throw .tooLarge }
+        guard reader.times.count <= Self.mostTimes, reader.days.count <= Self.mostTimes else { throw .tooLarge }
         var (placements, unplaced): ([Placement], [String]) = ([], [])
         let cycle = DayCycle(days: reader.days.count)
+        var bytes = 0
         for placed in reader.solutions[solution] {
             guard let event = reader.events[placed.event] else { throw .unknown(placed.event) }
             guard let time = placed.time else {
@@ -61,13 +62,15 @@ struct XHSTTTimetable: Sendable, Equatable {
                 let index = reader.days.firstIndex(of: slot.day) ?? 0
                 let day = cycle?.day(at: index) ?? (weekday: index + 1, weeks: .everyWeek)
                 let number = reader.times[...(first + step)].count { $0.day == slot.day }
-                guard placements.count < FileTimetable.maximumLessons, event.resources.count + placed.resources.count <= 1000 else {
+                let resources = event.resources + placed.resources
+                bytes += FileTimetable.bytes(of: resources + [event.course])
+                guard placements.count < FileTimetable.maximumLessons, resources.count <= 1000, bytes <= TableLimits.bytes else {
                     throw .tooLarge
                 }
                 placements.append(
                     Placement(
                         event: placed.event, course: event.course, dayNumber: day.weekday, number: number,
-                        resources: event.resources + placed.resources, weeks: day.weeks))
+                        resources: resources, weeks: day.weeks))
             }
         }
         (self.placements, self.unplaced, weeks) = (placements, unplaced, cycle?.weeks ?? 1)

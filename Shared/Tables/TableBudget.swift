@@ -1,0 +1,42 @@
+/// What is left of the rows, cells and text that one file may become. Whatever a file repeats by reference is spent each time, so the
+/// memory and the time of reading it follow from the budget, not from the file's size.
+public struct TableBudget: Sendable {
+    /// For a file that is brought to a service, whose memory all schools share.
+    public static let page = TableBudget(
+        rows: pageRows, cells: pageCells, text: TableLimits.bytes, unpacked: 100 << 20, interpreterMemory: 200 << 20,
+        refusal: FileRefused(
+            Sentence(
+                "The file holds too much for one upload: at most %@ rows, %@ cells and %@ MB of text. Bring it in parts.", "\(pageRows)",
+                "\(pageCells)", "\(TableLimits.bytes >> 20)")))
+    /// For an operator's command, which is a process of its own.
+    public static let command = TableBudget(
+        rows: TableLimits.rows, cells: TableLimits.cells, text: 200 << 20, unpacked: TableLimits.unpacked, interpreterMemory: 1 << 30,
+        refusal: TableLimits.tooLarge)
+
+    private static let pageRows = 100_000
+    private static let pageCells = 1_000_000
+
+    private(set) var rows: Int
+    private(set) var cells: Int
+    /// In bytes of UTF-8.
+    private(set) var text: Int
+    /// The bytes that may be read from a ZIP.
+    let unpacked: Int
+    /// The address space of the process that reads XLS and HTML; it counts towards the service's memory.
+    let interpreterMemory: Int
+    /// What is said of a file that needs more.
+    public let refusal: FileRefused
+
+    public mutating func spend(rows: Int = 0, cells: Int = 0, text: Int = 0) throws(FileRefused) {
+        self.rows -= rows
+        self.cells -= cells
+        self.text -= text
+        guard self.rows >= 0, self.cells >= 0, self.text >= 0 else { throw refusal }
+    }
+
+    mutating func spend(row: [String]) throws(FileRefused) {
+        var bytes = 0
+        for cell in row { bytes += cell.utf8.count }
+        try spend(rows: 1, cells: row.count, text: bytes)
+    }
+}
