@@ -1,12 +1,12 @@
 public import Foundation
 
-/// A table as text in UTF-8, with the quoting and the line ends of RFC 4180.
+/// A table as text in UTF-8, with the quoting and the line ends of RFC 4180. What a spreadsheet would run as a formula gets an apostrophe.
 public struct CSV: Sendable {
     /// Who reads it.
     public enum Form: Sendable {
-        /// People, in a Russian spreadsheet: with the byte order mark and semicolons. What would be run as a formula gets an apostrophe.
+        /// People, in a Russian spreadsheet: with the byte order mark and semicolons.
         case spreadsheet
-        /// Programs: commas, and every cell exactly as it is given.
+        /// Programs: commas, and no mark. People open these files too.
         case plain
     }
 
@@ -46,7 +46,7 @@ public struct CSV: Sendable {
         // A spreadsheet of another country splits at commas and tabs, and must not find a formula behind one.
         let isQuoted = isAlone || cell.utf8.contains { $0 == separator || $0 == quote || $0 == UInt8(ascii: ",") || $0 < 0x20 }
         if isQuoted { bytes.append(quote) }
-        if form == .spreadsheet, Self.looksLikeFormula(cell) { bytes.append(UInt8(ascii: "'")) }
+        if Self.looksLikeFormula(cell) { bytes.append(UInt8(ascii: "'")) }
         if isQuoted {
             for byte in cell.utf8 {
                 if byte == quote { bytes.append(quote) }

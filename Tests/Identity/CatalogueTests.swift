@@ -52,6 +52,7 @@ import Web
         texts += [LoginRefused.tooShort, .tooLong, .hasSigns, .isTaken].map(\.text)
         texts += [InvitationRefused.unknown, .used, .expired, .revoked].map(\.text)
         texts += InvitationKind.allCases.map(\.text)
+        texts += NameRule.Fault.allCases.map(\.text)
         texts += TransferRefused.allCases.map(\.text) + TransferRoutes.done.values
         texts += SetPin.Refused.allCases.map(\.text) + EnterSignature.Refused.allCases.map(\.text)
         texts += Particulars.Item.allCases.map(\.text) + SchoolModule.all.flatMap { [$0.title] + $0.sections }

@@ -4,11 +4,11 @@ import Tables
 import Testing
 
 @Suite("Files that go out") struct WritingTests {
-    @Test("for a spreadsheet, text stays text; for a program, every cell is as it was given") func csv() {
+    @Test("text stays text, in a file for a spreadsheet as in one for a program") func csv() {
         let rows = [["=1+1", "-12,50"], [" @a", "-2+3"], ["a\"b", "c;d\n"], ["-", ""]]
         let people = "\u{FEFF}а;б\r\n'=1+1;\"-12,50\"\r\n' @a;'-2+3\r\n\"a\"\"b\";\"c;d\n\"\r\n-;\r\n"
         #expect(CSV(.spreadsheet, columns: ["а", "б"], rows: rows).data == Data(people.utf8))
-        let programs = "а,б\r\n=1+1,\"-12,50\"\r\n @a,-2+3\r\n\"a\"\"b\",\"c;d\n\"\r\n-,\r\n"
+        let programs = "а,б\r\n'=1+1,\"-12,50\"\r\n' @a,'-2+3\r\n\"a\"\"b\",\"c;d\n\"\r\n-,\r\n"
         #expect(CSV(.plain, columns: ["а", "б"], rows: rows).data == Data(programs.utf8))
     }
 

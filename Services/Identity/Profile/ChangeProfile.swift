@@ -33,17 +33,10 @@ struct ChangeOwnName: Sendable {
         guard try kind == "guardian" || MunicipalStaff.worksNowhereElse(personID, in: transaction) else {
             throw ProfileRefused(fields: ["surname": "Your name is kept by the school."])
         }
-        var wrong: [String: FieldMessage] = [:]
-        if surname.trimmed.isEmpty { wrong["surname"] = "Your surname is missing." }
-        if givenName.trimmed.isEmpty { wrong["given"] = "Your name is missing." }
-        for (field, text) in [("surname", surname), ("given", givenName), ("patronymic", patronymic)] where text.count > 80 {
-            wrong[field] = "That is longer than 80 characters."
-        }
+        let name = PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed)
+        let wrong = NameRule.errors(ofOwn: name)
         guard wrong.isEmpty else { throw ProfileRefused(fields: wrong) }
-        try RenamePerson(
-            personID: personID,
-            name: PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed)
-        ).run(in: transaction)
+        try RenamePerson(personID: personID, name: name).run(in: transaction)
         try TouchedPeople(people: [personID]).publish(to: outbox, in: transaction)
     }
 }

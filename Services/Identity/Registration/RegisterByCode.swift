@@ -69,15 +69,8 @@ struct RegisterByCode: Sendable {
             wrong["email"] = "This is no e-mail address."
         }
 
-        var own: PersonName?
-        if isGuardian {
-            own = PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed)
-            if surname.trimmed.isEmpty { wrong["surname"] = "Your surname is missing." }
-            if givenName.trimmed.isEmpty { wrong["given"] = "Your name is missing." }
-            for (field, text) in [("surname", surname), ("given", givenName), ("patronymic", patronymic)] where text.count > 80 {
-                wrong[field] = "That is longer than 80 characters."
-            }
-        }
+        let own = isGuardian ? PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed) : nil
+        if let own { wrong.merge(NameRule.errors(ofOwn: own)) { $1 } }
         guard wrong.isEmpty, let name else { throw RegistrationRefused(fields: wrong) }
         return Checked(login: name, name: own, phone: number, email: mail)
     }

@@ -77,6 +77,7 @@ struct RosterPerson: Equatable, Sendable {
     ///   - column: of the gender.
     ///   - relation: of an adult to a child.
     init(number: String, name: PersonName, in row: Table.Row, gender column: String, relation: String) throws {
+        if let fault = NameRule.fault(of: name) { throw LineRefused(fault.text) }
         self.number = number
         self.name = name
         switch row[column] {

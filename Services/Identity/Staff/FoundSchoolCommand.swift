@@ -38,6 +38,7 @@ extension FoundSchool {
         guard let first = PersonName(written: person.name) else {
             throw ValidationError("\(person.option) is surname, name and patronymic, not «\(person.name)».")
         }
+        if let fault = NameRule.fault(of: first) { throw ValidationError("\(person.option): \(fault.text)") }
         guard let zone = SchoolZone(zone) else { throw ValidationError("«\(zone)» is no time zone.") }
         let told: Gender? =
             switch gender {

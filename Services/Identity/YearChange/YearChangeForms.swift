@@ -162,6 +162,7 @@ struct YearChangeForms: Sendable {
             if errors[inputs.parent] == nil { errors[inputs.parent] = visit.tr("Write the parent's surname and name.") }
             return nil
         }
+        if let fault = NameRule.fault(of: name) { errors[inputs.parent] = visit.tr(fault.text) }
         guard let gender = Gender(toldBy: name) ?? Gender(relation: relation ?? "") else {
             errors[inputs.relation] = visit.tr("The name does not say whether it is the mother or the father: write it here.")
             return nil

@@ -12,7 +12,7 @@ struct PersonInputs: Inputs {
     let gender = Input<Gender>.choice("gender", .tr("Gender"), of: [.female, .male]).optional
     let number = Input.line("number", .tr("Number in the lists"), maximumLength: 300).optional
 
-    private static let maximumNameLength = 80
+    private static let maximumNameLength = NameRule.maximumLength
 
     /// The name, taken apart where it was pasted whole. One that is wrong is given too, so that more can be said of it.
     func name(in reader: FormReader, noting errors: inout FieldErrors) -> PersonName? {
@@ -30,8 +30,9 @@ struct PersonInputs: Inputs {
         }
         if name.given.isEmpty { errors[given] = visit.tr("Write the name.") }
         for (input, word) in [(surname, name.surname), (given, name.given), (patronymic, name.patronymic ?? "")] {
-            if word.contains(where: { $0.isNumber || "@;,<>".contains($0) }) { errors[input] = visit.tr("Only letters stand in a name.") }
-            if word.count > Self.maximumNameLength { errors[input] = visit.tr("This is too long for a name.") }
+            if let fault = NameRule.fault(of: word) { errors[input] = visit.tr(fault.text) }
+            // A birthday or a second person was pasted with the name.
+            if word.contains(where: { $0.isNumber || $0 == "," }) { errors[input] = visit.tr("Only letters stand in a name.") }
         }
         return name.withCapitals
     }

@@ -154,7 +154,9 @@ struct OneRosterPeople {
         let name = user.name
         if name.surname.isEmpty || name.given.isEmpty {
             refuse(user, "%@ is empty", name.surname.isEmpty ? "familyName" : "givenName")
-        } else if name.full.count > 200 || number.count > 200 {
+        } else if let fault = NameRule.fault(of: name) {
+            refuse(user, fault.text)
+        } else if number.count > 200 {
             refuse(user, "This is longer than 200 characters.")
         } else if let gender = user.gender ?? before?.gender {
             return Named(person: RosterPerson(number: number, name: name, gender: gender), known: before)

@@ -1,0 +1,38 @@
+import Kernel
+
+/// What may be stored as a person's name, whether it comes by a form, a list or a command.
+enum NameRule {
+    /// Of the surname, the given name and the patronymic, each.
+    static let maximumLength = 80
+
+    enum Fault: CaseIterable {
+        case tooLong, signs
+
+        /// English; the catalogue has the Russian.
+        var text: String {
+            switch self {
+            case .tooLong: "That is longer than 80 characters."
+            case .signs: "A name cannot begin with a hyphen or contain = + @ < > ; | or control characters."
+            }
+        }
+    }
+
+    /// Dashes alone pass: lists write them for a patronymic that somebody does not have.
+    static func fault(of part: String) -> Fault? {
+        guard part.count <= maximumLength else { return .tooLong }
+        let bytes = part.utf8
+        let beginsWithHyphen = bytes.first == UInt8(ascii: "-") && bytes.contains { $0 != UInt8(ascii: "-") }
+        return beginsWithHyphen || bytes.contains { $0 < 0x20 || $0 < 0x80 && "=+@<>;|\u{7f}".utf8.contains($0) } ? .signs : nil
+    }
+
+    static func fault(of name: PersonName) -> Fault? { fault(of: name.surname) ?? fault(of: name.given) ?? fault(of: name.patronymic ?? "") }
+
+    /// What is wrong with the name that somebody gives for himself, by the field of the form.
+    static func errors(ofOwn name: PersonName) -> [String: FieldMessage] {
+        let parts = ["surname": name.surname, "given": name.given, "patronymic": name.patronymic ?? ""]
+        var errors = parts.compactMapValues { fault(of: $0).map { FieldMessage($0.text) } }
+        if name.surname.isEmpty { errors["surname"] = FieldMessage("Your surname is missing.") }
+        if name.given.isEmpty { errors["given"] = FieldMessage("Your name is missing.") }
+        return errors
+    }
+}
