@@ -39,6 +39,12 @@ public struct DigestSent: Event {
     }
 }
 
+/// What somebody else has reset. It travels in `about` of an `accessChanged` letter, which an older Notifier sends in general words.
+public enum AccessReset: String, Sendable {
+    case password
+    case secondStep
+}
+
 /// What a letter about somebody's own access is for; Notifier has the words.
 public enum AccessLetterKind: String, DescribedEnum {
     /// To a new address: press to confirm that it is yours (ID-14).

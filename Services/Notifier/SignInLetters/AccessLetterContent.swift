@@ -44,6 +44,15 @@ struct AccessLetterContent: Sendable {
             ].compactMap(\.self)
             (fact, button) = (letter.about.map { words.tr("Your login: %@", $0) }, words.tr("Choose a new password"))
             closing = words.tr("If it was not you, do nothing: your password stays as it is.")
+        case .accessChanged where letter.about.flatMap(AccessReset.init) != nil:
+            subject = words.tr("The way into your cabinet was changed")
+            let what =
+                letter.about == AccessReset.password.rawValue
+                ? words.tr("The curator or the operator has reset your password.")
+                : words.tr("The curator or the operator has reset your second step of signing in.")
+            paragraphs = [what, words.tr("All your sessions were ended. Your profile says who did it and when.")]
+            (fact, button) = (nil, nil)
+            closing = words.tr("If you did not ask for it, tell the director or the operator of the system at once.")
         case .accessChanged:
             subject = words.tr("The way into your cabinet was changed")
             paragraphs = [words.tr("Your password or the second step of signing in was changed, and other sessions were ended.")]
