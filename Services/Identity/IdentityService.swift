@@ -65,6 +65,7 @@ import Web
         SecondStepRoutes(cabinet: cabinet).add(to: &book)
         SecondFactorRoutes(cabinet: cabinet).add(to: &book)
         StaffRoutes(cabinet: cabinet).add(to: &book)
+        RoleOfferRoutes(cabinet: cabinet).add(to: &book)
         MunicipalStaffRoutes(cabinet: cabinet).add(to: &book)
         GuessRoutes(cabinet: cabinet).add(to: &book)
         AuditRoutes(cabinet: cabinet).add(to: &book)

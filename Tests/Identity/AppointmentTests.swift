@@ -52,7 +52,7 @@ import Testing
             personID: try await school.id(number), school: try await schoolID(at), role: role, className: className, subject: "",
             by: try await school.id(by), now: school.now)
         let outbox = school.outbox
-        try await school.database.transaction { try command.run(in: $0, outbox) }
+        _ = try await school.database.transaction { try command.run(in: $0, outbox) }
     }
 
     private func take(_ role: Role, from number: String, by: String) async throws {
@@ -115,6 +115,7 @@ import Testing
         ])
         try await give(.nurse, to: "S3", by: "X1", at: "other")
         let id = try await school.id("S3")
+        try await school.acceptOffers(of: id, at: school.now)
         let held = try await school.database.read { try HeldRole.of(id, in: $0) }
         #expect(held.map { "\($0.schoolName): \($0.role.rawValue)" }.sorted() == ["Другая школа: nurse", "Школа «Набережная»: cashier"])
         // Now he is somebody's at another school as well: neither curator may become him by a password.

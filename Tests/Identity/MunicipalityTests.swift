@@ -148,9 +148,10 @@ import Testing
                 #expect(try await [appoint("S3", role, at: own), appoint("S3", role, at: town)] == [.unprocessableContent, .notFound])
             }
             let official = try await number(of: head)
-            #expect(try await appoint(official, .librarian, at: own) == .unprocessableContent)
-            try await school.give(official, login: "gromova")
             #expect(try await appoint(official, .librarian, at: own) == .seeOther)
+            #expect(try await school.database.read { try SchoolsOf.person(head, in: $0) } == [town])
+            try await school.give(official, login: "gromova")
+            #expect(try await school.acceptOffers(of: head) == 1)
             #expect(Appointment(own: [.authorisedBody], isOneself: false).roles == Role.ofMunicipalities)
             #expect(Appointment(own: [.registerKeeper], isOneself: false).roles == [])
 

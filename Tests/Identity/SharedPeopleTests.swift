@@ -7,7 +7,7 @@ import Testing
 
 @testable import Identity
 
-/// Ольга has two children at the first school; the curator of the second one gives her a role there, by her number.
+/// Ольга has two children at the first school; the curator of the second one offers her a role there, and she accepts.
 @Suite("People of two schools", .database(School.migrations)) struct SharedPeopleTests {
     let school = School(database: TestDatabase.current.database)
 
@@ -23,6 +23,7 @@ import Testing
             _ = try await here.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
             #expect(
                 try await there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"]).status == .seeOther)
+            try await school.acceptOffers(of: olga)
             let person = "/identity/people/\(olga.text)"
             for path in [person, "/identity/people?q=olga"] {
                 let page = try await there.get(path)
@@ -74,6 +75,7 @@ import Testing
             _ = try await there.post("/identity/sign-in", ["login": "gornaya", "password": "gz7mtk4q"])
             _ = try await here.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
             _ = try await there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"])
+            try await school.acceptOffers(of: school.id("G1"))
             let list = """
                 pupil_number,guardian_number,relation,surname,given_name,patronymic,gender,phone,email
                 P1,G1,мать,Ветрова,Ольга,Игоревна,f,+79160000099,typed@example.org

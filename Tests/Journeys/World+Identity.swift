@@ -15,6 +15,7 @@ extension World {
         let transfer = UUID.v7()
         let terminal = UUID.v7()
         let role = UUID.v7()
+        let offer = UUID.v7()
         let session = UUID.v7()
         let upload = UUID.v7()
         let list = UUID.v7()
@@ -34,7 +35,7 @@ extension World {
                     "session": this.session, "text": this.text, "upload": this.upload, "adult": this.world.mother,
                     "parent": this.world.mother, "child": this.world.child, "member": this.world.school,
                     "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
-                    "municipality": this.world.municipality,
+                    "municipality": this.world.municipality, "offer": this.offer,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }
@@ -126,6 +127,11 @@ extension World {
                 insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content)
                 values (\(list), '/identity/schools/{school}/certificate-lists', \(world.school), \(curator), now(), 'Тайнова.csv',
                     \(Data("ФИО;Дата рождения;Сертификат\nТайнова Секретина;14.05.2013;0123456789\n".utf8)))
+                """)
+            try tx.execute(
+                """
+                insert into role_offer (id, person_id, school_id, role, known_as, offered_by, expires_at)
+                values (\(offer), \(secondAccount), \(world.school), 'nurse', 'Тайнова', \(curator), now() + interval '1 day')
                 """)
             try settleOrders(by: curator, in: tx)
             try person(world.otherClassTeacher, "staff")

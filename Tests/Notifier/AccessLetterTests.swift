@@ -61,6 +61,18 @@ import Web
 
     private func send(_ server: MailServer) async throws -> Int { try await school.delivery(server).sendWaiting([.access]) { Date() }.sent }
 
+    @Test("D-04: the letter about a reset says what was reset, and does not send its reader to the curator")
+    func reset() async throws {
+        let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        for (reset, said) in [(AccessReset.password, "сбросил ваш пароль"), (.secondStep, "сбросил ваш второй шаг")] {
+            let letter = SendAccessLetter(
+                letterID: .v7(), personID: school.mother, kind: .accessChanged, email: "olga@example.org", language: "ru",
+                greeting: "Ольга", about: reset.rawValue)
+            let content = AccessLetterContent(letter, words)
+            #expect(content.paragraphs.joined().contains(said) && content.closing.contains("директору или оператору"))
+        }
+    }
+
     @Test("ID-17: a letter asked for twice is sent once, says login and link, and its secret is forgotten") func once() async throws {
         let letter = command()
         try await take([letter])

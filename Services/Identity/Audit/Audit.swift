@@ -5,6 +5,9 @@ import Postgres
 /// What was done. The raw value stands in the log for good; the words are shown through the catalogue.
 enum AuditAction: String, CaseIterable, Sendable, Codable {
     case roleGiven = "role-given"
+    case roleOffered = "role-offered"
+    case offerDeclined = "offer-declined"
+    case offerWithdrawn = "offer-withdrawn"
     case roleTaken = "role-taken"
     case passwordGiven = "password-given"
     case loginGiven = "login-given"
@@ -77,6 +80,9 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
     var text: String {
         switch self {
         case .roleGiven: "A role was given"
+        case .roleOffered: "A role was offered to somebody of another school"
+        case .offerDeclined: "An offer of a role was declined"
+        case .offerWithdrawn: "An offer of a role was withdrawn"
         case .roleTaken: "A role was taken away"
         case .passwordGiven: "A one-time password was given"
         case .loginGiven: "A login was given"

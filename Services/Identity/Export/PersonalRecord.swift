@@ -90,6 +90,12 @@ struct PersonalRecord: Sendable {
                 .init("t.ended", "Ended"),
             ], end: .kept("Which roles were held at a school stays without a name: the log of changes refers to them.")),
         PersonalRecord(
+            table: "role_offer", about: ["person_id"], merely: ["offered_by"], title: "Offered roles",
+            columns: [
+                .init(schoolName, "School"), .init("t.role", "Role"), .init(className, "Class"), .init("t.subject", "Subject"),
+                .init("t.expires_at", "Good until"),
+            ], end: .deleted),
+        PersonalRecord(
             table: "guardianship", about: ["guardian_id", "child_id"], merely: ["granted_by"], title: "Family",
             columns: [
                 .init(guardianName, "Adult"), .init(childName, "Child"), .init("t.relation", "Relation"),

@@ -44,7 +44,9 @@ struct Invitation: Sendable, Equatable {
     /// The children whom it opens, what of them and until when.
     let offers: [OfferedGrant]
     /// Who lets the other adult in; nil for the school's own invitations.
-    let giverID: UUID?
+    var giverID: UUID? { kind == .family ? issuedBy : nil }
+    /// Nil for the operator at the command line.
+    let issuedBy: UUID?
 
     /// Finds what a code opens.
     ///
@@ -90,6 +92,8 @@ struct Invitation: Sendable, Equatable {
             left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
             left join login l on l.person_id = i.person_id
             where i.id = \(id) and p.ended is not true and c.ended is not true
+                and (i.kind = 'family' or i.issued_by is null
+                    or not exists (select from pupil x where x.person_id = i.child_id and x.school_id <> i.school_id))
             """
         ) { row in
             let child = try row["child_id", as: UUID?.self]
@@ -100,7 +104,7 @@ struct Invitation: Sendable, Equatable {
                 id: id, kind: kind, schoolID: row["school_id"], schoolName: row["school_name"], allowsPasswordSigns: row["password_signs"],
                 childID: child, childName: childName, personID: row["person_id"], personName: row.optionalName(),
                 isRegistered: row["is_registered"], birthDate: row["birth_on"], rooms: rooms, offers: offers,
-                giverID: kind == .family ? row["issued_by", as: UUID?.self] : nil)
+                issuedBy: row["issued_by"])
         }
         guard let found else { throw InvitationRefused.revoked }
         return found
@@ -119,6 +123,8 @@ enum InvitationRefused: Error, Equatable, Sendable {
     case used
     case expired
     case revoked
+    /// Whoever printed it could not give a role that the person holds.
+    case belowRole
 
     /// English; the catalogue has the Russian.
     var text: String {
@@ -126,6 +132,8 @@ enum InvitationRefused: Error, Equatable, Sendable {
         case .unknown: "There is no such code. Check every sign against the invitation."
         case .used: "This code has been used. Sign in, or ask the curator for a new one."
         case .expired: "This code has expired. Ask the curator for a new one."
+        case .belowRole:
+            "This code does not open your role at the school. Register with a new invitation for staff; a director gets it from the operator."
         case .revoked: "This code is no longer valid. Ask the curator for a new one."
         }
     }

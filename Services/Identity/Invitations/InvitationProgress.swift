@@ -82,7 +82,7 @@ struct StaffInvitee: Sendable, Equatable {
                 exists (select from login l where l.person_id = p.id) as is_registered, i.id as invitation_id, i.expires_at
             from person p left join lateral (
                 select id, expires_at from invitation x
-                where x.person_id = p.id and x.kind = 'staff' and x.used_at is null and x.revoked_at is null
+                where x.person_id = p.id and x.kind = 'staff' and x.school_id = \(school) and x.used_at is null and x.revoked_at is null
                   and x.expires_at > \(now) order by x.issued_at desc limit 1) i on true
             where not p.ended
               and exists (select from role_held r where r.person_id = p.id and r.school_id = \(school) and not r.ended)

@@ -77,7 +77,8 @@ struct InvitationRoutes: Sendable {
         let (staff, trail) = try await cabinet.database.read { transaction in
             (try StaffInvitee.read(id, now: now, in: transaction), try CodeTrail.read(.staff(school: id), now: now, in: transaction))
         }
-        return ClassInvitationsPage(visit, schoolID: id, staff: staff, trail)
+        let appointment = try await cabinet.database.read { try Appointment.of(visit.viewer.personID, at: id, about: nil, in: $0) }
+        return ClassInvitationsPage(visit, schoolID: id, staff: staff, trail, appointment)
     }
 
     /// Issues for the ticked people and shows the sheets: the only time the codes are seen.

@@ -108,6 +108,8 @@ struct ClassInvitationsPage: Page {
     private(set) var openCount = 0
     /// How many rows have registered whole; nil for none.
     private(set) var registered: Int?
+    /// Names the staff whom the reader may not invite.
+    private(set) var aboveReader: String?
 
     private mutating func count(_ visit: Visit) {
         let waiting = people.count(where: \.canIssue)
@@ -161,7 +163,7 @@ struct ClassInvitationsPage: Page {
     }
 
     /// The staff of a school.
-    init(_ visit: Visit, schoolID: UUID, staff: [StaffInvitee], _ trail: [CodeTrail]) {
+    init(_ visit: Visit, schoolID: UUID, staff: [StaffInvitee], _ trail: [CodeTrail], _ appointment: Appointment) {
         heading = visit.tr("Staff")
         title = heading
         action = Routes.address("/identity/schools/{school}/invitations", schoolID)
@@ -169,7 +171,13 @@ struct ClassInvitationsPage: Page {
         single = visit.tr("Only this person")
         wholeClass = nil
         progress = visit.progress(staff.count { $0.isRegistered }, of: staff.count)
-        people = staff.map { person in
+        let above = staff.filter { !$0.isRegistered && !appointment.reaches($0.roles) }
+        if !above.isEmpty {
+            aboveReader = visit.tr(
+                "You invite only those whose roles you could give. Ask whoever runs the server to let in: %@.",
+                above.map(\.name.full).joined(separator: ", "))
+        }
+        people = staff.filter { !above.contains($0) }.map { person in
             Person(
                 key: person.id, name: person.name.full, canIssue: !person.isRegistered,
                 isTicked: !person.isRegistered && person.invitationID == nil,

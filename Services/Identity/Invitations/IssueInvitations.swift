@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -21,7 +22,7 @@ struct IssuedInvitation: Sendable, Equatable {
 /// New codes for people who have not registered yet (ID-05, ID-06): one for each pupil, one for each guardian and
 /// child, one for a guardian of a child of whom the school names none.
 ///
-/// A new code takes the place of the person's earlier unused one.
+/// A new code takes the place of the person's earlier unused one. Nobody invites staff whom he could not appoint.
 struct IssueInvitations: Sendable {
     /// Whose codes.
     enum Circle: Sendable, Equatable {
@@ -66,7 +67,7 @@ struct IssueInvitations: Sendable {
     private func write(
         _ candidates: [Candidate], _ hashes: [Data], in transaction: borrowing Transaction
     ) throws {
-        guard !candidates.isEmpty else { return }
+        guard let school = candidates.first?.schoolID else { return }
         let none = UUID.least
         let people = candidates.map { $0.personID ?? none }
         let children = candidates.map { $0.childID ?? none }
@@ -77,6 +78,7 @@ struct IssueInvitations: Sendable {
                  as t (kind, person, child)
             where i.kind = t.kind and coalesce(i.person_id, \(none)) = t.person
               and coalesce(i.child_id, \(none)) = t.child and i.used_at is null and i.revoked_at is null
+              and (i.kind <> 'staff' or i.school_id = \(school))
             """)
         try transaction.execute(
             """
@@ -128,9 +130,11 @@ struct IssueInvitations: Sendable {
 
     private func ofStaff(_ school: UUID, in transaction: borrowing Transaction) throws -> [Candidate] {
         let expiresAt = now.addingTimeInterval(Self.goodFor)
+        let appointment = try issuedBy.map { try Appointment.of($0, at: school, about: nil, in: transaction) }
         return try transaction.records(
             """
-            select p.surname, p.given_name, p.patronymic, p.id, \(ListNumbers.number(at: [school])) as roster_number, s.name as school_name
+            select p.surname, p.given_name, p.patronymic, p.id, \(ListNumbers.number(at: [school])) as roster_number, s.name as school_name,
+                array(select r.role from role_held r where r.person_id = p.id and r.school_id = s.id and not r.ended) as roles
             from person p join school s on s.id = \(school)
             where not p.ended and not exists (select from login l where l.person_id = p.id)
               and exists (select from role_held r where r.person_id = p.id and r.school_id = s.id and not r.ended)
@@ -138,7 +142,7 @@ struct IssueInvitations: Sendable {
             """
         ) { row -> Candidate? in
             let id: UUID = try row["id"]
-            guard only?.contains(id) ?? true else { return nil }
+            guard only?.contains(id) ?? true, try appointment?.reaches(row.roles()) ?? true else { return nil }
             return try Candidate(
                 kind: .staff, schoolID: school, classID: nil, childID: nil, personID: id,
                 issued: IssuedInvitation(

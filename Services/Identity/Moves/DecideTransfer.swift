@@ -34,6 +34,12 @@ struct ConfirmTransfer: Sendable {
             """,
             // His name travels with his place.
             "update person set version = version + 1 where id = \(open.childID)",
+            // What one school has printed opens nothing at another.
+            """
+            update invitation set revoked_at = \(now)
+            where child_id = \(open.childID) and school_id <> \(open.toSchool) and kind <> 'family' and issued_by is not null
+                and used_at is null and revoked_at is null
+            """,
             // Codes that wait for his family are the new class's business now.
             """
             update invitation set school_id = \(open.toSchool), class_id = \(open.toClass)

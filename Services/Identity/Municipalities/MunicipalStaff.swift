@@ -17,6 +17,7 @@ struct MunicipalStaff: Sendable {
     let id: UUID
     let name: String
     let members: [Member]
+    let offers: [RoleOffer]
 
     /// Nil for a school.
     static func name(of id: UUID, in transaction: borrowing Transaction) throws -> String? {
@@ -32,7 +33,7 @@ struct MunicipalStaff: Sendable {
         let members = staff.map { one in
             Member(staff: one, number: numbers.first { $0.0 == one.id }?.1, invitedUntil: invited.first { $0.id == one.id }?.expiresAt)
         }
-        return MunicipalStaff(id: id, name: name, members: members)
+        return MunicipalStaff(id: id, name: name, members: members, offers: try RoleOffer.waiting(at: [id], now: now, in: transaction))
     }
 
     /// Whether somebody works at a municipality, and has nothing to do with any school.

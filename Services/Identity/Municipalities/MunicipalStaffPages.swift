@@ -28,6 +28,7 @@ struct MunicipalStaffPage: Page {
         let id: UUID
         let name: String
         let people: [Person]
+        let offers: [SentOffer]
         let enter: String
     }
 
@@ -40,6 +41,7 @@ struct MunicipalStaffPage: Page {
         municipalities = all.map { place in
             Municipality(
                 id: place.id, name: place.name, people: place.members.map { Self.person($0, at: place.id, visit) },
+                offers: place.offers.map { SentOffer(visit, $0, givable: Role.ofMunicipalities) },
                 enter: Routes.address("/identity/municipalities/{municipality}/staff/new", place.id))
         }
     }

@@ -114,7 +114,7 @@ struct MunicipalStaffRoutes: Sendable {
             personID: person, school: id, role: role, className: "", subject: "", by: visit.viewer.personID, now: visit.now)
         let outbox = cabinet.outbox
         do {
-            try await cabinet.database.transaction { try command.run(in: $0, outbox) }
+            _ = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
         } catch let refused as AppointmentRefused {
             throw Problem(.forbidden, "This role is not yours to give", detail: visit.tr(refused.text))
         }

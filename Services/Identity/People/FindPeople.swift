@@ -176,14 +176,14 @@ enum SchoolsOf {
     }
 
     /// Those of these people who work at a school that is none of these, or have a child there: whoever decides how they come in, or
-    /// where their letters go, decides it for that school too.
+    /// where their letters go, decides it for that school too. A child who has left counts, for his family goes on reading.
     static func shared(_ people: [UUID], beyond schools: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
         Set(
             try transaction.rows(
                 """
                 select person_id from role_held where person_id = any(\(people)) and not ended and school_id <> all(\(schools))
                 union select g.guardian_id from guardianship g join pupil u on u.person_id = g.child_id
-                    where g.guardian_id = any(\(people)) and not g.ended and not u.ended and u.school_id <> all(\(schools))
+                    where g.guardian_id = any(\(people)) and not g.ended and u.school_id <> all(\(schools))
                 """,
                 as: UUID.self))
     }

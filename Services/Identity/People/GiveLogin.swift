@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -12,6 +13,8 @@ struct GiveLogin: Sendable {
     let now: Date
     /// Its code or name, where several schools have the number.
     var school: String?
+    /// For somebody who has lost telephone and recovery codes, and whom no curator may help.
+    var resetsSecondStep = false
 
     enum Refused: Error, Equatable, CustomStringConvertible {
         case nobody(String)
@@ -65,6 +68,11 @@ struct GiveLogin: Sendable {
                 }
                 try transaction.execute("delete from device where person_id = \(personID)")
                 try EndSessions.of([personID], because: "password", now: now, in: transaction, outbox)
+                if resetsSecondStep, try SecondFactor.remove(of: personID, in: transaction) {
+                    try Audit.note(.secondFactorReset, by: nil, about: personID, at: now, in: transaction)
+                    try AccessReset.secondStep.tell(personID, now: now, in: transaction, outbox)
+                }
+                if known != nil { try AccessReset.password.tell(personID, now: now, in: transaction, outbox) }
                 try Audit.note(.loginGiven, by: nil, about: personID, at: now, in: transaction)
             }
         } catch let error as PostgresError where error.constraint == "login_name_once" {

@@ -72,25 +72,28 @@ struct PeopleRoutes: Sendable {
     func page(_ visit: Visit, refusal: String? = nil) async throws -> PersonPage {
         let id = try visit.uuid("person")
         let viewer = visit.viewer.personID
-        let found = try await cabinet.database.read { transaction -> (PersonCard, (isCurator: Bool, isShared: Bool), PersonSafety, PupilOrders?)? in
+        let found = try await cabinet.database.read { transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?)? in
             let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
             guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
-            let curates = Set(try SchoolsOf.keeper(viewer, [.curator], in: transaction))
             let safety = try PersonSafety.read(id, for: viewer, in: transaction)
-            let isShared = try !SchoolsOf.shared([id], beyond: Array(curates), in: transaction).isEmpty
-            let isCurator = try !curates.isDisjoint(with: SchoolsOf.person(id, in: transaction))
-            return (card, (isCurator, isShared), safety, try PupilOrders(of: id, at: mine, visit, in: transaction))
+            let obstacle = try OutOfReach.of(id, for: viewer, in: transaction)
+            return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction))
         }
-        guard let (card, (isCurator, isShared), safety, orders) = found else { throw Problem.notFound }
-        let mayPassword = isCurator && !isShared
+        guard let (card, obstacle, safety, orders) = found else { throw Problem.notFound }
+        let mayPassword = obstacle == nil && id != viewer
         let shared =
-            isCurator && isShared && card.login != nil
+            obstacle == .shared && card.login != nil
             ? visit.tr(
                 "Another school knows this person too. A one-time password would open that school's data as well, so neither school gives one. The person gets a new password by e-mail: «Forgotten the password?» on the sign-in page. If no letter comes, ask the operator of the system for a one-time password."
             ) : nil
+        let above =
+            obstacle == .above && card.login != nil && id != viewer
+            ? visit.tr(
+                "A curator does not reset the password or second step of a director or an operator. They use «Forgotten the password?» and their recovery codes, or ask whoever runs the server."
+            ) : nil
         var page = PersonPage(
-            visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? refusal,
-            hasPortal: cabinet.snils != nil && mayPassword)
+            visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? above ?? refusal,
+            hasPortal: cabinet.snils != nil && obstacle == nil)
         page.orders = orders
         return page
     }

@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 
 /// The curator gives somebody a password for one time (ID-18, D-04): made here, shown once, to be changed at the next
-/// sign-in. All sessions of the person end. Nobody does it to an operator, or to somebody who works at a school that is not the curator's.
+/// sign-in. All sessions of the person end. He is told. Nobody does it to himself, or to somebody who is ``OutOfReach``.
 struct SetOneTimePassword: Sendable {
     let personID: UUID
     /// Who does it; nil for the operator at the command line.
@@ -16,7 +16,7 @@ struct SetOneTimePassword: Sendable {
     enum Refused: Error, Equatable {
         /// He has not registered yet: an invitation is what he needs.
         case notRegistered
-        /// Only a curator of all the person's schools may, and nobody may do it to an operator.
+        /// Only a curator of all the person's schools may, who could also give him all his roles.
         case notYours
     }
 
@@ -25,6 +25,7 @@ struct SetOneTimePassword: Sendable {
         let password = Self.random()
         let hash = try await bench.run { try PasswordHash.make(password) }
         let login = try await database.transaction { transaction -> String in
+            guard by != personID else { throw Refused.notYours }
             try Self.check(personID, by: by, in: transaction)
             guard let login = try transaction.first(
                 """
@@ -38,6 +39,7 @@ struct SetOneTimePassword: Sendable {
             try transaction.execute("delete from password_ticket where person_id = \(personID)")
             try EndSessions.of([personID], because: "password", now: now, in: transaction, outbox)
             try Audit.note(.passwordGiven, by: by, about: personID, at: now, in: transaction)
+            try AccessReset.password.tell(personID, now: now, in: transaction, outbox)
             return login
         }
         return (login, password)
@@ -48,13 +50,7 @@ struct SetOneTimePassword: Sendable {
     /// - Throws: ``Refused/notYours``.
     static func check(_ personID: UUID, by: UUID?, in transaction: borrowing Transaction) throws {
         guard let by else { return }
-        let mine = Set(try SchoolsOf.keeper(by, [.curator], in: transaction))
-        let his = Set(try SchoolsOf.person(personID, in: transaction))
-        guard !mine.isDisjoint(with: his) else { throw Refused.notYours }
-        // Whoever may reset a password may become its owner: nobody climbs above himself that way.
-        guard try SchoolsOf.keeper(personID, [.operatorOfSystem], in: transaction).isEmpty,
-            try SchoolsOf.shared([personID], beyond: Array(mine), in: transaction).isEmpty
-        else { throw Refused.notYours }
+        guard try OutOfReach.of(personID, for: by, in: transaction) == nil else { throw Refused.notYours }
     }
 
     /// Ten signs of the codes' alphabet: 48 bits, easy to read out.

@@ -29,6 +29,9 @@ struct SetPasswordCommand: AsyncParsableCommand {
     @Flag(name: .customLong("password-stdin"), help: "Read the password from the standard input.")
     var readsPassword = false
 
+    @Flag(name: .customLong("reset-second-step"), help: "Take the second step away too; the person sets it up anew.")
+    var resetsSecondStep = false
+
     func run() async throws {
         var typed: String?
         if readsPassword {
@@ -39,7 +42,8 @@ struct SetPasswordCommand: AsyncParsableCommand {
         }
         let (number, login, password, school) = (number, login, typed, school)
         try await withParts(of: IdentityService.self, options) { parts in
-            let command = GiveLogin(number: number, login: login, password: password, now: Date(), school: school)
+            let command = GiveLogin(
+                number: number, login: login, password: password, now: Date(), school: school, resetsSecondStep: resetsSecondStep)
             let given = try await command.run(parts.database, parts.outbox, HashingBench(), CommonPasswords())
             if password == nil {
                 print("\(given.login)\t\(given.password)")

@@ -36,6 +36,9 @@ struct ProfilePage: Page {
     let section = "profile"
     /// What has just been saved.
     let done: String?
+    var offers: [ReceivedOffer] = []
+    /// Who has lately reset his password or second step.
+    var resets: [String] = []
     let editsName: Bool
     let fullName: String
     let birthDate: String?

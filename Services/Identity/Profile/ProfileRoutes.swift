@@ -112,7 +112,7 @@ struct ProfileRoutes: Sendable {
         "name": "The name is saved.", "contact": "Phone and e-mail are saved.", "login": "The login is changed.",
         "password": "The password is changed.", "language": "The language is changed.", "signature": "The signature is saved.",
         "copies": "It is saved whether copies of messages come by mail.", "child": "The child is added.",
-        "session": "Signed out there.",
+        "session": "Signed out there.", "accepted": "The role is yours now.", "declined": "The offer is declined.",
     ]
 
     /// Makes a change; when it is refused the page comes again with what was typed. After it the token is renewed,
@@ -148,6 +148,12 @@ struct ProfileRoutes: Sendable {
             return (profile, safety, try PasswordPolicy.of(id, in: transaction))
         }
         guard let (profile, safety, policy) = found else { throw Problem.notFound }
-        return ProfilePage(visit, profile, safety, allowsSigns: policy.allowsSigns, done: done, typed: typed, wrong: wrong)
+        let (offers, resets) = try await cabinet.database.read {
+            (try RoleOffer.waiting(for: id, now: now, in: $0), try RecentReset.all(of: id, now: now, in: $0))
+        }
+        var page = ProfilePage(visit, profile, safety, allowsSigns: policy.allowsSigns, done: done, typed: typed, wrong: wrong)
+        page.offers = offers.map { ReceivedOffer(visit, $0) }
+        page.resets = resets.map { $0.sentence(visit) }
+        return page
     }
 }

@@ -7,7 +7,7 @@ import Postgres
 /// Somebody registers with the code on his invitation (ID-05 to ID-13).
 struct RegisterByCode: Sendable {
     let code: String
-    /// The field «Дети»: the codes for his other children (ID-12).
+    /// The field «Дети»: the codes for his other children (ID-12), and those that other schools have printed for him.
     var otherCodes = ""
     let login: String
     let password: String
@@ -139,7 +139,8 @@ struct RegisterByCode: Sendable {
         }
         let others = try Self.children(invitation, hashes.dropFirst(), more, now: now, lock: true, in: transaction)
         var touched = TouchedPeople()
-        let personID = try person(for: invitation, named: checked.name, &touched, in: transaction)
+        let listed = try Self.listedPerson(of: invitation, and: others, in: transaction)
+        let personID = try person(listed, for: invitation, named: checked.name, &touched, in: transaction)
         try transaction.execute(
             """
             insert into login (person_id, name, name_key, password_hash, confirms_data, created_at, changed_at)
@@ -158,7 +159,7 @@ struct RegisterByCode: Sendable {
             try NewAddress(personID: personID, email: email, now: now).enter(in: transaction, letters)
         }
         touched.contacts.insert(personID)
-        try invitation.use(by: personID, now: now, in: transaction)
+        for used in [invitation] + others { try used.use(by: personID, now: now, in: transaction) }
         if invitation.kind.isForGuardian {
             try AddChild.grant(personID, [invitation] + others, now: now, &touched, in: transaction)
         }
@@ -187,13 +188,17 @@ struct RegisterByCode: Sendable {
         in transaction: borrowing Transaction
     ) throws -> [Invitation] {
         guard !hashes.isEmpty else { return [] }
-        guard first.kind.isForGuardian else {
+        guard first.kind != .pupil else {
             // ID-26: combining access is for parents only.
             throw RegistrationRefused(fields: ["children": "Only parents can see several diaries."])
         }
         return try zip(hashes, codes).map { hash, code in
             do {
                 let invitation = try Invitation.find(hash, now: now, lock: lock, in: transaction)
+                if first.personID != nil, invitation.personID == first.personID { return invitation }
+                guard first.kind.isForGuardian else {
+                    throw RegistrationRefused(fields: ["children": FieldMessage("This code was printed for somebody else.", about: code.text)])
+                }
                 guard invitation.kind.isForGuardian else {
                     throw RegistrationRefused(fields: [
                         "children": FieldMessage("This code is for the pupil, not for the parent.", about: code.text)
@@ -206,12 +211,25 @@ struct RegisterByCode: Sendable {
         }
     }
 
+    /// The person of the lists, if the codes open all that is his. A parent whose codes do not gets an account of his own, with their
+    /// children alone. Staff cannot, for lessons and marks name the person of the lists.
+    private static func listedPerson(of invitation: Invitation, and others: [Invitation], in transaction: borrowing Transaction) throws -> UUID? {
+        try transaction.execute("select from person where id = \(invitation.personID) for update")
+        switch try CodeReach.of(invitation, and: others, in: transaction) {
+        case .whole: return invitation.personID
+        case .lacksRole: throw InvitationRefused.belowRole
+        case .lacksSchool:
+            if ([invitation] + others).allSatisfy(\.kind.isForGuardian) { return nil }
+            throw RegistrationRefused(fields: ["children": "Another school knows you too. Write the code of its invitation here."])
+        }
+    }
+
     /// The person who gets the login: the one the code was printed for, or a new one.
     private func person(
-        for invitation: Invitation, named name: PersonName?, _ touched: inout TouchedPeople,
+        _ listed: UUID?, for invitation: Invitation, named name: PersonName?, _ touched: inout TouchedPeople,
         in transaction: borrowing Transaction
     ) throws -> UUID {
-        if let known = invitation.personID {
+        if let known = listed {
             if let name, name != invitation.personName {
                 try RenamePerson(personID: known, name: name).run(in: transaction)
                 touched.people.insert(known)

@@ -59,6 +59,8 @@ struct RegistrationPage: Page {
     let children: FilledField
     let consents: [ConsentBox]
     let hasConsents: Bool
+    /// Whether the code opens only a part of what is the person's.
+    var isKnownElsewhere = false
 
     init(_ visit: Visit, _ invitation: Invitation, _ asked: AskedConsents, _ typed: RegisterByCode?, code: InvitationCode, wrong: [String: FieldMessage]) {
         func field(_ name: String, _ value: String?) -> FilledField {

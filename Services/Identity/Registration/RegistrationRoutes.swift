@@ -38,13 +38,16 @@ struct RegistrationRoutes: Sendable {
             let verdict = try await cabinet.database.transaction { try Guessing.countCode(address: address, now: now, in: $0) }
             if case .wait(let until) = verdict { return wait(visit, typedCode, until) }
             let hash = try await cabinet.bench.run { try PasswordHash.ofCode(code) }
-            let (invitation, asked) = try await cabinet.database.transaction { transaction -> (Invitation, AskedConsents) in
+            let (invitation, asked, reach) = try await cabinet.database.transaction { transaction -> (Invitation, AskedConsents, CodeReach) in
                 let invitation = try Invitation.find(hash, now: now, in: transaction)
                 try Guessing.forgiveCode(address: address, in: transaction)
-                return (invitation, try AskedConsents.by(invitation, in: transaction))
+                let reach = invitation.isRegistered ? .whole : try CodeReach.of(invitation, in: transaction)
+                return (invitation, try AskedConsents.by(invitation, in: transaction), reach)
             }
-            return .page(
-                RegistrationPage(visit, invitation, asked, typed, code: code, wrong: wrong), wrong.isEmpty ? .ok : .unprocessableContent)
+            guard reach != .lacksRole else { throw InvitationRefused.belowRole }
+            var page = RegistrationPage(visit, invitation, asked, typed, code: code, wrong: wrong)
+            page.isKnownElsewhere = reach == .lacksSchool
+            return .page(page, wrong.isEmpty ? .ok : .unprocessableContent)
         } catch let refused as InvitationRefused {
             return again(visit.tr(refused.text), .unprocessableContent)
         } catch is HashingBusy {

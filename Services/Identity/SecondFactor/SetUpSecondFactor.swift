@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -110,10 +111,11 @@ struct ResetSecondFactor: Sendable {
 
     /// - Throws: ``SetOneTimePassword/Refused``.
     func run(in transaction: borrowing Transaction, _ letters: AccessLetters) throws {
+        guard by != personID else { throw SetOneTimePassword.Refused.notYours }
         try SetOneTimePassword.check(personID, by: by, in: transaction)
         guard try SecondFactor.remove(of: personID, in: transaction) else { return }
         try EndSessions.of([personID], because: "second-factor", now: now, in: transaction, letters.outbox)
         try Audit.note(.secondFactorReset, by: by, about: personID, at: now, in: transaction)
-        try letters.tellChanged(personID, now: now, in: transaction)
+        try AccessReset.secondStep.tell(personID, now: now, in: transaction, letters.outbox)
     }
 }

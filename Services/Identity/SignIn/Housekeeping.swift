@@ -25,6 +25,7 @@ struct Housekeeping: RepeatedWork {
             try TouchVisit.sweep(now: now, in: transaction)
             try EndRunOutGrants(now: now).run(in: transaction, outbox)
             try WhoLooked.sweep(now: now, in: transaction)
+            try RoleOffer.sweep(now: now, in: transaction)
             try Merging.sweep(now: now, in: transaction)
             try DueYearChanges.sweep(now: now, in: transaction)
             try ListUpload.sweep(now: now, in: transaction)

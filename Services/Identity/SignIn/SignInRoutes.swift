@@ -209,7 +209,8 @@ struct SignInRoutes: Sendable {
         guard let (person, schools) = found else { throw Problem.notFound }
         // The bare address of the site is no wish for the family's home: a parent who works here begins at work.
         let wanted = to == "/" && !person.children.isEmpty ? nil : to
-        let next = wanted ?? StaffSections.start(of: person, at: schools)
+        let isOffered = try await cabinet.database.read { try !RoleOffer.waiting(for: personID, now: now, in: $0).isEmpty }
+        let next = isOffered && (to ?? "/") == "/" ? "/identity/profile" : wanted ?? StaffSections.start(of: person, at: schools)
         // ID-14: after registration the first thing seen is what is to be confirmed; every section is open all the same.
         let outbox = cabinet.outbox
         let confirms = try await cabinet.database.transaction { transaction in

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Somebody gets a role at a school (SC-06).
+/// Somebody gets a role at a school (SC-06). To somebody of another school it is only offered.
 ///
 /// A role that was given here stays when a complete import of the school's lists does not name it.
 struct GiveRole: Sendable {
@@ -16,17 +16,27 @@ struct GiveRole: Sendable {
     let subject: String
     let by: UUID
     let now: Date
+    /// How an offer names somebody whose name the school does not know.
+    var knownAs: String?
+    /// Whether the person has accepted the offer of this role.
+    var isAccepted = false
+
+    enum Outcome: Sendable { case given, offered }
 
     /// - Throws: ``AppointmentRefused``.
-    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+    @discardableResult
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
         if let refused = try Appointment.of(by, at: school, about: personID, in: transaction).refusal(of: role) { throw refused }
         let kind = try transaction.first("select kind from person where id = \(personID) and not ended for update", as: String.self)
         guard let kind else { throw AppointmentRefused.nobody }
         guard kind != "pupil" else { throw AppointmentRefused.pupil }
-        guard try !wouldCrossUnregistered(in: transaction) else { throw AppointmentRefused.notRegistered }
         let classID = try schoolClass(in: transaction)
         if role == .classTeacher, classID == nil { throw AppointmentRefused.needsClass }
         let text = String(subject.trimmed.prefix(80))
+        if !isAccepted, try RoleOffer.isNeeded(for: personID, at: school, in: transaction) {
+            try RoleOffer.make(self, classID: classID, subject: text.isEmpty ? nil : text, in: transaction)
+            return .offered
+        }
         let isNew = try transaction.execute(
             """
             insert into role_held as r (id, person_id, school_id, role, class_id, subject, source)
@@ -36,24 +46,13 @@ struct GiveRole: Sendable {
                 source = 'appointment'
             where r.ended
             """) == 1
-        guard isNew else { return }
+        guard isNew else { return .given }
         var detail = ["role": role.rawValue]
         if classID != nil { detail["class"] = ClassName(className.trimmed)?.description ?? "" }
         if !text.isEmpty { detail["subject"] = text }
         try Audit.note(.roleGiven, by: by, about: personID, school: school, detail: detail, at: now, in: transaction)
         try Appointment.publish(personID, to: outbox, in: transaction)
-    }
-
-    /// Whoever invites somebody can register in his place. So until he has registered, nobody belongs to a municipality and to
-    /// anything else: a school would come by the municipality's money, or a municipality by the school's marks.
-    private func wouldCrossUnregistered(in transaction: borrowing Transaction) throws -> Bool {
-        let others = try SchoolsOf.person(personID, in: transaction).filter { $0 != school }
-        guard !others.isEmpty else { return false }
-        return try transaction.first(
-            """
-            select exists (select from school where id = any(\(others + [school])) and is_municipality)
-                and not exists (select from login where person_id = \(personID))
-            """, as: Bool.self) ?? false
+        return .given
     }
 
     private func schoolClass(in transaction: borrowing Transaction) throws -> UUID? {
@@ -95,6 +94,8 @@ struct TakeRole: Sendable {
         let isTaken = try transaction.execute(
             "update role_held set ended = true, ended_by = 'appointment' where id = \(roleID) and not ended") == 1
         guard isTaken else { return personID }
+        // An offer that still waits must not bring it back.
+        try transaction.execute("delete from role_offer where person_id = \(personID) and school_id = \(school) and role = \(text)")
         if Role.administering.contains(role) {
             let isKept = try transaction.first(
                 """

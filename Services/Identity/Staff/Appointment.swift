@@ -28,6 +28,9 @@ struct Appointment: Sendable {
         return Self.height(of: role) <= height ? nil : .above
     }
 
+    /// Whether he could have given all these roles. Only then may he hand out a way into the account that holds them.
+    func reaches(_ roles: [Role]) -> Bool { roles.allSatisfy { refusal(of: $0) == nil } }
+
     /// The roles he may give, in the order in which they are shown.
     var roles: [Role] { Role.allCases.filter { refusal(of: $0) == nil } }
 }
@@ -50,14 +53,16 @@ enum AppointmentRefused: Error, Equatable, Sendable, CaseIterable {
     case pupil
     case nobody
     case lastOne
-    /// He would work both at a municipality and elsewhere before he has a login.
-    case notRegistered
+    /// The number means somebody at more than one other school.
+    case ambiguous
+    case noSuchSchool
 
     /// Beside which field it is said.
     var field: String {
         switch self {
         case .needsClass, .noSuchClass: "class"
-        case .pupil, .nobody, .oneself, .notRegistered: "number"
+        case .pupil, .nobody, .oneself: "number"
+        case .ambiguous, .noSuchSchool: "from"
         case .notYours, .above, .lastOne: "role"
         }
     }
@@ -73,7 +78,8 @@ enum AppointmentRefused: Error, Equatable, Sendable, CaseIterable {
         case .pupil: "A pupil holds no role of the staff."
         case .nobody: "Nobody has this number."
         case .lastOne: "This is the last who administers the school: give the role to another first."
-        case .notRegistered: "This person was entered elsewhere and has not registered yet. Give the role after that."
+        case .ambiguous: "Several schools use this number. Write the name of the person's school in full."
+        case .noSuchSchool: "There is no school of this name."
         }
     }
 }

@@ -28,6 +28,7 @@ struct StaffPage: Page {
         let people: [Person]
         let appoint: String
         let number: Field
+        let from: Field
         let role: Field
         let className: Field
         /// Those whom the search found, or all of a small staff.
@@ -37,12 +38,14 @@ struct StaffPage: Page {
         /// That the search found nobody, or more than are shown.
         var note: String?
         var isRefused = false
+        var offers: [SentOffer] = []
     }
 
     /// A refused appointment, as it was typed.
     struct Typed: Sendable {
         let school: UUID
         let number: String
+        let from: String
         let role: String
         let className: String
         /// By field, in the reader's language.
@@ -58,7 +61,7 @@ struct StaffPage: Page {
     /// The most people that are listed without folds.
     private static let mostShown = 15
 
-    init(_ visit: Visit, _ schools: [(rules: SchoolRules, staff: [StaffMember], roles: [Role])], typed: Typed? = nil) {
+    init(_ visit: Visit, _ schools: [(rules: SchoolRules, staff: [StaffMember], roles: [Role])], offers: [RoleOffer] = [], typed: Typed? = nil) {
         title = visit.tr("Staff")
         let text = visit.query(Self.query) ?? ""
         search = FormRenderer(for: visit, typed: nil).field(Self.query, text)
@@ -80,8 +83,12 @@ struct StaffPage: Page {
                 appoint: Routes.address("/identity/schools/{school}/appointment", rules.id),
                 number: .text(
                     "number", visit.tr("Number in the lists"), value: typed?.number ?? "",
-                    hint: visit.tr("Somebody who already works at another school, or a parent who begins here."),
+                    hint: visit.tr("A parent of this school gets the role at once. Somebody of another school gets an offer."),
                     wrong: typed?.wrong["number"], autocomplete: "off", most: 40, isRequired: true, id: "number-\(rules.id.text)"),
+                from: .text(
+                    "from", visit.tr("The person's school, if it is another one"), value: typed?.from ?? "",
+                    hint: visit.tr("Its name or a part of it. Every school has numbers of its own."), wrong: typed?.wrong["from"],
+                    autocomplete: "off", most: 200, id: "from-\(rules.id.text)"),
                 role: .choice(
                     "role", visit.tr("Role"),
                     roles.map { .init($0.rawValue, visit.tr($0.english), isChosen: typed?.role == $0.rawValue) },
@@ -89,6 +96,7 @@ struct StaffPage: Page {
                 className: .text(
                     "class", visit.tr("Class, for a class teacher or tutor"), value: typed?.className ?? "",
                     wrong: typed?.wrong["class"], placeholder: "7Б", most: 10, id: "class-\(rules.id.text)"))
+            school.offers = offers.filter { $0.schoolID == rules.id }.map { SentOffer(visit, $0, givable: roles) }
             school.isRefused = typed != nil
             let found = school.people.filter { person in
                 // «7б» finds the teacher of 7 «Б».
@@ -135,6 +143,7 @@ struct RolesPage: Page {
     let places: [Place]
     let hasNone: Bool
     let worksElsewhere: Bool
+    let offers: [SentOffer]
     /// Why nothing can be given; nil when it can.
     let refusal: String?
     let mayGive: Bool
@@ -145,7 +154,7 @@ struct RolesPage: Page {
 
     init(
         _ visit: Visit, _ card: PersonCard, _ all: [HeldRole], schools: [(rules: SchoolRules, appointment: Appointment)],
-        typed: [String: String] = [:], wrong: [String: String] = [:]
+        offers: [RoleOffer] = [], typed: [String: String] = [:], wrong: [String: String] = [:]
     ) {
         title = visit.tr("Roles: %@", card.name.full)
         id = card.id
@@ -169,6 +178,9 @@ struct RolesPage: Page {
                                 sentence: visit.tr("What the role opens is closed at once; the next import of the lists does not give it back."),
                                 action: Routes.address("/identity/roles/{role}/end", role.id), decision: visit.tr("Take the role away")) : nil)
                 })
+        }
+        self.offers = schools.flatMap { rules, appointment in
+            offers.filter { $0.schoolID == rules.id }.map { SentOffer(visit, $0, givable: appointment.roles) }
         }
         hasNone = all.isEmpty
         let givable = Role.ofSchools.filter { role in schools.contains { $0.appointment.refusal(of: role) == nil } }

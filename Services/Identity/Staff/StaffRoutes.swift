@@ -42,7 +42,8 @@ struct StaffRoutes: Sendable {
             }
             return found
         }
-        return StaffPage(visit, found.map { (rules: $0.0, staff: $0.1, roles: $0.2) }, typed: typed)
+        let offers = try await cabinet.database.read { try RoleOffer.waiting(at: found.map(\.0.id), now: visit.now, in: $0) }
+        return StaffPage(visit, found.map { (rules: $0.0, staff: $0.1, roles: $0.2) }, offers: offers, typed: typed)
     }
 
     private func roles(_ visit: Visit, typed: [String: String] = [:], wrong: [String: String] = [:]) async throws -> RolesPage {
@@ -58,7 +59,9 @@ struct StaffRoutes: Sendable {
             return (card, try HeldRole.of(id, in: transaction), schools)
         }
         guard let (card, held, schools) = found else { throw Problem.notFound }
-        return RolesPage(visit, card, held, schools: schools.map { (rules: $0.0, appointment: $0.1) }, typed: typed, wrong: wrong)
+        let offers = try await cabinet.database.read { try RoleOffer.waiting(for: id, now: visit.now, in: $0) }
+        return RolesPage(
+            visit, card, held, schools: schools.map { (rules: $0.0, appointment: $0.1) }, offers: offers, typed: typed, wrong: wrong)
     }
 
     private func give(_ visit: Visit) async throws -> Answer {
@@ -81,7 +84,7 @@ struct StaffRoutes: Sendable {
             by: visit.viewer.personID, now: visit.now)
         let outbox = cabinet.outbox
         do {
-            try await cabinet.database.transaction { try command.run(in: $0, outbox) }
+            _ = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
         } catch let refused as AppointmentRefused {
             return try await again(refused == .notYours ? "school" : refused.field == "number" ? "role" : refused.field, visit.tr(refused.text))
         }
@@ -101,29 +104,30 @@ struct StaffRoutes: Sendable {
         }
     }
 
-    /// Somebody of another school, or a parent, is found by his number and gets his first role here.
+    /// A parent is found by his number and gets his first role here; somebody of another school gets an offer.
     private func appoint(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let form = try await visit.form()
         func text(_ field: String) -> String { String((form[field] ?? "").trimmed.prefix(40)) }
         let (number, className) = (text("number"), text("class"))
+        let from = String((form["from"] ?? "").trimmed.prefix(200))
         func again(_ field: String, _ wrong: String) async throws -> Answer {
             let typed = StaffPage.Typed(
-                school: school, number: number, role: text("role"), className: className, wrong: [field: wrong])
+                school: school, number: number, from: from, role: text("role"), className: className, wrong: [field: wrong])
             return .page(try await staff(visit, typed: typed), .unprocessableContent)
         }
         guard let role = Role(rawValue: text("role")) else { return try await again("role", visit.tr("Choose the role.")) }
         let (viewer, now, outbox) = (visit.viewer.personID, visit.now, cabinet.outbox)
         do {
-            let person = try await cabinet.database.transaction { transaction -> UUID in
-                let found = try transaction.first(
-                    "select id from person where lower(roster_number) = lower(\(number)) and not ended", as: UUID.self)
-                guard let found else { throw AppointmentRefused.nobody }
-                try GiveRole(
-                    personID: found, school: school, role: role, className: className, subject: "", by: viewer, now: now
+            let person = try await cabinet.database.transaction { transaction -> UUID? in
+                let found = try FindAppointee(number: number, from: from, school: school).run(in: transaction)
+                let outcome = try GiveRole(
+                    personID: found, school: school, role: role, className: className, subject: "", by: viewer, now: now,
+                    knownAs: ["№\u{a0}\(number)", from].filter { !$0.isEmpty }.joined(separator: ", ")
                 ).run(in: transaction, outbox)
-                return found
+                return outcome == .given ? found : nil
             }
+            guard let person else { return .seeOther("/identity/staff") }
             return .seeOther(Routes.address("/identity/people/{person}/roles", person))
         } catch let refused as AppointmentRefused {
             return try await again(refused.field, visit.tr(refused.text))

@@ -40,6 +40,7 @@ struct CorrectPerson: Sendable {
             return detail
         }
         guard var detail = differences else { throw EntryRefused.notOfThisSchool }
+        if detail.keys.contains(where: { $0 != "number" }), try !mayRename(in: transaction) { throw EntryRefused.keptElsewhere }
         if !detail.isEmpty {
             try transaction.execute(
                 """
@@ -73,6 +74,18 @@ struct CorrectPerson: Sendable {
         try touched.publish(to: outbox, in: transaction)
         try movements.note(outbox, in: transaction)
         return true
+    }
+
+    /// Of people who have to do with two schools, staff are corrected by the school of their oldest role, and parents by themselves.
+    private func mayRename(in transaction: borrowing Transaction) throws -> Bool {
+        let kept = try SchoolsOf.keeper(by, [.curator, .secretary], in: transaction)
+        if try SchoolsOf.shared([personID], beyond: kept, in: transaction).isEmpty { return true }
+        let first = try transaction.first(
+            """
+            select r.school_id from role_held r join person p on p.id = r.person_id
+            where p.id = \(personID) and p.kind = 'staff' and not r.ended order by r.id limit 1
+            """, as: UUID.self)
+        return first.map(kept.contains) ?? false
     }
 
     private func isPupil(in transaction: borrowing Transaction) throws -> Bool {

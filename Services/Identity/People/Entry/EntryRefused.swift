@@ -5,6 +5,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     /// There are people of this name: whoever types decides whether it is one of them.
     case namesakes
     case notOfThisSchool
+    case keptElsewhere
     case classNotEmpty
     case gradeUnknown
     case classKnown
@@ -18,6 +19,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         case .noSuchClass, .gradeUnknown, .classNotEmpty, .classKnown: "class"
         case .numberTaken: "number"
         case .firstDayNeeded, .beforeEarlierClass: "since"
+        case .keptElsewhere: "surname"
         case .leavesBeforeComing: "left"
         case .namesakes, .notOfThisSchool: "namesake"
         }
@@ -30,6 +32,8 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         case .numberTaken: "Somebody else has this number."
         case .namesakes: "There is somebody of this name at the school. Is it the same person?"
         case .notOfThisSchool: "This person is not of this school."
+        case .keptElsewhere:
+            "Another school knows this person too. Staff are corrected by the school that took them first; parents do it in their profile."
         case .classNotEmpty: "Somebody still learns or works in this class."
         case .gradeUnknown: "A class has a grade from 1 to 12 and a letter, like 7Б."
         case .classKnown: "The school has this class already."
