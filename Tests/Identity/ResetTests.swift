@@ -40,6 +40,20 @@ import Testing
         }
     }
 
+    @Test("D-04: a curator's list does not lead the director's letters elsewhere")
+    func address() async throws {
+        try await TwoSchools(school: school).open()
+        try await school.give("X3", login: "kholmov")
+        let list = """
+            school,staff_number,surname,given_name,gender,role,email
+            other,X3,Холмов,Иван,m,librarian,curator@example.org
+            """
+        let scope = try await ImportScope(school: school.place(coded: "other"), by: school.id("X1"))
+        let report = try await ImportRoster(roster: Roster(files: [("staff.csv", list)]), scope: scope).run(school.database, school.outbox)
+        #expect(report.skippedContacts == ["Холмов Иван"])
+        #expect(try await school.database.rows("select person_id from contact where email like 'curator@%'", as: UUID.self).isEmpty)
+    }
+
     @Test("D-04: a child who has left another school keeps his mother out of this curator's reach")
     func leaver() async throws {
         let two = TwoSchools(school: school)

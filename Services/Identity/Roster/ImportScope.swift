@@ -32,6 +32,19 @@ struct ImportScope: Sendable {
             ownNumber: try transaction.first("select number from list_number where person_id = \(by) and school_id = \(school)", as: String.self))
     }
 
+    /// Whoever decides where somebody's letters go may come by his password. So a list leaves the contacts of those whom another school
+    /// knows too, and of registered administrators whom its uploader could not appoint.
+    func keepingOwnContacts(among people: [UUID], in transaction: borrowing Transaction) throws -> Set<UUID> {
+        let appointment = try Appointment.of(by, at: school, about: nil, in: transaction)
+        let higher = Role.administering.filter { !appointment.reaches([$0]) }.map(\.rawValue)
+        let above = try transaction.rows(
+            """
+            select person_id from role_held join login using (person_id)
+            where school_id = \(school) and role = any(\(higher)) and not ended and person_id = any(\(people))
+            """, as: UUID.self)
+        return try SchoolsOf.shared(people, beyond: [school], in: transaction).union(above)
+    }
+
     /// The school's numbers of those who have gone from it to another: their data are no longer this one's to change.
     func strangers(in transaction: borrowing Transaction) throws -> Set<String> {
         Set(

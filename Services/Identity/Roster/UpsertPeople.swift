@@ -41,7 +41,7 @@ struct UpsertPeople {
             insert into list_number (school_id, person_id, number)
             select \(school), * from unnest(\(proposed)::uuid[], \(entries.map(\.number))::text[]) on conflict do nothing
             """)
-        let spared = scope == nil ? [] : try sharedUnderOtherNames(in: transaction)
+        let spared = scope == nil ? [] : try sharedUnderOtherLines(in: transaction)
         let written = try transaction.rows(
             """
             insert into person as p (id, kind, roster_number, surname, given_name, patronymic, gender, birth_on, room,
@@ -75,20 +75,21 @@ struct UpsertPeople {
         let known = try RosterKnown.people(entries.map(\.number), at: school, in: transaction)
         result.ids = known.mapValues(\.id)
         result.merged = Set(known.filter(\.value.isMerged).keys)
-        result.notes = spared.map { Sentence("%@ has to do with another school too: a list does not change this person's name.", $0.name.full) }
+        let renamed = spared.filter { owner in entries.contains { $0.number == owner.number && $0.name != owner.name } }
+        result.notes = renamed.map { Sentence("%@ has to do with another school too: a list does not change this person's name.", $0.name.full) }
         return result
     }
 
-    private func sharedUnderOtherNames(in transaction: borrowing Transaction) throws -> [NumberOwner] {
+    private func sharedUnderOtherLines(in transaction: borrowing Transaction) throws -> [NumberOwner] {
         let listed = Dictionary(entries.map { ($0.number, $0) }) { first, _ in first }
-        let renamed = try transaction.records(
+        let changed = try transaction.records(
             """
             select \(NumberOwner.columns) from list_number n join person p on p.id = n.person_id
             where n.school_id = \(school) and n.number = any(\(entries.map(\.number))) order by n.number
             """, as: NumberOwner.self
-        ).filter { listed[$0.number]?.name != $0.name && listed[$0.number]?.fingerprint != $0.lastLine }
-        let shared = try SchoolsOf.shared(renamed.map(\.id), beyond: [school], in: transaction)
-        return renamed.filter { shared.contains($0.id) }
+        ).filter { listed[$0.number]?.fingerprint != $0.lastLine }
+        let shared = try SchoolsOf.shared(changed.map(\.id), beyond: [school], in: transaction)
+        return changed.filter { shared.contains($0.id) }
     }
 }
 
@@ -98,10 +99,10 @@ struct UpsertContacts {
     /// Of a list that is brought on a page: it leaves the contacts of whoever has to do with another school too.
     var scope: ImportScope?
 
-    /// - Returns: whose contact is another now, and whose was skipped because another school knows him too.
+    /// - Returns: whose contact is another now, and whose was skipped because he keeps it himself.
     func run(in transaction: borrowing Transaction) throws -> (changed: Set<UUID>, skipped: Set<UUID>) {
         let given = entries.filter { $0.contact.phone != nil || $0.contact.email != nil }
-        let skipped = try scope.map { try SchoolsOf.shared(given.map(\.person), beyond: [$0.school], in: transaction) } ?? []
+        let skipped = try scope.map { try $0.keepingOwnContacts(among: given.map(\.person), in: transaction) } ?? []
         let entries = given.filter { !skipped.contains($0.person) }
         guard !entries.isEmpty else { return ([], skipped) }
         let changed = Set<UUID>(

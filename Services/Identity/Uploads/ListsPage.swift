@@ -213,7 +213,7 @@ struct ListPage: Page {
         account = AccountView(whole, visit)
         skippedContacts = report.skippedContacts.map { names in
             visit.tr(
-                "Telephone and e-mail are not taken from the list for: %@. Another school knows these people too, and one school does not decide where the letters of both go. They enter their contacts themselves, at registration or in the profile.",
+                "Telephone and e-mail are not taken from the list for: %@. Another school knows these people too, or their role stands above yours. They enter their contacts themselves, at registration or in the profile.",
                 Set(names).sorted().joined(separator: ", "))
         }
         let sums = [report.pupils, report.guardians, report.staff, report.classes]
