@@ -128,6 +128,8 @@ extension Permission {
         "complainOfPurchases", topic: .meals, wholeSchool: [.accountant], guardians: .granted)
     public static let seeMoney = Permission(
         "seeMoney", topic: .money, wholeSchool: [.accountant], guardians: .granted)
+    /// Why the budget pays for a child: a category's title, a subsidy's certificate. They tell of poverty and illness.
+    public static let seeBenefitGrounds = Permission("seeBenefitGrounds", topic: .money, wholeSchool: [.accountant], guardians: .legalOnly)
     /// AC-07: a parent sets what may be spent in a day. Whoever was let in to the money sees it and decides nothing about it
     /// (ID-30): that is for the guardians whom the school has named, the second parent as well as the first.
     public static let setLimit = Permission("setLimit", topic: .money, guardians: .legalOnly)
@@ -217,6 +219,10 @@ extension Permission {
         "seeCertificate", topic: .certificate, wholeSchool: [.accountant, .socialPedagogue], guardians: .granted)
     /// AC-08: enter certificates of entitlement.
     public static let manageSubsidies = Permission("manageSubsidies", wholeSchool: [.accountant, .socialPedagogue])
+    /// SM-2: a school's categories of free meals, their rates, and how many children have each.
+    public static let keepMealCategories = Permission("keepMealCategories", wholeSchool: heads + [.accountant, .socialPedagogue])
+    /// Who has a category by which document. It takes names, so it is not the accountant's (D-05).
+    public static let giveMealCategories = Permission("giveMealCategories", wholeSchool: heads + [.socialPedagogue])
     public static let seeRefunds = Permission("seeRefunds", wholeSchool: [.tutor, .cashier])
     /// AC-12: a refund is made with the tutor's participation; one who has a class decides about his class.
     public static let confirmRefund = Permission("confirmRefund", wholeSchool: [.tutor])
@@ -343,7 +349,7 @@ extension Permission {
         callRoll, endRollCall, seeWhoIsInside, seeClassPresence,
         seePortfolio, addAchievements,
         takeTests,
-        seeMealMonth, closeMealMonth, seeMealSheets, seeMealNames,
+        seeMealMonth, closeMealMonth, seeMealSheets, seeMealNames, keepMealCategories, giveMealCategories, seeBenefitGrounds,
         seeProgrammes,
         chooseCourses,
         seeContracts,

@@ -70,6 +70,7 @@ import Testing
             Set(parents.map(\.name)) == [
                 "setLimit", "setBans", "setPin", "moveMoney", "subscribeServices", "takeMoneyOut", "shareAccess", "representChild", "seeLooks",
                 "askTransfer", "sendAbsenceNotes", "setDiet", "addAchievements", "blockCards", "seeAbsenceFiles", "permitEarlyLeave",
+                "seeBenefitGrounds",
             ])
         for permission in parents {
             #expect(decide(isPrimary: true, isLegal: true, permission) == .allowed, "\(permission.name)")
