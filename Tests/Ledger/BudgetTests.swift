@@ -193,6 +193,48 @@ extension SchoolOfTests {
                 #expect(statement.contains(words), "\(words)")
             }
             #expect(try await !mother.get(path + ".json").body.contains(/"balance" ?: ?-/))
+            try await Self.othersRead(category, in: cabinet)
         }
+    }
+
+    /// An adult who was let in reads sums without their grounds, and nobody but a parent reads of compensation at home.
+    private static func othersRead(_ category: MealCategoryChanged, in cabinet: Cabinet) async throws {
+        let (school, person) = (cabinet.school, UUID.v7())
+        let grant = Guardianship(childID: school.masha, topics: [.money], isPrimary: false, until: nil, isLegal: false)
+        let home = MealCategoryChanged(
+            categoryID: .v7(), version: 1, schoolID: school.school, title: "Дети-инвалиды", kind: .home, gradeFrom: 1, gradeTo: 11,
+            meals: [], budget: .regional, rates: category.rates)
+        let document = MealEntitlementChanged(
+            entitlementID: .v7(), version: 1, categoryID: home.categoryID, personID: school.masha, schoolID: school.school,
+            validFrom: school.today - 30)
+        let subsidy = GrantSubsidy(
+            id: .v7(), child: school.masha, title: "Сироты", certificate: "У-17", issuer: "Опека", validFrom: school.today,
+            validUntil: school.today + 20, purpose: .any, amount: .roubles(150), rhythm: .once, by: school.accountant)
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: [], children: [grant]))], in: tx)
+            try KnownCategories.remember(Received(home), in: tx)
+            try KnownCategories.remember(Received(document), in: tx)
+            try subsidy.run(in: tx, at: school.now)
+        }
+        let (grounds, atHome) = (["Малоимущие", "Сироты", "У-17", "Опека"], ["Дети-инвалиды", "Компенсация"])
+        let paths = ["/ledger/money"] + ["statement", "subsidies"].map { "/ledger/children/\(school.masha.text)/\($0)" }
+        let readers = try await [(cabinet.mother(), grounds + atHome), (cabinet.accountant(), grounds), (cabinet.reader(person), [])]
+        for (reader, expected) in readers {
+            var read = ""
+            for path in paths + paths.map({ $0 + ".json" }) { read += try await reader.get(path).body.replacing("\u{A0}", with: " ") }
+            #expect((grounds + atHome).filter { read.contains($0) } == expected)
+            for sum in ["до 82 ₽", "из бюджета 82 ₽", "150 ₽"] { #expect(read.contains(sum), "\(sum)") }
+        }
+    }
+
+    @Test("a document that Canteen has deleted is nobody's, also when its earlier state arrives late") func deletedDocument() async throws {
+        let id = UUID.v7()
+        for version in [1, 2, 1] as [Int64] {
+            let state = MealEntitlementChanged(
+                entitlementID: id, version: version, categoryID: poor.categoryID, personID: school.masha, schoolID: school.school,
+                validFrom: school.today, ended: version == 2)
+            try await school.database.transaction { try KnownCategories.remember(Received(state), in: $0) }
+        }
+        #expect(try await school.database.rows("select person_id is null from meal_entitlement", as: Bool.self) == [true])
     }
 }

@@ -18,12 +18,20 @@ struct ChildCategory: Encodable, Sendable, Equatable {
     let endsSoon: Bool
 
     /// Those of these accounts' children, however many they are, in two statements.
-    static func of(_ accounts: [Account], _ visit: Visit, in transaction: borrowing Transaction) throws -> [UUID: [ChildCategory]] {
+    ///
+    /// - Parameters:
+    ///   - titled: the children whose grounds the reader may know; of others he reads only what the budget pays.
+    ///   - represented: those whose parent he is. Nobody else reads of compensation at home: it tells of illness, and would lead the
+    ///     accountant from a name on its list to this account.
+    static func of(
+        _ accounts: [Account], titled: [UUID], represented: [UUID], _ visit: Visit, in transaction: borrowing Transaction
+    ) throws -> [UUID: [ChildCategory]] {
         let children = try Directory.children(accounts.map(\.personID), in: transaction).filter { !$0.hasLeft }
         let days = children.map { child in accounts.first { $0.personID == child.id }?.today }
         let found = try transaction.records(
             """
-            select p.id, p.today, c.title, c.kind, c.meals, c.rates, e.valid_from, least(e.valid_until, c.valid_until) as valid_until,
+            select p.id, p.today, c.kind, c.meals, c.rates, e.valid_from, least(e.valid_until, c.valid_until) as valid_until,
+                case when p.id = any(\(titled)) then c.title end as title,
                 coalesce(e.valid_until <= coalesce(c.valid_until, e.valid_until), false) as has_term,
                 exists (
                     select from meal_entitlement later
@@ -34,6 +42,7 @@ struct ChildCategory: Encodable, Sendable, Equatable {
             join meal_category c on c.school_id = p.school_id and not c.ended and p.grade between c.grade_from and c.grade_to
             left join meal_entitlement e on e.person_id = p.id and e.category_id = c.id and not e.ended
             where (c.kind = 'grade' or e.id is not null) and least(e.valid_until, c.valid_until, p.today) = p.today
+                and (c.kind <> 'home' or p.id = any(\(represented)))
             order by c.kind <> 'grade', c.title, e.valid_from
             """
         ) { row in
@@ -50,7 +59,7 @@ struct ChildCategory: Encodable, Sendable, Equatable {
         let (hasTerm, until): (Bool, Day?) = try (row["has_term"], row["valid_until"])
         let meals = try row["meals", as: [String].self].map { Self.name(ofMeal: $0, visit) }.joined(separator: ", ")
         func date(_ day: Day) -> String { visit.format.date(day, thisYear: today.year) }
-        title = try row["title"]
+        title = try row["title", as: String?.self] ?? visit.tr("Free meals")
         pays =
             try row["kind", as: String.self] == MealCategoryKind.home.rawValue
             ? visit.tr("Compensation for meals at home: %@ for each school day. It does not come to this account.", visit.money(rate))

@@ -28,13 +28,14 @@ enum KnownCategories {
             """)
     }
 
+    /// A deleted document is kept without its child.
     static func remember(_ heard: Received<MealEntitlementChanged>, in transaction: borrowing Transaction) throws {
         let one = heard.event
         try transaction.execute(
             """
             insert into meal_entitlement as known (id, category_id, school_id, person_id, valid_from, valid_until, ended, version)
-            values (\(one.entitlementID), \(one.categoryID), \(one.schoolID), \(one.personID), \(one.validFrom), \(one.validUntil),
-                \(one.ended), \(heard.version))
+            values (\(one.entitlementID), \(one.categoryID), \(one.schoolID), \(one.ended ? nil : one.personID as UUID?),
+                \(one.validFrom), \(one.validUntil), \(one.ended), \(heard.version))
             on conflict (id) do update set category_id = excluded.category_id, school_id = excluded.school_id,
                 person_id = excluded.person_id, valid_from = excluded.valid_from, valid_until = excluded.valid_until,
                 ended = excluded.ended, version = excluded.version

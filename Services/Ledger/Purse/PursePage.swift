@@ -24,7 +24,8 @@ struct BalancePage: Page {
 extension PursePage {
     init(for visit: Visit, _ database: Database) async throws {
         let purses = try await database.read(keepingPlans: true) { tx in
-            let allowed = try Directory.children(of: visit.viewer, [.seeMoney, .setLimit], at: visit.now, in: tx)
+            let allowed = try Directory.children(
+                of: visit.viewer, [.seeMoney, .setLimit, .seeBenefitGrounds, .representChild], at: visit.now, in: tx)
             let (children, limited) = (allowed[0], Set(allowed[1].map(\.id)))
             let accounts = Dictionary(
                 try tx.accounts(.children(children.map(\.id)), at: visit.now).map { ($0.personID, $0) },
@@ -32,7 +33,8 @@ extension PursePage {
             // In the order in which the family's other pages show them: the chosen child, then that of the token.
             let order = visit.chosenFirst(visit.viewer.children, by: \.id).map(\.id)
             let lunches = try tx.usualLunches(of: accounts.values.map(\.id))
-            let categories = try ChildCategory.of(Array(accounts.values), visit, in: tx)
+            let categories = try ChildCategory.of(
+                Array(accounts.values), titled: allowed[2].map(\.id), represented: allowed[3].map(\.id), visit, in: tx)
             return children.compactMap { accounts[$0.id] }
                 .sorted { order.place(of: $0.personID) < order.place(of: $1.personID) }
                 .map { account -> Purse in

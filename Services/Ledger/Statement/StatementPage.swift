@@ -134,6 +134,7 @@ extension StatementPage {
         let categories: [ChildCategory]
         let seesCertificate: Bool
         let seesPurchases: Bool
+        let seesGrounds: Bool
         /// The rest of this month, where the picture has a forecast.
         let schoolDays: [Day: Bool]
     }
@@ -239,6 +240,9 @@ extension StatementPage.Reading {
                 ? [] : try tx.accounts(.children(Array(open.union(receivers))), at: visit.now)
             let requests = try tx.refundRequests(.charges(statement.charges, of: account.id))
             let (lunch, hasSubsidies) = try tx.usualLunchAndSubsidies(of: account.id)
+            let seesGrounds = powers.may(.seeBenefitGrounds, child)
+            let categories = try ChildCategory.of(
+                [account], titled: seesGrounds ? [child] : [], represented: powers.may(.representChild, child) ? [child] : [], visit, in: tx)
             return StatementPage.Reading(
                 account: account, filter: filter, statement: statement, lunch: lunch, roles: roles,
                 others: Dictionary(
@@ -246,9 +250,9 @@ extension StatementPage.Reading {
                 requests: Dictionary(grouping: requests, by: \.chargeID), mayChangeLimit: powers.may(.setLimit, child),
                 mayMove: accounts.contains { receivers.contains($0.personID) && $0.isOpen },
                 mayAskRefund: powers.may(.askRefund, child), mayTakeOut: powers.may(.takeMoneyOut, child),
-                hasSubsidies: hasSubsidies, categories: try ChildCategory.of([account], visit, in: tx)[child] ?? [],
+                hasSubsidies: hasSubsidies, categories: categories[child] ?? [],
                 seesCertificate: powers.may(.seeCertificate, child),
-                seesPurchases: powers.may(.seePurchases, child),
+                seesPurchases: powers.may(.seePurchases, child), seesGrounds: seesGrounds,
                 schoolDays: lunch != nil && filter.month == Month(of: account.today)
                     ? try tx.schoolDays(of: child, at: account.schoolID, in: account.today...filter.last) : [:])
         }

@@ -125,7 +125,7 @@ struct StatementRows {
         }
         if line.budget > .zero {
             let words = visit.tr("price %@, of it from the budget %@", visit.money(line.price), visit.money(line.budget))
-            parts.append(words + (line.categories.map { " (\($0))" } ?? ""))
+            parts.append(words + (line.categories.map { read.seesGrounds ? " (\($0))" : "" } ?? ""))
         }
         if line.subsidised > .zero { parts.append(visit.tr("of it by a subsidy: %@", visit.money(line.subsidised))) }
         // What happened at the cash desk says so itself.

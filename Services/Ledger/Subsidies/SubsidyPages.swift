@@ -42,7 +42,7 @@ struct SubsidyShown: Encodable, Sendable, Equatable {
 }
 
 extension SubsidyShown {
-    init(_ subsidy: Subsidy, _ movements: [SubsidyMovement], for visit: Visit) {
+    init(_ subsidy: Subsidy, _ movements: [SubsidyMovement], seesGrounds: Bool, for visit: Visit) {
         let shown = movements.map { movement in
             Movement(
                 when: visit.format.moment(movement.at, now: visit.now), what: visit.words(movement), amount: movement.amount,
@@ -65,7 +65,8 @@ extension SubsidyShown {
                 visit.tr("in force")
             }
         self.init(
-            id: subsidy.id, title: subsidy.title, certificate: subsidy.certificate, issuer: subsidy.issuer, validFrom: subsidy.validFrom,
+            id: subsidy.id, title: seesGrounds ? subsidy.title : visit.tr("Subsidy"),
+            certificate: seesGrounds ? subsidy.certificate : "", issuer: seesGrounds ? subsidy.issuer : "", validFrom: subsidy.validFrom,
             validUntil: subsidy.validUntil, term: visit.tr("from %@ to %@", visit.date(subsidy.validFrom), visit.date(subsidy.validUntil)),
             schedule: visit.words(subsidy.amount, subsidy.rhythm), amount: subsidy.amount, paysFor: visit.words(subsidy.purpose),
             balance: subsidy.balance, balanceText: visit.money(subsidy.balance), state: state, isValid: isValid, isEnded: isEnded,
@@ -118,6 +119,7 @@ extension ChildSubsidiesPage {
         let subsidies: [Subsidy]
         let movements: [SubsidyMovement]
         let seesPurchases: Bool
+        let seesGrounds: Bool
     }
 
     init(for visit: Visit, _ database: Database) async throws {
@@ -126,7 +128,8 @@ extension ChildSubsidiesPage {
             let subsidies = try tx.subsidies(.child(child))
             return try Reading(
                 account: tx.account(of: child, at: visit.now), lunch: tx.usualLunch(of: Account.id(of: child)), subsidies: subsidies,
-                movements: tx.subsidyMovements(of: subsidies.map(\.id), most: 60), seesPurchases: visit.may(.seePurchases, child, in: tx))
+                movements: tx.subsidyMovements(of: subsidies.map(\.id), most: 60), seesPurchases: visit.may(.seePurchases, child, in: tx),
+                seesGrounds: visit.may(.seeBenefitGrounds, child, in: tx))
         }
         guard let account = read.account else { throw Problem.notFound }
         let shown = read.movements.map { movement -> SubsidyMovement in
@@ -137,7 +140,8 @@ extension ChildSubsidiesPage {
         let bySubsidy = Dictionary(grouping: shown, by: \.subsidy)
         self.init(
             title: visit.tr("Subsidies"), purse: Purse(account, lunch: read.lunch, for: visit),
-            subsidies: read.subsidies.map { SubsidyShown($0, bySubsidy[$0.id] ?? [], for: visit) }, isEmpty: read.subsidies.isEmpty)
+            subsidies: read.subsidies.map { SubsidyShown($0, bySubsidy[$0.id] ?? [], seesGrounds: read.seesGrounds, for: visit) },
+            isEmpty: read.subsidies.isEmpty)
     }
 }
 
@@ -199,7 +203,7 @@ extension SubsidiesPage {
                     .init("month", visit.tr("every month"), isChosen: form["every"] == "month"),
                     .init("once", visit.tr("once"), isChosen: form["every"] == "once"),
                 ]),
-            wrong: wrong["id"], subsidies: subsidies.map { SubsidyShown($0, [], for: visit) }, isEmpty: all.isEmpty,
+            wrong: wrong["id"], subsidies: subsidies.map { SubsidyShown($0, [], seesGrounds: true, for: visit) }, isEmpty: all.isEmpty,
             search: search.field(hasFound: !subsidies.isEmpty, visit), count: subsidies.count, isRefused: !wrong.messages.isEmpty)
     }
 }
