@@ -255,6 +255,18 @@ import Web
                 let other = try await school.get(client, "/notifier/home", reader).1
                 #expect(!other.contains("Многодетные"))
             }
+            // Let in to the money, she reads that a document ends and not what it is for.
+            let grant = Guardianship(childID: school.masha, topics: [.money], isPrimary: false, until: nil, isLegal: false)
+            let ending = MealEntitlementEnding(
+                entitlementID: .v7(), personID: school.masha, schoolID: school.school, title: "Дети-инвалиды", lastDay: school.day + 14,
+                at: school.at(9))
+            try await school.database.transaction { tx in
+                try Directory.apply([Told(RightsChanged(personID: school.aunt, version: 2, roles: [], children: [grant]))], in: tx)
+                try Notice.tell([WhenSomethingHappens.notice(of: ending, day: school.day, version: 1)], in: tx)
+            }
+            let letIn = try await school.get(client, "/notifier/home", school.aunt).1
+            #expect(letIn.contains("истекает документ") && letIn.contains("Документ на льготное питание действует"))
+            #expect(!letIn.contains("Многодетные") && !letIn.contains("инвалиды"))
         }
     }
 

@@ -18,6 +18,8 @@ struct Sharing: Sendable, Equatable, Codable {
     var certificate: Bool?
     /// Whether he may tell the school of an absence; nil in letters, which do not offer it.
     var tellsAbsence: Bool?
+    /// Whether he may read why the budget pays for meals; nil in letters, which never say it.
+    var benefitGrounds: Bool?
 
     private static let ofGuardians: Set<Notice.Kind> = [.remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment]
 
@@ -86,6 +88,7 @@ struct Sharing: Sendable, Equatable, Codable {
         money = powers.may(.seeMoney, child)
         certificate = powers.may(.seeContracts, child)
         tellsAbsence = powers.may(.sendAbsenceNotes, child)
+        benefitGrounds = powers.may(.seeBenefitGrounds, child)
     }
 
     /// Whether it opens everything that another one opened.

@@ -93,7 +93,8 @@ extension WaitsForReader {
                     categories.insert(category).inserted
                 else { continue }
                 let headline = words.tr("the document for free meals ends")
-                let detail = words.tr("«%@», until %@: bring a new one if you have not yet", category, words.format.date(lastDay))
+                let title = day.sharing.benefitGrounds == true ? "«\(category)», " : ""
+                let detail = title + words.tr("until %@: bring a new one if you have not yet", words.format.date(lastDay))
                 lines.append(
                     WaitsForReader(
                         text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Whom to ask about it"),

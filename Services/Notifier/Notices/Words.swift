@@ -60,8 +60,8 @@ struct Words: Sendable {
         case .lowBalance(let available, let threshold):
             return tr("Less than %@ is left on the account: %@", format.money(threshold), format.money(available))
         case .service(let news, let title): return service(news, title)
-        case .documentEnds(let category, let lastDay):
-            return tr("The document for «%@» is valid until %@: bring a new one to the school", category, format.date(lastDay))
+        case .documentEnds(_, let lastDay):
+            return tr("The document for free meals is valid until %@: bring a new one to the school", format.date(lastDay))
         case .transfer(let state, let destination, let firstDay): return transfer(state, to: destination, from: firstDay)
         case .loanReminder(.overdue, let title, let dueOn): return tr("The library waits for «%@» since %@", title, format.date(dueOn))
         case .loanReminder(.soon, let title, let dueOn): return tr("«%@» is due back at the library by %@", title, format.date(dueOn))
