@@ -24,6 +24,8 @@ import Web
     /// Wakes the pages on which a kitchen sees how much to cook, by school.
     static let ordersChanged = CommittedChanges(channel: "canteen_orders")
 
+    static let settings = [SweepMealDocuments.term.setting]
+
     static let borrowedMigrations = [ListTables.migrations]
 
     static func main() async { await run() }
@@ -98,6 +100,7 @@ import Web
             ReturnDoubleCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ChargeFreedMeals(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             WarnOfEndingDocuments(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            SweepMealDocuments(parts),
             CompareSales(database: parts.database, outbox: parts.outbox, zone: parts.zone, logger: parts.logger),
             RemindOfMenu(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ForgetLists(parts.database, logger: parts.logger),

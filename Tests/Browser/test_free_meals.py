@@ -1,4 +1,4 @@
-"""Free meals: from the accountant's form to the till, with the network and without."""
+"""Free meals: from the deputy head's form to the till, with the network and without."""
 import re
 
 import pytest
@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 @pytest.mark.parametrize("is_offline", [False, True], ids=["online", "offline"])
 def test_a_child_without_money_gets_his_free_lunch(visitor, demo, is_offline):
-    """SM-1, SM-5: the accountant enters a document, and the till sells that child his lunch although he may spend nothing."""
+    """SM-1, SM-5: the deputy head enters a document, and the till sells that child his lunch although he may spend nothing."""
     child, code, name = demo.ask(f"""
         select p.id, p.pupil_code, n.surname || ' ' || n.given_name from canteen.directory_pupil p
         join canteen.directory_class c on c.id = p.class_id join canteen.directory_person n on n.id = p.id
@@ -16,7 +16,7 @@ def test_a_child_without_money_gets_his_free_lunch(visitor, demo, is_offline):
             and not exists (select from canteen.meal_entitlement e where e.person_id = p.id)
             and not exists (select from canteen.sale s where s.person_id = p.id and s.day = '{demo.today}')
         order by p.id limit 1""")[0]
-    page = visitor("accountant", PHONE if is_offline else DESK).go("/canteen/categories")
+    page = visitor("deputyHead", PHONE if is_offline else DESK).go("/canteen/categories")
     page.get_by_role("link", name="Дети с ОВЗ", exact=True).click()
     page.get_by_text("Добавить ребёнка").click()
     page.get_by_label("Ученик").select_option(child)
@@ -51,7 +51,7 @@ def test_a_pasted_list_is_previewed(visitor, demo):
         select n.surname || ' ' || n.given_name || ' ' || coalesce(n.patronymic, '') from canteen.directory_person n
         join canteen.directory_class c on c.id = n.class_id where n.is_pupil and c.grade = 8 and not n.ended
             and c.school_id = (select id from canteen.directory_school where name = 'Школа «Набережная»') order by n.id limit 1""")
-    page = visitor("accountant").go("/canteen/categories")
+    page = visitor("deputyHead").go("/canteen/categories")
     page.get_by_role("link", name="Загрузить список льготников").click()
     page.get_by_role("combobox", name="Категория").select_option(label="Малоимущие семьи")
     page.get_by_text("Вставить список вместо файла").click()

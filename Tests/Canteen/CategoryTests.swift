@@ -210,13 +210,15 @@ extension CanteenOfTests {
         #expect(ImportCategories.fits(written.foldedWords, "Ёлкина Анна Сергеевна".foldedWords) == fits)
     }
 
-    @Test("SM-2: the accountant makes a category, loads a list of names twice, and ends a document that the list does not bring back")
+    @Test("SM-2, D-05: the accountant makes a category and reads no name; the pedagogue loads a list twice, and ends a document for good")
     func pages() async throws {
         try await Counter.story(canteen) { counter in
-            let (canteen, person) = (counter.canteen, UUID.v7())
+            let (canteen, person, giver) = (counter.canteen, UUID.v7(), UUID.v7())
             try await canteen.database.transaction { tx in
-                let roles = [RoleHeld(schoolID: canteen.school, role: .accountant, classID: nil)]
-                try Directory.apply([Told(RightsChanged(personID: person, version: 1, roles: roles, children: [], ended: false))], in: tx)
+                for (id, role) in [(person, Role.accountant), (giver, .socialPedagogue)] {
+                    let roles = [RoleHeld(schoolID: canteen.school, role: role, classID: nil)]
+                    try Directory.apply([Told(RightsChanged(personID: id, version: 1, roles: roles, children: [], ended: false))], in: tx)
+                }
                 for (id, given) in [(canteen.masha, "Мария"), (canteen.timur, "Тимур")] {
                     let name = PersonName(surname: "Ким", given: given)
                     try Directory.apply(
@@ -224,6 +226,7 @@ extension CanteenOfTests {
                 }
             }
             let accountant = try await counter.reader(person, sections: ["categories"])
+            let pedagogue = try await counter.reader(giver, sections: ["categories"])
             PagesTests.isWhole(try await accountant.get("/canteen/categories"))
             let all = "/canteen/schools/\(canteen.school.text)/categories"
             var form = [
@@ -244,10 +247,10 @@ extension CanteenOfTests {
                 """
             @Sendable func load() async throws -> String {
                 let (lists, about) = ("/canteen/schools/\(canteen.school.text)/category-lists", String(address.suffix(36)))
-                let sent = try await accountant.post(lists, ["about": about], file: "file", named: "льготники.csv", Data(list.utf8))
+                let sent = try await pedagogue.post(lists, ["about": about], file: "file", named: "льготники.csv", Data(list.utf8))
                 let preview = try #require(sent.location, "\(sent.status)")
-                let seen = try await accountant.get(preview).body
-                _ = try await accountant.post(preview)
+                let seen = try await pedagogue.get(preview).body
+                _ = try await pedagogue.post(preview)
                 return seen
             }
             let preview = try await load()
@@ -257,18 +260,59 @@ extension CanteenOfTests {
             _ = try await load()
             let stored = try await canteen.database.rows("select id, version from meal_entitlement", as: UUID.self, Int64.self)
             #expect(stored.map(\.1) == [1])
-            let page = try await accountant.get(address)
+            let page = try await pedagogue.get(address)
             PagesTests.isWhole(page)
             #expect(page.body.contains("Ким Тимур") && page.body.contains("бессрочно") && !page.body.contains("Удалить категорию"))
 
             let document = "\(address)/documents/\(try #require(stored.first).0.text)"
-            PagesTests.isWhole(try await accountant.get(document))
-            _ = try await accountant.post(
+            PagesTests.isWhole(try await pedagogue.get(document))
+            for path in [all, address, address + ".json"] {
+                let seen = try await accountant.get(path)
+                let hidden = ["ким ", "удостоверение", canteen.timur.text, String(document.suffix(36)), "category-lists"]
+                #expect(seen.status == .ok && !hidden.contains { seen.body.lowercased().contains($0) }, "\(path)")
+            }
+            for path in [document, "/canteen/schools/\(canteen.school.text)/category-lists"] {
+                #expect(try await accountant.get(path).status == .notFound, "\(path)")
+            }
+            for path in [address + "/documents", document, document + "/deletion"] {
+                #expect(try await accountant.post(path).status == .notFound, "\(path)")
+            }
+            _ = try await pedagogue.post(
                 document, ["document": "Удостоверение", "number": "15", "from": "2026-11-01", "until": "2026-11-19"])
             #expect(try await load().contains("прекращено"))
             #expect(try await canteen.rates(of: canteen.timur, on: canteen.today - 1) == [82])
             #expect(try await canteen.rates(of: canteen.timur, on: canteen.today).isEmpty)
             #expect(try await counter.mother().get(address).status == .notFound)
         }
+    }
+
+    @Test("A document is kept for its term after its last day, its category's, or the child's leaving; one that holds stays")
+    func retention() async throws {
+        _ = try await open(balance: 0)
+        let (today, database) = (canteen.today, canteen.database)
+        let poor = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
+        let ending = try await canteen.category("Временная", .document, 1...11, [.lunch], roubles: 82)
+        try await canteen.give(poor, to: canteen.masha, number: "term", from: today - 9, until: today)
+        try await canteen.give(poor, to: canteen.masha, number: "holds", from: today + 1, until: nil)
+        try await canteen.give(ending, to: canteen.masha, number: "category", from: today, until: nil)
+        try await canteen.give(poor, to: canteen.timur, number: "leaver", from: today, until: nil)
+        let moved = PupilChanged(
+            personID: canteen.timur, version: 9, schoolID: .v7(), classID: .v7(), accountNumber: "0270000009", pupilCode: "I44F2EUE9")
+        try await database.transaction { [id = ending.id, left = canteen.now + 20 * 86_400] tx in
+            try tx.execute("update meal_category set valid_until = \(today + 10) where id = \(id)")
+            try Directory.apply([Told(moved, at: left)], in: tx)
+            try tx.execute("delete from outbox")
+        }
+        let sweeper = SweepMealDocuments(try await CanteenService.parts(database: database))
+        var kept: [String] = []
+        for days in [2200.0, 2201, 2211, 2222] {
+            _ = try await sweeper.sweep(at: canteen.now + days * 86_400)
+            kept += try await database.rows("select string_agg(document_number, ' ' order by id) from meal_entitlement", as: String.self)
+        }
+        #expect(kept == ["term holds category leaver", "holds category leaver", "holds leaver", "holds"])
+        struct Published: Decodable { let data: MealEntitlementChanged }
+        let published = try await database.rows("select body from outbox", as: Data.self)
+            .map { try EventCoding.decoder.decode(Published.self, from: $0).data }
+        #expect(published.count == 3 && published.allSatisfy { $0.ended && $0.version == 2 })
     }
 }

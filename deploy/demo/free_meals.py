@@ -1,4 +1,4 @@
-"""Who eats at the budget's cost: the accountant enters categories and documents on her pages."""
+"""Who eats at the budget's cost: the accountant enters categories, and the deputy head documents."""
 import datetime
 
 from opening import first_of_september
@@ -27,7 +27,7 @@ def give(demo: Demo) -> str:
                       " on c.id = p.class_id where not p.ended and p.roster_number not like '0-%' order by p.roster_number")
     family = [pupil for pupil in pupils if pupil[1] in demo.facts["family"]]
     others = [pupil[0] for pupil in pupils if int(pupil[3]) >= 5 and pupil[2] not in {child[2] for child in family}]
-    clerk = demo.signed_in("accountant")
+    clerk = demo.signed_in("deputyHead")
     clerk.add_handler(Stay())
     count, usual_end = 0, max(datetime.date(begin.year + 1, 8, 31), today + datetime.timedelta(days=60))
     for title, kind, (first, last), meals, budget, rate, document, every in CATEGORIES:

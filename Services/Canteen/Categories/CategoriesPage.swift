@@ -28,7 +28,7 @@ struct CategoriesPage: Page {
     /// For whoever works at several.
     let schools: LinkRow?
     let categories: [Row]
-    /// Where a list of children is loaded; nil while no category needs documents.
+    /// Where a list of children is loaded; nil while no category needs documents, and for the accountant.
     let lists: String?
     let address: String
     let token: UUID
@@ -45,13 +45,14 @@ extension CategoriesPage {
         let schools: [SchoolRecord]
         let categories: [MealCategory]
         let counts: [(category: UUID, children: Int, ending: Int)]
+        let mayGive: Bool
     }
 
     /// - Parameter school: nil for the reader's first.
     init(for visit: Visit, school: UUID?, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { tx in
-            let schools = try Directory.schools(of: visit.viewer, .manageSubsidies, in: tx)
+            let schools = try Directory.schools(of: visit.viewer, .keepMealCategories, in: tx)
             guard let chosen = schools.first(where: { school == nil || $0.id == school }) else { throw Problem.notFound }
             let today = chosen.zone.day(of: visit.now)
             let counts = try tx.rows(
@@ -64,7 +65,9 @@ extension CategoriesPage {
                 from entitled e left join lateral (select * from meal_entitlement own where own.id = e.entitlement_id offset 0) d on true
                 where e.school_id = \(chosen.id) and \(today) between e.from_on and e.until_on group by e.category_id
                 """, as: UUID.self, Int.self, Int.self)
-            return Reading(school: chosen, schools: schools, categories: try MealCategory.all(of: chosen.id, in: tx), counts: counts)
+            return try Reading(
+                school: chosen, schools: schools, categories: MealCategory.all(of: chosen.id, in: tx), counts: counts,
+                mayGive: Directory.decide(visit.viewer, .giveMealCategories, about: .school(chosen.id), on: today, in: tx) == .allowed)
         }
         let today = read.school.zone.day(of: visit.now)
         title = visit.tr("Free meals")
@@ -82,7 +85,7 @@ extension CategoriesPage {
                 childrenText: visit.trn(children, "%d child", "%d children"),
                 ending: ending == 0 ? nil : .wait(visit.tr("documents that end soon: %@", ending)))
         }
-        lists = read.categories.contains { $0.kind != .grade } ? ListDoor.categories.address(of: read.school.id) : nil
+        lists = read.mayGive && read.categories.contains { $0.kind != .grade } ? ListDoor.categories.address(of: read.school.id) : nil
         address = Routes.address("/canteen/schools/{school}/categories", read.school.id)
         token = .v7(at: visit.now)
         isFormOpen = form.typed != nil || categories.isEmpty

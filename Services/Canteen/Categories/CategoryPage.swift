@@ -54,9 +54,12 @@ struct CategoryPage: Page {
     let rule: String
     /// How many have it today.
     let children: Int
+    /// Empty for the accountant, who reads no names (D-05).
     let holders: [Holder]
-    /// Nil for a category by grade.
+    /// Nil for a category by grade, and for the accountant.
     let giving: Giving?
+    /// Who gives it, where the reader does not.
+    let givers: String?
     let documentsAddress: String
     let rates: [Rate]
     let ratesAddress: String
@@ -81,6 +84,7 @@ extension CategoryPage {
         /// Those with a document who are its pupils no more.
         let gone: [ChildRecord]
         let isInUse: Bool
+        let mayGive: Bool
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let school = try visit.uuid("school")
@@ -92,6 +96,7 @@ extension CategoryPage {
             let others = Set(documents.map(\.personID)).subtracting(pupils.map(\.id))
             gone = try others.isEmpty ? [] : Directory.children(others.sorted(), in: tx)
             isInUse = try SaveCategory.isInUse(category, in: tx)
+            mayGive = try Directory.decide(visit.viewer, .giveMealCategories, about: .school(school), on: today, in: tx) == .allowed
         }
 
         func isOfGrades(_ child: ChildRecord) -> Bool { child.className.map { category.grades.contains($0.grade) } ?? false }
@@ -109,11 +114,13 @@ extension CategoryPage {
         let eligible = read.pupils.filter(read.isOfGrades)
         let holding = Set(read.documents.filter { $0.validFrom <= today && today <= $0.lastDay }.map(\.personID))
         children = category.rate(on: today) == nil ? 0 : eligible.count { category.kind == .grade || holding.contains($0.id) }
-        holders = Self.holders(read, visit)
+        holders = read.mayGive ? Self.holders(read, visit) : []
         let given = holders.first { $0.id == visit.query(Self.given) }
         saved = visit.isAsked(.saved) ? visit.tr("Saved") + (given.map { ": \($0.name), \($0.term)" } ?? "") : nil
         documentsAddress = Routes.address("/canteen/schools/{school}/categories/{category}/documents", school, category.id)
-        giving = category.kind == .grade ? nil : Giving(category, among: eligible, on: today, form(.document), isOpen: refused == .document)
+        let isGiven = category.kind != .grade
+        giving = isGiven && read.mayGive ? Giving(category, among: eligible, on: today, form(.document), isOpen: refused == .document) : nil
+        givers = isGiven && !read.mayGive ? visit.tr("The social pedagogue, a deputy head or the director enters who has it.") : nil
         rates = category.rates.reversed().map {
             Rate(
                 from: $0.from, amount: $0.amount,

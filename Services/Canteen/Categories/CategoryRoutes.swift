@@ -8,41 +8,44 @@ extension CanteenRoutes {
         let database = database
         let (form, documents) = (CategoryForm(database: database, outbox: outbox), DocumentForm(database: database, outbox: outbox))
         let school = RouteSubject.school(parameter: "school")
-        book.page("/canteen/categories", .manageSubsidies, about: .anySchool) { try await CategoriesPage(for: $0, school: nil, database) }
-        book.page("/canteen/schools/{school}/categories", .manageSubsidies, about: school) {
+        book.page("/canteen/categories", .keepMealCategories, about: .anySchool) {
+            try await CategoriesPage(for: $0, school: nil, database)
+        }
+        book.page("/canteen/schools/{school}/categories", .keepMealCategories, about: school) {
             try await CategoriesPage(for: $0, school: $0.uuid("school"), database)
         }
         book.form(
-            "/canteen/schools/{school}/categories", .manageSubsidies, about: school, inputs: CategoryForm.inputs.and(CategoryForm.rate),
+            "/canteen/schools/{school}/categories", .keepMealCategories, about: school, inputs: CategoryForm.inputs.and(CategoryForm.rate),
             again: { try await CategoriesPage(for: $0, school: $0.uuid("school"), database, errors: $1) }
         ) { try await form.make($0) }
         book.page(
-            "/canteen/schools/{school}/categories/{category}", .manageSubsidies, about: school, inputs: Input.saved.and(CategoryPage.given)
+            "/canteen/schools/{school}/categories/{category}", .keepMealCategories, about: school,
+            inputs: Input.saved.and(CategoryPage.given)
         ) { try await CategoryPage(for: $0, database) }
         book.form(
-            "/canteen/schools/{school}/categories/{category}", .manageSubsidies, about: school, inputs: CategoryForm.inputs,
+            "/canteen/schools/{school}/categories/{category}", .keepMealCategories, about: school, inputs: CategoryForm.inputs,
             again: { try await CategoryPage(for: $0, database, refused: .category, errors: $1) }
         ) { try await form.change($0) }
         book.form(
-            "/canteen/schools/{school}/categories/{category}/rates", .manageSubsidies, about: school, inputs: CategoryForm.rate,
+            "/canteen/schools/{school}/categories/{category}/rates", .keepMealCategories, about: school, inputs: CategoryForm.rate,
             again: { try await CategoryPage(for: $0, database, refused: .rate, errors: $1) }
         ) { try await form.setRate($0) }
         book.form(
-            "/canteen/schools/{school}/categories/{category}/deletion", .manageSubsidies, about: school,
+            "/canteen/schools/{school}/categories/{category}/deletion", .keepMealCategories, about: school,
             again: { try await CategoryPage(for: $0, database, refused: .deletion, errors: $1) }
         ) { try await form.delete($0) }
         book.form(
-            "/canteen/schools/{school}/categories/{category}/documents", .manageSubsidies, about: school, inputs: DocumentForm.inputs,
+            "/canteen/schools/{school}/categories/{category}/documents", .giveMealCategories, about: school, inputs: DocumentForm.inputs,
             again: { try await CategoryPage(for: $0, database, refused: .document, errors: $1) }
         ) { try await documents.give($0) }
-        book.page("/canteen/schools/{school}/categories/{category}/documents/{document}", .manageSubsidies, about: school) {
+        book.page("/canteen/schools/{school}/categories/{category}/documents/{document}", .giveMealCategories, about: school) {
             try await DocumentPage(for: $0, database)
         }
         book.form(
-            "/canteen/schools/{school}/categories/{category}/documents/{document}", .manageSubsidies, about: school,
+            "/canteen/schools/{school}/categories/{category}/documents/{document}", .giveMealCategories, about: school,
             inputs: DocumentForm.inputs, again: { try await DocumentPage(for: $0, database, errors: $1) }
         ) { try await documents.correct($0) }
-        book.post("/canteen/schools/{school}/categories/{category}/documents/{document}/deletion", .manageSubsidies, about: school) {
+        book.post("/canteen/schools/{school}/categories/{category}/documents/{document}/deletion", .giveMealCategories, about: school) {
             try await documents.delete($0)
         }
         ListDoor.categories.add(to: &book, database, outbox, pages)

@@ -9,9 +9,9 @@ import Tables
 import Web
 
 extension ListDoor {
-    /// Where the accountant or the social pedagogue brings the children of a category, by their names.
+    /// Where the social pedagogue or a head brings the children of a category, by their names.
     static let categories = ListDoor(
-        "/canteen/schools/{school}/category-lists", .manageSubsidies,
+        "/canteen/schools/{school}/category-lists", .giveMealCategories,
         from: [Home("categories", "Free meals", "/canteen/schools/{school}/categories")],
         .init(
             title: "Load children with free meals", field: "The list of children",

@@ -53,6 +53,21 @@ struct MealEntitlement: Sendable, Equatable {
         try found("\(after)::uuid is null or id > \(after) order by id limit \(limit)", in: transaction).map { $0.changed() }
     }
 
+    /// Those that were over before a day, locked: by their term, with their category, because the child left, or as a mistake.
+    static func over(before day: Day, limit: Int, in transaction: borrowing Transaction) throws -> [MealEntitlement] {
+        try found(
+            """
+            least(
+                valid_until, case when ended then entered_at::date end,
+                (select c.valid_until from meal_category c where c.id = meal_entitlement.category_id),
+                (select max(stay.until_at)::date from directory_past_class stay
+                    where stay.person_id = meal_entitlement.person_id and stay.school_id = meal_entitlement.school_id and not exists (
+                        select from directory_pupil p where p.id = stay.person_id and p.school_id = stay.school_id and not p.ended))
+            ) < \(day)
+            limit \(limit) for update skip locked
+            """, in: transaction)
+    }
+
     /// Stores and publishes it as it is; `GiveCategory` has the rules.
     func save(by person: UUID?, in transaction: borrowing Transaction, outbox: Outbox) throws {
         var takesAway = isDeleted

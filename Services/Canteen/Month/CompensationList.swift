@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Paper
@@ -8,7 +9,9 @@ import Web
 /// A month's compensation child by child, as one reader has it on page and paper.
 struct CompensationList: Sendable {
     struct Child: Sendable {
+        /// What page and forms call him by: `person`, or an alias for the accountant.
         let id: UUID
+        let person: UUID
         let who: String
         let schoolClass: String
         let documents: String
@@ -37,12 +40,32 @@ struct CompensationList: Sendable {
         let days = try Compensation(of: booked, today: visit.today, in: transaction).days
         let naming = try MonthNaming(booked, people: Set(days.map(\.person)), isOfAccounts: false, for: visit, in: transaction)
         self.naming = naming
-        children = Dictionary(grouping: days, by: \.person).map { id, days in
-            Child(
-                id: id, who: naming.pupil(id), schoolClass: naming.schoolClass(of: id, on: days.last?.day ?? month.last),
+        let byChild = Dictionary(grouping: days, by: \.person).sorted { naming.order(of: $0.key) < naming.order(of: $1.key) }
+        let ids = try Self.identifiers(of: byChild.map(\.key), at: booked.school, for: visit, in: transaction)
+        children = zip(ids, byChild).map { id, child in
+            let (person, days) = child
+            return Child(
+                id: id, person: person, who: naming.pupil(person),
+                schoolClass: naming.schoolClass(of: person, on: days.last?.day ?? month.last),
                 documents: Set(days.map(\.document)).sorted().joined(separator: "; "), own: days.filter { $0.day >= month.first },
                 corrections: days.filter { $0.day < month.first })
-        }.sorted { naming.order(of: $0.id) < naming.order(of: $1.id) }
+        }
+    }
+
+    /// A child's identifier opens his account to the accountant, so beside his name she gets an alias (D-05). It comes from his first
+    /// document, which she never sees: one made of his identifier she could compute for every account.
+    private static func identifiers(
+        of people: [UUID], at school: UUID, for visit: Visit, in transaction: borrowing Transaction
+    ) throws -> [UUID] {
+        let decision = try Directory.decide(visit.viewer, .seeMealNames, about: .school(school), on: visit.today, in: transaction)
+        guard decision != .allowed else { return people }
+        let rows = try transaction.rows(
+            "select person_id, id from meal_entitlement where person_id = any(\(people)) and school_id = \(school) order by entered_at, id",
+            as: UUID.self, UUID.self)
+        let documents = Dictionary(rows, uniquingKeysWith: { first, _ in first })
+        return people.enumerated().map { place, person in
+            documents[person].map { UUID.derived(from: $0, "compensation") } ?? UUID.derived(from: school, "compensation \(place)")
+        }
     }
 
     /// «14 × 168,04», and so for each rate.

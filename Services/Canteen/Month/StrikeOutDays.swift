@@ -33,15 +33,15 @@ struct StrikeOutDays {
             throw FieldErrors(input, visit.tr("This list is of %@: choose a day of it.", month.period(visit)))
         }
         try await database.transaction { tx in
-            let booked = try Self.open(month, of: school, visit, in: tx)
-            let own = try Compensation(of: booked, today: visit.today, in: tx).days.filter { $0.person == child }
-            guard !own.isEmpty else { throw FieldErrors(inputs.child, visit.tr("Choose one.")) }
-            let days = own.map(\.day).filter(period.contains)
+            guard let listed = try Self.find(child, month, of: school, visit, in: tx) else {
+                throw FieldErrors(inputs.child, visit.tr("Choose one."))
+            }
+            let days = listed.own.map(\.day).filter(period.contains)
             guard !days.isEmpty else { throw FieldErrors(inputs.days.first, visit.tr("None of these days is on the child's list so far.")) }
             try tx.execute(
                 """
                 insert into struck_day (school_id, day, person_id, reason, struck_by, struck_at)
-                select \(school), unnest(\(days)), \(child), \(reason), \(visit.viewer.personID), \(visit.now)
+                select \(school), unnest(\(days)), \(listed.person), \(reason), \(visit.viewer.personID), \(visit.now)
                 on conflict (school_id, day, person_id) do update
                 set reason = excluded.reason, struck_by = excluded.struck_by, struck_at = excluded.struck_at
                 """)
@@ -53,20 +53,23 @@ struct StrikeOutDays {
         let (school, inputs) = (try visit.uuid("school"), Self.restoring)
         let (month, child, days) = try await visit.formReader().read(inputs.month, inputs.child, inputs.days)
         try await database.transaction { tx in
-            _ = try Self.open(month, of: school, visit, in: tx)
-            try tx.execute(
-                "delete from struck_day where school_id = \(school) and person_id = \(child) and day = any(\(days.filter(month.contains)))")
+            guard let person = try Self.find(child, month, of: school, visit, in: tx)?.person else {
+                throw FieldErrors(inputs.child, visit.tr("Choose one."))
+            }
+            let restored = days.filter(month.contains)
+            try tx.execute("delete from struck_day where school_id = \(school) and person_id = \(person) and day = any(\(restored))")
         }
         return Self.saved(month, of: school)
     }
 
-    private static func open(_ month: SheetMonth, of school: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws
-        -> BookedMonth
-    {
+    /// Locks an open month and finds a child by what the reader's own list calls him.
+    private static func find(
+        _ child: UUID, _ month: SheetMonth, of school: UUID, _ visit: Visit, in transaction: borrowing Transaction
+    ) throws -> CompensationList.Child? {
         try BookedMonth.lock(school, in: transaction)
         let booked = try BookedMonth.of(school, month, in: transaction)
         guard !booked.isClosed else { throw FieldErrors(inputs.month, visit.tr("The month is closed: its list does not change any more.")) }
-        return booked
+        return try CompensationList(month, for: visit, in: transaction).children.first { $0.id == child }
     }
 
     private static func saved(_ month: SheetMonth, of school: UUID) -> Answer {

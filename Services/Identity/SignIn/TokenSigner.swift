@@ -55,7 +55,7 @@ enum StaffSections {
         ("refunds", .seeRefunds), ("subsidies", .manageSubsidies), ("catalogue", .manageServices), ("class-services", .chargeServices),
         ("people", .managePeople), ("invitations", .issueInvitations), ("transfers", .confirmTransfers), ("arrivals", .seeArrivals),
         ("devices", .manageDevices), ("staff", .administer), ("meals", .seeMenu), ("consents", .seeConsents),
-        ("categories", .manageSubsidies),
+        ("categories", .keepMealCategories),
         // Everybody of a school borrows there.
         ("my-books", .searchLibrary),
         ("visitors", .announceVisitors), ("roll-call", .callRoll), ("early-leave", .seeEarlyLeave), ("fire", .switchFireMode),

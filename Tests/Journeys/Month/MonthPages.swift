@@ -79,7 +79,11 @@ enum MonthPages {
         let lines: [Line]
     }
 
-    struct Compensation: Decodable { let total: Int64 }
+    struct Compensation: Decodable {
+        struct Child: Decodable { let id: String }
+        let total: Int64
+        let children: [Child]
+    }
 
     struct Checks: Decodable {
         struct Item: Decodable {

@@ -13,6 +13,12 @@ import Testing
 @Suite("The accountant's month") struct MonthTests {
     private typealias School = MonthSchool
 
+    /// What a reader's list of October's compensation calls its child by.
+    private static func listedChild(_ school: School, _ reader: Browser) async throws -> String {
+        let list = try await reader.monthPage(school.canteen("compensation?month=2026-10"), as: MonthPages.Compensation.self)
+        return try #require(list.children.first).id.lowercased()
+    }
+
     @Test("SM-4, SM-6, SM-7, SM-8, SM-9, SM-10, D-05: October 2026 comes out to the kopeck on pages, in XLSX and in PDF")
     func example() async throws {
         try await School.run { school, readers in
@@ -24,8 +30,9 @@ import Testing
             }
             school.setClock(School.november(1))
             let (accountant, director) = (readers.accountant, readers.director)
+            let alias = try await Self.listedChild(school, accountant)
             let struck = [
-                "month": "2026-10", "child": school.id(.atHome).text, "from": "16.10.2026", "until": "20.10.2026", "reason": "Санаторий",
+                "month": "2026-10", "child": alias, "from": "16.10.2026", "until": "20.10.2026", "reason": "Санаторий",
             ]
             for _ in 1...2 { #expect(try await accountant.post(school.canteen("compensation/striking"), struck).status == .seeOther) }
             try await school.sign(accountant)
@@ -190,8 +197,9 @@ import Testing
             school.setClock(School.october(31), hour: 23)
             let eaten = try await school.sell(lunchFor: School.prices.lunch, to: .atHome, on: School.october(5))
             #expect(try await compensation("2026-10") == 16 * rate)
+            let alias = try await Self.listedChild(school, accountant)
             var day = [
-                "month": "2026-10", "child": school.id(.atHome).text, "from": "2026-10-06", "reason": "Болезнь", "day": "2026-10-06",
+                "month": "2026-10", "child": alias, "from": "2026-10-06", "reason": "Болезнь", "day": "2026-10-06",
             ]
             #expect(try await accountant.post(striking, day).status == .seeOther)
             #expect(try await compensation("2026-10") == 15 * rate)
@@ -224,6 +232,35 @@ import Testing
             #expect(try await [compensation("2026-11"), compensation("2027-01")] == [18 * rate + 200, 0])
             let closed = try await school.site.ledger.database.rows("select month from closed_month order by month", as: Day.self)
             #expect(closed.map(\.iso) == ["2026-10-01", "2026-11-01", "2026-12-01"])
+        }
+    }
+
+    @Test("D-05: a name on the list of compensation leads the accountant to no account; document and reason go after their term")
+    func compensatedChild() async throws {
+        try await School.run { school, readers in
+            school.setClock(School.november(1))
+            let (accountant, child, list) = (readers.accountant, school.id(.atHome).text, school.canteen("compensation?month=2026-10"))
+            let alias = try await Self.listedChild(school, accountant)
+            #expect(try await Self.listedChild(school, readers.director) == child)
+            for (id, opens) in [(child, true), (alias, false)] {
+                for path in ["/ledger/children/\(id)/statement", "/canteen/children/\(id)/purchases"] {
+                    #expect(try await accountant.get(path).status == (opens ? .ok : .notFound), "\(path)")
+                }
+                let form = ["month": "2026-10", "child": id, "from": "2026-10-06", "reason": "Больница"]
+                let answer = try await accountant.post(school.canteen("compensation/striking"), form)
+                #expect(answer.status == (opens ? .unprocessableContent : .seeOther))
+            }
+            #expect(try await !accountant.get(list).body.lowercased().contains(child))
+
+            try await school.sign(accountant)
+            try await school.close("2026-10", accountant)
+            let sweeper = SweepMealDocuments(try await CanteenService.parts(database: school.site.canteen.database))
+            for (days, isKept) in [(2199.0, true), (2200, false)] {
+                _ = try await sweeper.sweep(at: school.site.now + days * 86_400)
+                let page = try await accountant.get(list).body
+                #expect(page.contains("Больница") == isKept && page.contains("Приказ 17") == isKept)
+                #expect(try await accountant.monthPage(list, as: MonthPages.Compensation.self).total == 16 * 16_804)
+            }
         }
     }
 }

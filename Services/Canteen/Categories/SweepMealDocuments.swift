@@ -1,0 +1,59 @@
+import Configuration
+import Events
+import Foundation
+import Kernel
+import Logging
+import Messaging
+import Postgres
+import Service
+
+/// Deletes documents of free meals after their term, and takes documents and reasons off old lists of compensation. Sums stay.
+struct SweepMealDocuments: RepeatedWork {
+    static let name = "old documents of free meals"
+
+    /// The default covers the rest of an accounting year and five more.
+    static let term = RetentionTerm(
+        "retention.mealDocumentDays", of: "documents of free meals, after their last day", defaultDays: 2200, minimumDays: 400)
+
+    let logger: Logger
+    var pause: Duration { .seconds(6 * 3600) }
+    private let database: Database
+    private let outbox: Outbox
+    private let days: Int?
+
+    init(_ parts: Parts) {
+        (database, outbox, logger) = (parts.database, parts.outbox, parts.logger)
+        days = Self.term.days(in: parts.configuration)
+    }
+
+    func round() async throws -> Int { try await sweep(at: Date()) }
+
+    /// - Returns: how many rows were deleted or blanked.
+    func sweep(at now: Date) async throws -> Int {
+        guard let days else { return 0 }
+        // The term is far longer than the difference between two schools' clocks.
+        let oldest = SchoolZone.moscow.day(of: now) - days
+        let documents = try await BatchDeletion().run { limit in
+            try await database.transaction { try delete(before: oldest, limit: limit, in: $0) }
+        }
+        // A dash still says that the day was struck out, which corrections go by.
+        let month = SheetMonth(of: oldest).first
+        let closed = try await database.execute(
+            """
+            update compensated_day set document = '', reason = case when reason = '' then '' else '—' end
+            where month < \(month) and (document <> '' or reason not in ('', '—'))
+            """)
+        let struck = try await database.execute("update struck_day set reason = '—' where day < \(month) and reason <> '—'")
+        return documents + closed + struck
+    }
+
+    /// Each is published as ended, by which Ledger forgets whose it was.
+    private func delete(before day: Day, limit: Int, in transaction: borrowing Transaction) throws -> Int {
+        let old = try MealEntitlement.over(before: day, limit: limit, in: transaction)
+        for var document in old {
+            (document.isDeleted, document.version) = (true, document.version + 1)
+            try outbox.publish(document.changed(), in: transaction)
+        }
+        return try transaction.execute("delete from meal_entitlement where id = any(\(old.map(\.id)))")
+    }
+}
