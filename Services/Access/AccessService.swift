@@ -85,6 +85,7 @@ import Web
             HearingChanges(passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
             AnswerQuestions(parts: parts, watch: questionsHeard), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
             NoticeSilentDevices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+            SweepWaitingCards(database: parts.database, logger: parts.logger),
             NoteUptime(database: parts.database, logger: parts.logger),
             ReviewDeviceMessages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),

@@ -10,7 +10,19 @@ enum WhatIsKept {
         traces: { person, tx in
             try DeviceMessage.forget(person, in: tx)
             try ForgetReadings.of(person, in: tx)
+            try tx.execute("delete from waiting_card t where \(waitsFor(person))")
         })
+
+    /// A line of a card list has no identifier of its person. It is his while he has its number at its school; one that is nobody's
+    /// goes with `SweepWaitingCards`.
+    private static func waitsFor(_ person: UUID) -> SQL {
+        """
+        (t.school_id, t.person_number) in (
+            select school_id, roster_number from directory_person where id = \(person)
+            union all select n.key::uuid, n.value from directory_person p, jsonb_each_text(p.list_numbers) n where p.id = \(person)
+            union all select school_id, roster_number from directory_pupil where id = \(person))
+        """
+    }
 
     private static let tables: [KeptTable] = [
         KeptTable("passage", about: ["person_id"], .deleted),
@@ -21,6 +33,7 @@ enum WhatIsKept {
         KeptTable("reading", about: ["person_id"], .blanked("person_id = null, card = null")),
         KeptTable("roll_call_tick", about: ["person_id"], merely: ["ticked_by"], .deleted),
         KeptTable("card", about: ["person_id"], .deleted),
+        KeptTable("waiting_card", about: [], where: { waitsFor($0) }, .deleted),
         // The card is the school's.
         KeptTable("spare_card", about: ["person_id"], .blanked("person_id = null, card_id = null, given_on = null")),
         KeptTable("terminal_user", about: ["person_id"], .deleted),

@@ -42,6 +42,10 @@ import Testing
             }
             #expect((kept.about + kept.merely).contains(column), "\(table).\(column) is neither `about` nor `merely` in WhatIsKept")
         }
+        let byNumber = try await TestDatabase.current.database.rows(
+            "select table_name::text from information_schema.columns where table_schema = current_schema() and column_name = 'person_number'",
+            as: String.self)
+        for table in byNumber { #expect(known[table] != nil, "\(table) names people by their numbers, and is not in WhatIsKept") }
         let signatures = try await TestDatabase.current.database.rows(
             """
             select table_name || '.' || column_name from information_schema.columns
