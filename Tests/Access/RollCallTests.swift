@@ -196,4 +196,46 @@ import Web
             #expect(try await keeper.get(call).body.contains(#"id="missing-visitors" data-printed"#))
         }
     }
+
+    @Test("BY-09: outside an alarm, list and result tell a reader only where those are whom he may see anyway") func sight() async throws {
+        try await school.story { [self] client in
+            try await school.openGate()
+            let (now, place, other) = (Date(), school.school, UUID.v7())
+            for pupil in 0..<2 { try await school.pass(pupil, .entered, at: max(now - 240, SchoolZone.moscow.start(of: school.today))) }
+            try await school.pass(1, .left, at: now)
+            let roles = [
+                RoleHeld(schoolID: place, role: .subjectTeacher), RoleHeld(schoolID: place, role: .classTeacher, classID: .v7()),
+                RoleHeld(schoolID: .v7(), role: .director),
+            ]
+            try await school.database.transaction {
+                try Directory.apply([Told(RightsChanged(personID: other, version: 1, roles: roles, children: []))], in: $0)
+            }
+            let (teacher, keeper) = (try await school.browser(client, school.teacher), try await school.browser(client, school.gateGuard))
+            let colleague = try await school.browser(client, other)
+            _ = try await keeper.post("/access/schools/\(place.text)/visitors", ["name": "Гость"])
+            @Sendable func located(_ reader: Browser) async throws -> [String] {
+                try await send(RollCallMarks(), by: reader).groups.flatMap(\.people).filter { $0.isInside || $0.leftAt != nil }.map(\.name)
+            }
+            let (pupils, all) = (["Белова Маша", "Волков Егор"], ["Белова Маша", "Волков Егор", "Гость"])
+            #expect(try await [located(keeper), located(teacher), located(colleague)] == [all, pupils, []])
+            let copy = try await send(RollCallMarks(), by: colleague).groups
+            #expect(copy.first?.people.count { $0.isWithheld == true } == 5 && !copy.contains { $0.id == "visitors" })
+
+            try await school.database.transaction { try FireMode.start(school: place, by: other, at: now, in: $0) }
+            #expect(try await located(colleague) == all)
+            try await school.database.transaction { try FireMode.end(school: place, by: other, at: now, in: $0) }
+            #expect(try await located(colleague).isEmpty)
+
+            let call = try #require(try await keeper.post("/access/roll-calls").location)
+            #expect(try await located(colleague) == all)
+            #expect(try await result(call, colleague).missing.map(\.name) == all)
+            _ = try await keeper.post(call + "/ticks", ["out": school.masha.text, "name": "Курьер"])
+            _ = try await keeper.post(call + "/end")
+            #expect(try await located(colleague).isEmpty)
+            let own = try await result(call, teacher)
+            #expect((own.out + own.missing).map(\.name) == pupils)
+            let page = try await colleague.get(call).body
+            #expect(page.contains("Вышли: 2") && page.contains("Полный итог") && !(all + ["Курьер"]).contains { page.contains($0) })
+        }
+    }
 }

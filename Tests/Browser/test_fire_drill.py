@@ -43,6 +43,13 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     expect(teacher.get_by_role("list", name="Вышли").get_by_role("checkbox", checked=True)).to_have_count(2)
     expect(teacher.get_by_text("Ждут отправки: 3")).to_be_visible()
     fits(teacher)
+    # Her list did not say who of another class has come, so she asks for all of them.
+    classes = teacher.get_by_role("group", name="Классы").get_by_role("button")
+    classes.filter(has_not=teacher.get_by_text(own, exact=True)).first.click()
+    expect(teacher.locator("#roll-unsure")).to_be_visible()
+    expect(teacher.locator("#roll-missing li").first).to_be_visible()
+    expect(teacher.locator("#roll-others li, #roll-missing small:not(:empty)")).to_have_count(0)
+    classes.filter(has=teacher.get_by_text(own, exact=True)).click()
 
     guard.reload()
     guard.get_by_role("button", name="Начать перекличку").click()

@@ -13,6 +13,8 @@ struct Roll: Sendable {
         let isInside: Bool
         /// When he went out, if that is the last thing known of him.
         let leftAt: Date?
+        /// He neither learns nor works here, so his name alone says that he has come.
+        let isGuest: Bool
 
         /// Whether the roll call waits for him. Passing the turnstile outwards does not say that he has reached the others.
         func isExpected(at call: RollCall) -> Bool { isInside || (leftAt ?? .distantPast) >= call.beganAt - RollCall.lead }
@@ -33,17 +35,16 @@ struct Roll: Sendable {
         let moment = past?.overAt ?? visit.now
         let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
         let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, in: tx)
-        func somebody(_ id: UUID, _ name: String) -> Somebody {
-            let isInside = gates.inside.contains(id)
-            return Somebody(id: id, name: name, isInside: isInside, leftAt: isInside ? nil : gates.leftAt[id])
-        }
-
         var pupils = try Directory.pupils(ofSchool: school.id, in: tx)
         var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools).subtracting([.operatorOfSystem]), in: tx)
         let others = gates.inside.union(gates.leftAt.keys).union(ticked).subtracting(pupils.map(\.id) + adults.map(\.id))
         let formerPupils = try Directory.children(Array(others), in: tx)
         pupils += formerPupils
         adults += try Directory.people(Array(others.subtracting(formerPupils.map(\.id))), in: tx).values
+        func somebody(_ id: UUID, _ name: String) -> Somebody {
+            let isInside = gates.inside.contains(id)
+            return Somebody(id: id, name: name, isInside: isInside, leftAt: isInside ? nil : gates.leftAt[id], isGuest: others.contains(id))
+        }
 
         let earlier = past == nil ? [:] : try Self.classes(of: pupils, at: school.id, on: days.upperBound, in: tx)
         let byClass = Dictionary(grouping: pupils) { earlier[$0.id] ?? ($0.schoolID == school.id ? $0.className : nil) }
@@ -86,7 +87,7 @@ struct Roll: Sendable {
             where visit.school_id = \(school) and visit.day between \(days.lowerBound) and \(days.upperBound) and visit.entered_at <= \(moment)
             order by v.id, visit.entered_at desc
             """, as: UUID.self, String.self, Date?.self
-        ).map { Somebody(id: $0.0, name: $0.1, isInside: $0.2 == nil, leftAt: $0.2) }
+        ).map { Somebody(id: $0.0, name: $0.1, isInside: $0.2 == nil, leftAt: $0.2, isGuest: true) }
     }
 }
 

@@ -12,6 +12,8 @@ struct RollCallList: Codable, Sendable {
         let name: String
         let isInside: Bool
         let leftAt: Int64?
+        /// True where the reader may not know where he is: `isInside` says nothing then.
+        var isWithheld: Bool?
     }
 
     struct Group: Codable, Sendable {
@@ -68,13 +70,19 @@ extension RollCallList {
         mayEnd = try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(school.id)
         let classes = try Directory.roles(of: visit.viewer.personID, in: tx).filter { $0.schoolID == school.id }.compactMap(\.classID)
         own = try Directory.classes(classes, in: tx).filter { !$0.hasEnded }.map(\.name).min().map(Roll.id(of:))
-        groups = try Roll(of: school, for: visit, in: tx).groups.map { group in
-            let people = group.people.map {
-                Somebody(id: $0.id.text, name: $0.name, isInside: $0.isInside, leftAt: $0.leftAt.map(milliseconds))
+        let last = try RollCall.all(at: school.id, in: tx).last
+        let isAlarm = try FireMode.isOn(school: school.id, in: tx) || last?.isRunning(at: visit.now) == true
+        let sight = try RollSight(of: visit.viewer, at: school.id, isAlarm: isAlarm, in: tx)
+        groups = try Roll(of: school, for: visit, in: tx).groups.compactMap { group in
+            let people = group.people.compactMap { one -> Somebody? in
+                guard sight.includes(one.id) else {
+                    return one.isGuest ? nil : Somebody(id: one.id.text, name: one.name, isInside: false, leftAt: nil, isWithheld: true)
+                }
+                return Somebody(id: one.id.text, name: one.name, isInside: one.isInside, leftAt: one.leftAt.map(milliseconds))
             }
-            return Group(id: group.id, name: group.name, people: people)
+            return people.isEmpty ? nil : Group(id: group.id, name: group.name, people: people)
         }
-        guard let last = try RollCall.all(at: school.id, in: tx).last, visit.now < last.beganAt + RollCall.longest else {
+        guard let last, visit.now < last.beganAt + RollCall.longest else {
             (call, ended) = (nil, nil)
             return
         }

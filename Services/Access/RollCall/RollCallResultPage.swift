@@ -28,6 +28,8 @@ struct RollCallResultPage: Page {
     let summary: String
     /// The gates had nobody inside, so the list of the missing proves nothing.
     let isUnknown: Bool
+    /// It is over, and the reader finds only his own pupils by name; `summary` counts the whole school.
+    let isPartial: Bool
     let missing: [Group]
     /// It is over and more are missing than a class has, so their classes begin folded.
     let isFolded: Bool
@@ -46,6 +48,7 @@ extension RollCallResultPage {
         let school: SchoolRecord
         let call: RollCall
         let roll: Roll
+        let sight: RollSight
         let ticks: [RollCallTick]
         let tickers: [UUID: PersonRecord]
         let mayEnd: Bool
@@ -63,8 +66,9 @@ extension RollCallResultPage {
             let late = tick.receivedAt > call.overAt ? visit.tr("arrived after the end") : nil
             return [by, late].compactMap(\.self).joined(separator: ", ")
         }
+        func isMissing(_ person: Roll.Somebody) -> Bool { person.isExpected(at: call) && ticked[person.id] == nil }
         missing = read.roll.groups.compactMap { one in
-            let people = one.people.filter { $0.isExpected(at: call) && ticked[$0.id] == nil }.map { person in
+            let people = one.people.filter { isMissing($0) && read.sight.includes($0.id) }.map { person in
                 let note = person.leftAt.map { visit.tr("went out at %@", format.time($0)) }
                 return Somebody(id: person.id.text, name: person.name, note: note ?? "")
             }
@@ -73,16 +77,18 @@ extension RollCallResultPage {
         let listed = read.roll.groups.map { one in
             group(
                 one.id, one.name,
-                one.people.compactMap { person in
+                one.people.filter { read.sight.includes($0.id) }.compactMap { person in
                     ticked[person.id].map { Somebody(id: person.id.text, name: person.name, note: note(of: $0)) }
                 })
         }
         let typed = read.ticks.compactMap { tick in tick.typedName.map { Somebody(id: tick.person.text, name: $0, note: note(of: tick)) } }
-        out = (listed + [group("typed", visit.tr("Not on the list"), typed)]).compactMap(\.self)
+        isPartial = read.sight != .everybody
+        out = (listed + [group("typed", visit.tr("Not on the list"), isPartial ? [] : typed)]).compactMap(\.self)
         title = visit.tr("Result of the roll call")
         school = read.school.name
         when = "\(call.began(format, now: visit.now)), \(call.state(for: visit, format))"
-        summary = visit.tr("Not ticked: %@. Came out: %@.", missing.reduce(0) { $0 + $1.count }, out.reduce(0) { $0 + $1.count })
+        let all = read.roll.groups.flatMap(\.people)
+        summary = visit.tr("Not ticked: %@. Came out: %@.", all.count(where: isMissing), all.count { ticked[$0.id] != nil } + typed.count)
         isUnknown = !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isExpected(at: call) } }
         let isRunning = call.isRunning(at: visit.now)
         isFolded = !isRunning && missing.flatMap(\.people).count > Self.maximumUnfolded
@@ -104,7 +110,8 @@ extension RollCallResultPage {
         let named = Set(ticks.filter { $0.typedName == nil }.map(\.person))
         return Read(
             school: school, call: call,
-            roll: try Roll(of: school, past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx), ticks: ticks,
+            roll: try Roll(of: school, past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx),
+            sight: try RollSight(of: visit.viewer, at: id, isAlarm: call.isRunning(at: visit.now), in: tx), ticks: ticks,
             tickers: try Directory.people(Array(Set(ticks.compactMap(\.tickedBy))), in: tx),
             mayEnd: try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(id))
     }

@@ -30,6 +30,7 @@
   let chosen = history.state?.group;
 
   // The groups with, for each person, whether he is ticked and whether the roll call waits for him.
+  // A list from before the alarm withholds where most people are: it waits for all of those.
   function groupsOf(list, call) {
     const out = new Set(call.ticks.map((tick) => tick.person));
     const wasInside = (one) => one.isInside || one.leftAt >= call.beganAt - list.lead;
@@ -37,8 +38,9 @@
     const groups = list.groups.map((group) => ({
       ...group,
       people: group.people.map((one) => ({
-        id: one.id, name: one.name, group: group.name, isOut: out.has(one.id), isExpected: wasInside(one) || (!isSure && group.id !== "visitors"),
-        note: one.isInside ? "" : wasInside(one) ? filled(words.left, timeOf(one.leftAt)) : words.notIn,
+        id: one.id, name: one.name, group: group.name, isOut: out.has(one.id), isWithheld: one.isWithheld,
+        isExpected: wasInside(one) || one.isWithheld || (!isSure && group.id !== "visitors"),
+        note: one.isInside || one.isWithheld ? "" : wasInside(one) ? filled(words.left, timeOf(one.leftAt)) : words.notIn,
       })),
     }));
     // A typed name is known by its tick.
@@ -177,7 +179,8 @@
       return;
     }
     const { groups, isSure } = groupsOf(list, call), whole = summary(groups.flatMap((group) => group.people));
-    part("unsure").hidden = isSure;
+    const shown = groups.find((group) => group.id === (chosen ?? list.own));
+    part("unsure").hidden = isSure && !shown?.people.some((one) => one.isWithheld);
     part("end").hidden = !list.mayEnd;
     // With a connection it is the guard who says that an alarm is over.
     part("anew").hidden = list.mayEnd || !rollCall.trouble;
