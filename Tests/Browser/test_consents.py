@@ -104,16 +104,16 @@ def test_consents_are_given_at_registration_counted_at_school_and_taken_back(vis
     section.get_by_role("link", name="Согласия", exact=True).click()
     expect(page.get_by_role("heading", name="Согласия")).to_be_visible()
     expect(page.locator("li", has_text="Обработка персональных данных")).to_contain_text("получено")
-    expect(page.locator("li", has_text="Фото и видео")).to_contain_text("не дано")
-    decides(page, "Фото и видео", "Дать согласие")
+    expect(page.locator("li", has_text="Сведения о здоровье")).to_contain_text("не дано")
+    decides(page, "Сведения о здоровье", "Дать согласие")
     for reader in readers:
-        assert counts(reader, school_class) == [before[0] + 1, before[1] + 1, before[2], before[3]]
+        assert counts(reader, school_class) == [before[0] + 1, before[1] + 1]
     row = readers[0].get_by_role("row", name=re.compile(child.name))
     readers[0].get_by_role("link", name=re.compile("«")).first.click()
     expect(row.get_by_role("cell").nth(1)).to_have_text("получено", use_inner_text=True)
-    expect(row.get_by_role("cell").nth(3)).to_have_text("не дано", use_inner_text=True)
-    decides(page, "Фото и видео", "Отозвать")
-    expect(page.locator("li", has_text="Фото и видео")).to_contain_text("отозвано")
+    expect(row.get_by_role("cell")).to_have_count(2)
+    decides(page, "Сведения о здоровье", "Отозвать")
+    expect(page.locator("li", has_text="Сведения о здоровье")).to_contain_text("отозвано")
     readers[0].reload()
     expect(row.get_by_role("cell").nth(1)).to_have_text("отозвано", use_inner_text=True)
     assert counts(readers[1], school_class) == [before[0] + 1, *before[1:]]

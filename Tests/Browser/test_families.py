@@ -151,11 +151,11 @@ def test_both_parents_decide_alike(visitor, demo):
     father.reload()
     expect(father.get_by_text("ждёт принимающую школу")).to_have_count(0)
     father.goto(f"/identity/children/{child}/consents")
-    submit(father, "Дать согласие", within="main li:has-text('Фото и видео')")
+    submit(father, "Дать согласие", within="main li:has-text('Сведения о здоровье')")
     mother.goto(f"/identity/children/{child}/consents")
-    photos = mother.locator("li", has_text="Фото и видео")
-    expect(photos).to_contain_text("получено")
-    expect(photos).to_contain_text(name)
+    health = mother.locator("li", has_text="Сведения о здоровье")
+    expect(health).to_contain_text("получено")
+    expect(health).to_contain_text(name)
     # Each sees the other among those who see the child, and neither is noted as one who looked.
     for page in (father, mother):
         page.goto("/identity/family")

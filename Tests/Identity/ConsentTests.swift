@@ -21,12 +21,12 @@ import Testing
             }
         }
         #expect([ConsentState.open, .given, .outdated, .withdrawn].map(\.holds) == [false, true, true, false])
-        #expect(ConsentPurpose.asked(of: .guardian) == [.personalData] && ConsentPurpose.asked(of: .pupil) == ConsentPurpose.allCases)
+        #expect(ConsentPurpose.concerning(.guardian) == [.personalData] && ConsentPurpose.concerning(.pupil) == ConsentPurpose.allCases)
     }
 
     private func lines(_ number: String) async throws -> [ConsentLine] {
         let id = try await school.id(number)
-        return try await school.database.read { try ConsentsOf.read(id, in: $0) }
+        return try await school.database.read { try ConsentsOf.all(id, in: $0) }
     }
 
     private func state(_ number: String, _ purpose: ConsentPurpose) async throws -> ConsentState? {

@@ -175,7 +175,8 @@ import Web
             let profile = try await browser.get("/identity/profile")
             #expect(profile.body.contains("получено") && profile.body.contains("Изменить"))
             let child = try await browser.get("/identity/children/\(anna.text)/consents")
-            #expect(child.body.contains("Фото и видео") && child.body.contains("Ветрова Анна Михайловна"))
+            #expect(child.body.contains("Сведения о здоровье") && child.body.contains("Ветрова Анна Михайловна"))
+            #expect(!child.body.contains("Фото и видео") && !child.body.contains("достижений"))
             for match in child.body.matches(of: /action="(\/identity\/children\/[0-9a-f-]{36}\/consents\/[0-9a-f-]{36})"/) {
                 #expect(try await browser.post(String(match.output.1), ["given": "yes"]).status == .seeOther)
             }
@@ -188,7 +189,10 @@ import Web
             #expect(try await father.post(photos, ["given": "no"]).status == .seeOther)
             let withdrawn = try await browser.get("/identity/children/\(anna.text)/consents")
             #expect(withdrawn.body.contains("отозвано") && withdrawn.body.contains("решение: М.\u{a0}Ветров"))
+            // No page asks for it, but one that was given can be taken back.
+            #expect(!withdrawn.body.contains(photos))
             #expect(try await father.post(photos, ["given": "yes"]).status == .seeOther)
+            #expect(try await browser.get("/identity/children/\(anna.text)/consents").body.contains(photos))
             for login in ["irina", "anna"] {
                 let other = Browser(await browser.sameClient)
                 _ = try await signIn(other, login)
@@ -208,6 +212,7 @@ import Web
             let third = try await school.classID("3А")
             let mine = try await teacher.get("/identity/consents")
             #expect(mine.body.contains("/identity/classes/\(seventh.text)/consents") && mine.body.contains("1 из 2") && !mine.body.contains(third.text))
+            for table in [list, mine] { #expect(table.body.contains("Фото и видео") && !table.body.contains("достижений")) }
             #expect(list.body.contains("href=\"/identity/consents\""))
             let curator = Browser(await browser.sameClient)
             _ = try await signIn(curator, "curator")
@@ -219,7 +224,7 @@ import Web
             #expect(empty.status == .unprocessableContent && empty.body.contains("title-wrong") && empty.body.contains("text-wrong"))
             // The whole installation is the operator's.
             #expect(try await curator.post("/identity/consent-texts", ["school": "all", "purpose": "photos", "title": "А", "text": "Б"]).status == .unprocessableContent)
-            #expect(try await curator.post("/identity/consent-texts", ["school": id.text, "purpose": "photos", "title": "Съёмка", "text": "Наши слова"]).status == .seeOther)
+            #expect(try await curator.post("/identity/consent-texts", ["school": id.text, "purpose": "health", "title": "Здоровье", "text": "Наши слова"]).status == .seeOther)
             #expect(try await browser.get("/identity/children/\(anna.text)/consents").body.contains("не дано"))
             let card = try await curator.get("/identity/people/\(anna.text)")
             #expect(card.body.contains("Сведения о здоровье") && card.body.contains("получено"))

@@ -20,7 +20,10 @@ enum ConsentPurpose: String, CaseIterable, Sendable, Codable {
     /// Whether it concerns pupils alone; everybody is asked for the rest.
     var isOfPupils: Bool { self != .personalData }
 
-    static func asked(of kind: InvitationKind) -> [ConsentPurpose] { allCases.filter { kind == .pupil || !$0.isOfPupils } }
+    /// Zvonok shows no photographs and publishes no achievements, so it asks for neither. What was decided stays, and can be taken back.
+    var isAsked: Bool { self != .photos && self != .results }
+
+    static func concerning(_ kind: InvitationKind) -> [ConsentPurpose] { allCases.filter { kind == .pupil || !$0.isOfPupils } }
 }
 
 /// The last decision about a text, whichever version.

@@ -87,8 +87,8 @@ extension ConsentPurpose {
             isOfChild
                 ? "Once it is taken back, no letter tells anybody of the child. The cabinet stays open to you."
                 : "Once it is taken back, the evening letter does not come any more; letters about your own access still do."
-        case .photos: "Without it the child is not photographed, and pictures that are shown are taken down within seven days."
-        case .results: "Without it the child's name is taken from the lists that the school keeps itself."
+        case .photos, .results:
+            "It is not asked for here any more and changes nothing in the cabinet. The school sees your decision in the list of the class."
         case .health:
             "Once it is taken back, nobody at the school reads of allergies and diet. Until then nurse, teacher, tutor, cook and cashier do."
         }

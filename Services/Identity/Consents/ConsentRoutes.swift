@@ -119,7 +119,8 @@ struct ConsentRoutes: Sendable {
                 """
                 select distinct on (t.purpose, s.name, t.school_id) t.id, t.purpose, t.school_id, s.name, t.version, t.title, t.published_at
                 from consent_text t left join school s on s.id = t.school_id
-                where t.school_id is null or t.school_id = any(\(mine))
+                where (t.school_id is null or t.school_id = any(\(mine)))
+                    and (t.purpose = any(\(ConsentPurpose.allCases.filter(\.isAsked).map(\.rawValue))) or t.published_by is not null)
                 order by t.purpose, s.name nulls first, t.school_id, t.version desc
                 """
             ) { row in
@@ -139,7 +140,7 @@ struct ConsentRoutes: Sendable {
             school: .choice("school", visit.tr("For whom"), places, wrong: field("school")),
             purpose: .choice(
                 "purpose", visit.tr("What for"),
-                ConsentPurpose.allCases.map { .init($0.rawValue, visit.tr($0.text), isChosen: typed["purpose"] == $0.rawValue) },
+                ConsentPurpose.allCases.filter(\.isAsked).map { .init($0.rawValue, visit.tr($0.text), isChosen: typed["purpose"] == $0.rawValue) },
                 wrong: field("purpose")),
             heading: .text(
                 "title", visit.tr("Title"), value: typed["title"] ?? "", wrong: field("title"), most: PublishConsentText.longestTitle,

@@ -18,6 +18,8 @@ struct ConsentLine: Sendable, Equatable {
     let lastBy: PersonName?
 
     var state: ConsentState { ConsentState(last, present: version) }
+    var isShown: Bool { purpose.isAsked || last != nil }
+    var isAwaited: Bool { purpose.isAsked && (state == .open || state == .outdated) }
 }
 
 /// A class with how many of its pupils' families have agreed to what.
@@ -27,17 +29,23 @@ struct ClassConsents: ClassOfSchool, Equatable {
     let schoolID: UUID
     let schoolName: String
     let pupils: Int
+    /// Of what is asked, or was decided by somebody.
     let given: [ConsentPurpose: Int]
 }
 
 /// What a person is asked, by the schools he has to do with: the school's own words where it has some, else the installation's.
 enum ConsentsOf {
     static func read(_ personID: UUID, in transaction: borrowing Transaction) throws -> [ConsentLine] {
+        try all(personID, in: transaction).filter(\.isShown)
+    }
+
+    /// With what no page asks for: programs still record decisions about it.
+    static func all(_ personID: UUID, in transaction: borrowing Transaction) throws -> [ConsentLine] {
         let kind = try transaction.first("select kind from person where id = \(personID)", as: String.self)
             .flatMap(InvitationKind.init(rawValue:))
         guard let kind else { return [] }
         let schools = try SchoolsOf.person(personID, in: transaction)
-        return try lines([(personID, schools)], ConsentPurpose.asked(of: kind), in: transaction)[personID] ?? []
+        return try lines([(personID, schools)], ConsentPurpose.concerning(kind), in: transaction)[personID] ?? []
     }
 
     /// The same for all pupils of a class at once.
@@ -84,10 +92,15 @@ enum ConsentsOf {
             ClassConsents(
                 id: row.id, name: row.name, schoolID: row.school.id, schoolName: row.school.name, pupils: row.pupils.count,
                 given: Dictionary(
-                    uniqueKeysWithValues: ConsentPurpose.allCases.map { purpose in
+                    uniqueKeysWithValues: purposes(shownAmong: row.pupils.flatMap { decided[$0] ?? [] }).map { purpose in
                         (purpose, row.pupils.count { pupil in decided[pupil]?.contains { $0.purpose == purpose && $0.state.holds } ?? false })
                     }))
         }
+    }
+
+    /// The columns of a table of these lines.
+    static func purposes(shownAmong lines: [ConsentLine]) -> [ConsentPurpose] {
+        ConsentPurpose.allCases.filter { purpose in purpose.isAsked || lines.contains { $0.purpose == purpose && $0.isShown } }
     }
 
     private struct Text {

@@ -48,13 +48,13 @@ struct ConsentsPage: Page {
             return Line(
                 title: line.title, purpose: visit.tr(line.purpose.text), school: line.schoolName, version: line.version,
                 text: Routes.address("/identity/consent-texts/{text}", line.textID), state: line.state, stateWords: visit.tr(line.state.text),
-                isOpen: line.state == .open || line.state == .outdated,
+                isOpen: line.isAwaited,
                 decided: line.last.map { last in
                     [visit.format.moment(last.at, now: visit.now), by].compactMap(\.self).joined(separator: ", ")
                 },
                 action: child.map { Routes.address("/identity/children/{child}/consents/{text}", $0.id, line.textID) }
                     ?? Routes.address("/identity/profile/consents/{text}", line.textID),
-                mayGive: mayDecide && line.state != .given,
+                mayGive: mayDecide && line.purpose.isAsked && line.state != .given,
                 mayWithdraw: mayDecide && line.state.holds,
                 effect: visit.tr(
                     line.purpose.effect(
@@ -128,14 +128,15 @@ struct ConsentOverviewPage: Page {
 
     init(_ visit: Visit, _ classes: [ClassConsents]) {
         title = visit.tr("Consents")
-        purposes = ConsentPurpose.allCases.map { visit.tr($0.text) }
+        let columns = ConsentPurpose.allCases.filter { purpose in purpose.isAsked || classes.contains { $0.given[purpose] != nil } }
+        purposes = columns.map { visit.tr($0.text) }
         schools = classes.bySchool().map { school in
             School(
                 name: school.name,
                 classes: school.classes.map { item in
                     SchoolClass(
                         id: item.id, name: item.name.description, address: Routes.address("/identity/classes/{class}/consents", item.id),
-                        cells: visit.consentCells { purpose in
+                        cells: visit.consentCells(columns) { purpose in
                             let given = item.given[purpose] ?? 0
                             return (visit.tr("%@ of %@", given, item.pupils), given < item.pupils)
                         })
@@ -163,11 +164,12 @@ struct ClassConsentsPage: Page {
 
     init(_ visit: Visit, _ className: ClassName, _ pupils: [(id: UUID, name: PersonName, lines: [ConsentLine])]) {
         title = visit.tr("Consents of class %@", className.description)
-        purposes = ConsentPurpose.allCases.map { visit.tr($0.text) }
+        let columns = ConsentsOf.purposes(shownAmong: pupils.flatMap(\.lines))
+        purposes = columns.map { visit.tr($0.text) }
         self.pupils = pupils.map { pupil in
             Pupil(
                 id: pupil.id, name: pupil.name.listed,
-                cells: visit.consentCells { purpose in
+                cells: visit.consentCells(columns) { purpose in
                     let state = pupil.lines.first { $0.purpose == purpose }?.state ?? .open
                     return (visit.tr(state.text), !state.holds)
                 })
@@ -177,8 +179,8 @@ struct ClassConsentsPage: Page {
 
 extension Visit {
     /// A cell for every purpose, in the order of the table's columns.
-    fileprivate func consentCells(_ words: (ConsentPurpose) -> (text: String, isMissing: Bool)) -> [ConsentCell] {
-        ConsentPurpose.allCases.map { purpose in
+    fileprivate func consentCells(_ columns: [ConsentPurpose], _ words: (ConsentPurpose) -> (text: String, isMissing: Bool)) -> [ConsentCell] {
+        columns.map { purpose in
             let (text, isMissing) = words(purpose)
             return ConsentCell(label: tr(purpose.text), text: text, isMissing: isMissing)
         }

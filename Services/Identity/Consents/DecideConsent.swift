@@ -23,7 +23,7 @@ struct DecideConsent: Sendable {
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
         // Two decisions at the same time stand one after the other.
         try transaction.execute("select from person where id = \(personID) for update")
-        guard let line = try ConsentsOf.read(personID, in: transaction).first(where: { $0.textID == textID }) else {
+        guard let line = try ConsentsOf.all(personID, in: transaction).first(where: { $0.textID == textID }) else {
             return .changedMeanwhile
         }
         let isSame = isGiven ? line.state == .given : !line.state.holds && line.state == .withdrawn
