@@ -258,10 +258,10 @@ extension School {
         try await school.open(files)
         #expect(try await school.decide(stranger, .seeDiary, about: "P1") == .allowed)
         #expect(try await school.decide(stranger, .setLimit, about: "P1") == .allowed)
-        // A pupil or a member of staff lets nobody make him a parent (ID-26).
+        // A pupil lets nobody make him a parent (ID-26). A member of staff is let in like any adult.
         let other = try await school.invite("G1", ["P1"], [.meals]).code.text
         #expect(try await add(other, try await school.id("P3")) == .refused("Only parents can see several diaries."))
-        #expect(try await add(other, try await school.id("S1")) == .refused("Only parents can see several diaries."))
+        #expect(try await add(other, try await school.id("S1")) == .added(PersonName(surname: "Ветрова", given: "Анна", patronymic: "Михайловна")))
     }
 
     @Test("AC-07, ID-30, SC-01, BY-10: what is decided about a child is both parents' of the lists, and nobody's whom one of them let in")

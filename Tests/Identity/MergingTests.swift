@@ -202,7 +202,7 @@ import Testing
         }
         let (teacher, pupil) = (try await school.id("S2"), try await school.id("P1"))
         #expect(try await merging(kept, kept, by: curator) == .sameAccount)
-        #expect(try await merging(kept, teacher, by: curator) == .notGuardians)
+        #expect(try await merging(kept, teacher, by: curator) == .worksAtSchool)
         #expect(try await merging(pupil, extra, by: curator) == .notGuardians)
         #expect(try await merging(kept, .v7(), by: curator) == .notGuardians)
         #expect(try await merging(kept, extra, by: teacher) == .elsewhere)
@@ -218,7 +218,7 @@ import Testing
                 "insert into role_held (id, person_id, school_id, role) values (\(UUID.v7()), \(extra), \(other), 'operator')")
         }
         #expect(try await merging(kept, extra, by: curator) == .worksAtSchool)
-        #expect(try await merging(extra, kept, by: curator) == .worksAtSchool)
+        #expect(try await merging(extra, kept, by: curator) == .worksElsewhere)
         try await school.database.transaction { transaction in
             try transaction.execute("delete from role_held where school_id = \(other)")
             try transaction.execute("update pupil set school_id = \(other), class_id = null where person_id = (select id from person where roster_number = 'P2')")

@@ -12,7 +12,8 @@ enum ForgottenNumbers {
         let numbers = try transaction.rows(
             """
             select n.school_id, n.number from list_number n join person p on p.id = n.person_id
-            where p.id = \(person) and p.kind = 'guardian' and not n.is_borrowed
+            where p.id = \(person) and not n.is_borrowed
+                and (p.kind = 'guardian' or exists (select from guardianship g where g.guardian_id = p.id and g.source = 'roster'))
             """, as: UUID.self, String.self)
         for (school, number) in numbers {
             try transaction.execute(

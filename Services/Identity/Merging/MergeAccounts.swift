@@ -10,6 +10,8 @@ enum MergingRefused: Error, Equatable, Sendable {
     case notGuardians
     case ended
     case worksAtSchool
+    case worksElsewhere
+    case staffNotRegistered
     case ownAccount
     case elsewhere
     case otherWayRound
@@ -24,7 +26,9 @@ enum MergingRefused: Error, Equatable, Sendable {
         case .sameAccount: "This is one account already."
         case .notGuardians: "Only accounts of parents can be merged."
         case .ended: "One of the accounts has ended already."
-        case .worksAtSchool: "One of the accounts belongs to somebody who works at a school. Such accounts are not merged."
+        case .worksAtSchool: "An account of staff cannot end by merging. Let it be the one that stays."
+        case .worksElsewhere: "This person works at a school that is not yours, and adds the child in the profile by a parent's code."
+        case .staffNotRegistered: "The account of staff has no login yet. Merge when its owner has registered by an invitation for staff."
         case .ownAccount: "Nobody merges his own account. Another curator has to do it."
         case .elsewhere: "A child of one of the accounts learns at a school that is not yours."
         case .otherWayRound: "The account that stays has no login yet. Merge the other way round."
@@ -37,7 +41,7 @@ enum MergingRefused: Error, Equatable, Sendable {
 
     static let all: [MergingRefused] = [
         .sameAccount, .notGuardians, .ended, .worksAtSchool, .ownAccount, .elsewhere, .otherWayRound, .unlikeGrants, .tooLate,
-        .mergedAgain, .undone,
+        .mergedAgain, .undone, .worksElsewhere, .staffNotRegistered,
     ]
 }
 
@@ -76,6 +80,8 @@ struct MergingTrace: Codable, Sendable, Equatable {
 ///
 /// Login, password and a confirmed address never move. The СНИЛС does, where the account that stays has none. The school's lists may go on
 /// naming the ended account: its number then means the one that stays.
+///
+/// An account of staff may be the one that stays. It gets no contact and no СНИЛС: either could become a way into it.
 struct MergeAccounts: Sendable {
     let keptID: UUID
     let extraID: UUID
@@ -114,13 +120,14 @@ struct MergeAccounts: Sendable {
             """, as: UUID.self)
         let earlier = try transaction.rows(
             "update person set merged_into = \(keptID) where merged_into = \(extraID) returning id", as: UUID.self)
-        let (contact, contactVersion) = try fillContact(in: transaction)
+        let isStaff = try ParentsOnStaff.isStaff(keptID, in: transaction)
+        let (contact, contactVersion) = isStaff ? (nil, nil) : try fillContact(in: transaction)
 
         // Who came in through Gosuslugi comes in to the account that stays; a number of its own stays its own.
         let snils = try transaction.first(
             """
             update snils set person_id = \(keptID)
-            where person_id = \(extraID) and not exists (select from snils where person_id = \(keptID)) returning entered_at
+            where person_id = \(extraID) and not \(isStaff) and not exists (select from snils where person_id = \(keptID)) returning entered_at
             """, as: Date.self)
         try transaction.execute(
             "update person set ended = true, merged_into = \(keptID), version = version + 1 where id = \(extraID)")
@@ -196,35 +203,36 @@ struct MergingCheck: Sendable {
         guard by != keptID, by != extraID else { throw MergingRefused.ownAccount }
         struct Person {
             let id: UUID
-            let isGuardian: Bool
+            let isAdult: Bool
             let hasEnded: Bool
-            let hasRole: Bool
+            let isStaff: Bool
             let isRegistered: Bool
         }
         let people = try transaction.records(
             """
-            select p.id, p.kind = 'guardian' as is_guardian, p.ended or p.merged_into is not null as has_ended,
-                exists (select from role_held r where r.person_id = p.id and not r.ended) as has_role,
+            select p.id, p.kind <> 'pupil' as is_adult, p.ended or p.merged_into is not null as has_ended,
+                \(ParentsOnStaff.condition) as is_staff,
                 exists (select from login l where l.person_id = p.id) as is_registered
             from person p where p.id = any(\([keptID, extraID]))
             """
         ) { row in
             try Person(
-                id: row["id"], isGuardian: row["is_guardian"], hasEnded: row["has_ended"], hasRole: row["has_role"],
+                id: row["id"], isAdult: row["is_adult"], hasEnded: row["has_ended"], isStaff: row["is_staff"],
                 isRegistered: row["is_registered"])
         }
         guard let first = people.first(where: { $0.id == keptID }), let other = people.first(where: { $0.id == extraID }) else {
             throw MergingRefused.notGuardians
         }
-        guard first.isGuardian, other.isGuardian else { throw MergingRefused.notGuardians }
+        guard first.isAdult, other.isAdult else { throw MergingRefused.notGuardians }
         guard !first.hasEnded, !other.hasEnded else { throw MergingRefused.ended }
-        // Roles do not travel: nobody of a school's staff ends by a merging, and none gets a family by one.
-        guard !first.hasRole, !other.hasRole else { throw MergingRefused.worksAtSchool }
+        // Roles do not travel: nobody of a school's staff ends by a merging.
+        guard !other.isStaff else { throw MergingRefused.worksAtSchool }
         let places = try Self.places(of: kept + extra, in: transaction)
         let schools = Set((kept + extra).filter { !$0.ended }.compactMap { places[$0.childID]?.school })
         let mine = Set(try SchoolsOf.keeper(by, [.curator], in: transaction))
         guard schools.isSubset(of: mine), !schools.isEmpty else { throw MergingRefused.elsewhere }
-        guard first.isRegistered || !other.isRegistered else { throw MergingRefused.otherWayRound }
+        guard try mine.isSuperset(of: HeldRole.of(keptID, in: transaction).map(\.schoolID)) else { throw MergingRefused.worksElsewhere }
+        guard first.isRegistered || !other.isRegistered else { throw first.isStaff ? MergingRefused.staffNotRegistered : .otherWayRound }
         do {
             let after = try JoinedGuardianships.joined(kept: kept, extra: extra) { child in
                 (places[child]?.zone ?? .moscow).day(of: now)

@@ -60,6 +60,7 @@ struct MergingPreview: Sendable {
         let sessions: Int
         let hasPhone: Bool
         let hasEmail: Bool
+        let isStaff: Bool
         let children: [Child]
     }
 
@@ -125,13 +126,14 @@ struct MergingPreview: Sendable {
             select p.surname, p.given_name, p.patronymic, l.name as login, p.roster_number,
                 (select max(x.last_seen_at) from session x where x.person_id = p.id) as last_seen_at,
                 (select count(*) from session x where x.person_id = p.id and x.ended_at is null and x.expires_at > \(now)) as sessions,
-                coalesce(c.phone is not null, false) as has_phone, coalesce(coalesce(c.email, c.new_email) is not null, false) as has_email
+                coalesce(c.phone is not null, false) as has_phone, coalesce(coalesce(c.email, c.new_email) is not null, false) as has_email,
+                \(ParentsOnStaff.condition) as is_staff
             from person p left join login l on l.person_id = p.id left join contact c on c.person_id = p.id where p.id = \(id)
             """
         ) { row in
             try Account(
                 id: id, name: row.name(), login: row["login"], rosterNumber: row["roster_number"], lastSeenAt: row["last_seen_at"],
-                sessions: row["sessions"], hasPhone: row["has_phone"], hasEmail: row["has_email"], children: children)
+                sessions: row["sessions"], hasPhone: row["has_phone"], hasEmail: row["has_email"], isStaff: row["is_staff"], children: children)
         }
     }
 }

@@ -9,6 +9,7 @@ struct MergingCandidatesPage: Page {
     struct Candidate: Encodable, Sendable {
         let id: UUID
         let name: String
+        let work: String?
         let children: String?
         let login: String?
         let href: String
@@ -27,11 +28,15 @@ struct MergingCandidatesPage: Page {
         personID = card.id
         name = card.name.full
         self.text = text
-        candidates = found.filter { $0.kind == .guardian && $0.id != card.id && $0.roles.isEmpty }.map { person in
-            Candidate(
-                id: person.id, name: person.name.full,
+        let mayEnd = card.kind == .guardian && card.roles.isEmpty
+        candidates = found.filter { $0.kind != .pupil && $0.id != card.id }.compactMap { person -> Candidate? in
+            let isStaff = person.kind == .staff || !person.roles.isEmpty
+            guard mayEnd || !isStaff else { return nil }
+            let (kept, extra) = isStaff ? (person.id, card.id) : (card.id, person.id)
+            return Candidate(
+                id: person.id, name: person.name.full, work: isStaff ? visit.tr("staff") : nil,
                 children: person.children.isEmpty ? nil : visit.tr("Children: %@", person.children.joined(separator: "; ")),
-                login: person.login, href: Routes.address("/identity/people/{person}/merging/{other}", card.id, person.id))
+                login: person.login, href: Routes.address("/identity/people/{person}/merging/{other}", kept, extra))
         }
         hasCandidates = !candidates.isEmpty
     }
@@ -67,6 +72,7 @@ struct MergingPreviewPage: Page {
     let refusal: String?
     /// The same with the roles of the two exchanged.
     let swapped: String
+    let canSwap: Bool
     let decision: Confirmation?
 
     init(_ visit: Visit, _ preview: MergingPreview, refusal: MergingRefused? = nil) {
@@ -88,10 +94,13 @@ struct MergingPreviewPage: Page {
             preview.extra.login.map { visit.tr("The login %@ opens nothing any more.", $0) },
             preview.extra.sessions == 0
                 ? nil : visit.trn(preview.extra.sessions, "%d open session of the other account ends.", "%d open sessions of the other account end."),
-            visit.tr("Phone and e-mail stay those of the account that stays; what it lacks comes from the other."),
+            preview.kept.isStaff
+                ? visit.tr("Roles, phone, e-mail and SNILS stay those of the account of staff; none of them comes from the other.")
+                : visit.tr("Phone and e-mail stay those of the account that stays; what it lacks comes from the other."),
             visit.trn(MergeAccounts.undoDays, "It can be taken back for %d day.", "It can be taken back for %d days."),
         ].compactMap(\.self)
         swapped = Routes.address("/identity/people/{person}/merging/{other}", preview.extra.id, preview.kept.id)
+        canSwap = !preview.kept.isStaff
         decision = refused != nil
             ? nil
             : Confirmation(

@@ -10,12 +10,12 @@ import Web
 struct MergingRoutes: Sendable {
     let cabinet: Cabinet
 
-    /// A guardian of one of the curator's schools; nobody else exists here.
+    /// A guardian or a member of staff of one of the curator's schools; nobody else exists here.
     private static func guardian(_ id: UUID, of viewer: UUID, in transaction: borrowing Transaction) throws -> UUID? {
         let mine = Set(try SchoolsOf.keeper(viewer, [.curator], in: transaction))
-        let isGuardian = try transaction.first(
-            "select exists (select from person where id = \(id) and kind = 'guardian' and not ended)", as: Bool.self)
-        guard isGuardian == true else { return nil }
+        let isAdult = try transaction.first(
+            "select exists (select from person where id = \(id) and kind <> 'pupil' and not ended)", as: Bool.self)
+        guard isAdult == true else { return nil }
         return try SchoolsOf.person(id, in: transaction).first { mine.contains($0) }
     }
 

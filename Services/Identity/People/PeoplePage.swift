@@ -132,7 +132,7 @@ struct PersonPage: Page {
         self.refusal = refusal ?? (card.login == nil ? visit.tr("Has not registered yet: an invitation is needed.") : nil)
         let isPupil = card.kind == .pupil
         // ID-29: a guardian may turn out to be another one, too.
-        let mayMerge = mayPassword && card.kind == .guardian && card.roles.isEmpty
+        let mayMerge = mayPassword && !isPupil
         let places: [(String, String?)] = [
             (visit.tr("Correct the data"), Routes.address("/identity/people/{person}/data", card.id)),
             (visit.tr("Roles"), safety.mayAppoint ? Routes.address("/identity/people/{person}/roles", card.id) : nil),

@@ -59,6 +59,8 @@ struct ProfilePage: Page {
     /// Where a guardian chooses when his children's marks come by letter (NT-01, NT-03).
     let letters: String?
     let isGuardian: Bool
+    /// Staff add their own children too.
+    let addsChildren: Bool
     let children: [Child]
     let hasChildren: Bool
     let code: FilledField
@@ -87,9 +89,10 @@ struct ProfilePage: Page {
         title = visit.tr("Profile")
         self.safety = safety
         self.done = done
-        isGuardian = profile.kind == .guardian
+        isGuardian = profile.kind == .guardian || !profile.children.isEmpty
+        addsChildren = profile.kind != .pupil
         hasMessages = visit.menuSections.contains("messages")
-        editsName = isGuardian || !visit.schools.isEmpty && visit.schools.allSatisfy(\.isMunicipality)
+        editsName = profile.kind == .guardian || !visit.schools.isEmpty && visit.schools.allSatisfy(\.isMunicipality)
         fullName = profile.name.full
         birthDate = profile.birthDate.map { visit.format.date($0, thisYear: 0) }
         let places = [profile.className?.description, profile.schoolName].compactMap(\.self)
@@ -147,7 +150,7 @@ struct ProfilePage: Page {
         func isRefused(_ fields: String...) -> Bool { fields.contains { wrong[$0] != nil } }
         unfolded = Unfolded(
             name: isRefused("surname", "given", "patronymic"), contact: addressWaits || isRefused("phone", "email", "contact-password"),
-            signature: isRefused("signature"), code: !hasChildren || isRefused("code"),
+            signature: isRefused("signature"), code: profile.kind == .guardian && profile.children.isEmpty || isRefused("code"),
             password: isRefused("current", "password", "repeated"), login: isRefused("login", "login-password"))
     }
 }

@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A registered guardian adds another child by its code: «Профиль – Мои данные», field «Дети» (ID-25).
+/// A registered guardian or member of staff adds a child by its code: «Профиль – Мои данные», field «Дети» (ID-25).
 struct AddChild: Sendable {
     let guardianID: UUID
     let code: String
@@ -28,9 +28,9 @@ struct AddChild: Sendable {
                 guard invitation.kind.isForGuardian, let child = invitation.childName else {
                     return .refused("This code is for the pupil, not for the parent.")
                 }
-                // ID-26: combining access to several diaries is possible only for parents.
+                // ID-26: combining access to several diaries is possible only for adults.
                 let kind = try transaction.first("select kind from person where id = \(guardianID)", as: String.self)
-                guard kind == "guardian" else { return .refused("Only parents can see several diaries.") }
+                guard kind == "guardian" || kind == "staff" else { return .refused("Only parents can see several diaries.") }
                 // ID-29: two logins of one parent cannot be merged by himself.
                 if invitation.isRegistered, invitation.personID != guardianID {
                     return .refused("Somebody has registered with this invitation already. Ask the curator.")

@@ -38,6 +38,7 @@ enum GiveNumbers {
                 join list_number c on c.school_id = \(school) and c.number = t.child
                 join guardianship g on g.child_id = c.person_id and not g.ended join person p on p.id = g.guardian_id
             where \(SQL.folded("p.surname || ' ' || p.given_name")) = \(SQL.folded("t.name")) and \(waits(at: school))
+                and not (p.kind = 'staff' and exists (select from role_held r where r.person_id = p.id and r.school_id = \(school)))
             """, at: school, in: transaction)
     }
 

@@ -23,6 +23,7 @@ struct ImportGuardians: Sendable {
         let known = try RosterKnown.people(
             lines.map(\.content.person.number) + lines.map(\.content.pupilNumber), at: school, in: transaction)
         let forgotten = try ForgottenNumbers.among(lines.map(\.content.person.number), at: school, in: transaction)
+        let staff = try ParentsOnStaff(school: school).named(by: lines.map { NumberClaim($0.content) }, kind: "staff", in: transaction)
         var good: [(line: GuardianLine, child: UUID)] = []
         for line in lines {
             let number = line.content.person.number
@@ -35,7 +36,7 @@ struct ImportGuardians: Sendable {
                 step.report.badLines.append(line.refused("there is no pupil %@", line.content.pupilNumber))
                 continue
             }
-            if let other = known[number], other.kind != "guardian" {
+            if let other = known[number], other.kind != "guardian", staff[number] == nil {
                 step.report.badLines.append(line.refused(taken: other, number))
                 continue
             }
@@ -47,7 +48,7 @@ struct ImportGuardians: Sendable {
         if scope == nil { step.guesses = try JoinAcrossSchools(school: school, claims: firsts.map(NumberClaim.init)).run(in: transaction) }
         let people = try UpsertPeople(
             kind: "guardian", school: school,
-            entries: firsts.map {
+            entries: firsts.filter { staff[$0.person.number] == nil }.map {
                 UpsertPeople.Entry(
                     number: $0.person.number, name: $0.person.name, gender: $0.person.gender,
                     fingerprint: $0.person.fingerprint)
@@ -57,8 +58,12 @@ struct ImportGuardians: Sendable {
 
         var touched = TouchedPeople()
         touched.people = people.touched.union(renumbered)
+        // A parent who was given a role by hand: a page's list of parents does not say where his letters go.
+        let appointed = scope == nil ? [] : try ParentsOnStaff.staff(among: Array(people.ids.values), in: transaction)
+        let onStaff = Set(staff.keys).union(people.ids.filter { appointed.contains($0.value) }.keys)
+        step.guesses += firsts.filter { onStaff.contains($0.person.number) }.map { ParentsOnStaff.note($0.person.name) }
         let contacts = try UpsertContacts(
-            entries: firsts.filter { !people.merged.contains($0.person.number) }
+            entries: firsts.filter { !people.merged.contains($0.person.number) && !onStaff.contains($0.person.number) }
                 .compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
         ).run(in: transaction)
         touched.contacts = contacts.changed
@@ -68,7 +73,7 @@ struct ImportGuardians: Sendable {
         let children = Array(Set(good.map(\.child)))
         let hadGuardian: [UUID] = try transaction.rows(
             "select distinct child_id from guardianship where child_id = any(\(children))", as: UUID.self)
-        let granted = try grant(good, people.ids, in: transaction)
+        let granted = try grant(good, people.ids.merging(staff) { $1 }, in: transaction)
         let repainted = try Self.repaint(Set(children).subtracting(hadGuardian), in: transaction)
 
         // Somebody who is new has his first number anyway; for him nothing has changed yet.

@@ -18,6 +18,9 @@ struct ImportStaff: Sendable {
         }
         let classes = try RosterKnown.classes(in: transaction)
         let known = try RosterKnown.people(lines.map(\.content.person.number), at: school, in: transaction)
+        let both = ParentsOnStaff(school: school)
+        let parents = try both.named(by: lines.map { NumberClaim($0.content) }, kind: "guardian", in: transaction)
+        let employable = try both.employable(Array(parents.values), in: transaction)
         var good: [(line: StaffLine, school: UUID, schoolClass: UUID?)] = []
         for line in lines {
             let number = line.content.person.number
@@ -29,7 +32,14 @@ struct ImportStaff: Sendable {
                     continue
                 }
             }
-            if let other = known[number], other.kind != "staff" {
+            if let parent = parents[number], !employable.contains(parent) {
+                step.report.badLines.append(
+                    line.refused(
+                        "%@ has an account as a parent: give the first role on the person's page, then load the list again",
+                        line.content.person.name.full))
+                continue
+            }
+            if let other = known[number], other.kind != "staff", parents[number] == nil {
                 step.report.badLines.append(line.refused(taken: other, number))
                 continue
             }
@@ -48,6 +58,8 @@ struct ImportStaff: Sendable {
         let firsts = good.map(\.line).filter { seen.insert($0.person.number).inserted }
         guard !firsts.isEmpty else { return step }
         if scope == nil { step.guesses = try JoinAcrossSchools(school: school, claims: firsts.map(NumberClaim.init)).run(in: transaction) }
+        let cleared = try both.employ(firsts.compactMap { parents[$0.person.number] }, in: transaction)
+        step.guesses += firsts.filter { parents[$0.person.number] != nil }.map { ParentsOnStaff.note($0.person.name) }
         let people = try UpsertPeople(
             kind: "staff", school: school,
             entries: firsts.map {
@@ -63,7 +75,7 @@ struct ImportStaff: Sendable {
         let contacts = try UpsertContacts(
             entries: firsts.compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
         ).run(in: transaction)
-        touched.contacts = contacts.changed
+        touched.contacts = contacts.changed.union(cleared)
         step.report.noteSkippedContacts(
             of: firsts.filter { people.ids[$0.person.number].map(contacts.skipped.contains) ?? false }.map(\.person.name.full))
 

@@ -5,7 +5,7 @@ import Tables
 
 /// The lines of a roster that a ZIP of OneRoster gives (EX-3, EX-6). Each has the number of its row in `users.csv`.
 struct OneRosterPeople {
-    /// Stands behind the number of a member of staff in the number of his account as a parent.
+    /// Stands behind the number of a member of staff in the number of a separate account as a parent, where he has one.
     static let parentSuffix = "-p"
 
     private let zip: OneRoster
@@ -111,9 +111,6 @@ struct OneRosterPeople {
 
     private mutating func parent(_ user: OneRosterUser) -> (named: Named, contact: RosterContact)? {
         guard let named = named(user, kind: "guardian") else { return nil }
-        if !user.posts.isEmpty, named.known == nil {
-            account.guess(Sentence("%@ is a parent and works at the school, and gets an account for each.", user.name.full))
-        }
         return (named, contact(of: user, known: named.known))
     }
 
@@ -138,11 +135,12 @@ struct OneRosterPeople {
     private func identify(_ user: OneRosterUser, kind: String) -> (number: String, known: KnownPeople.Person?)? {
         // The school's own export names people by their identifiers here.
         if let own = UUID(uuidString: user.row.id).flatMap({ known.byID[$0] }) {
-            return own.lazy.filter { $0.kind == kind }.compactMap { person in person.number.map { ($0, person) } }.first
+            let fitting = own.filter { $0.kind == kind } + own.filter { kind == "guardian" && $0.kind == "staff" }
+            return fitting.lazy.compactMap { person in person.number.map { ($0, person) } }.first
         }
         var number = zip.number(of: user.row)
-        if kind == "guardian", !user.posts.isEmpty, known.byNumber[number]?.kind != kind { number += Self.parentSuffix }
-        return (number, known.byNumber[number].flatMap { $0.kind == kind ? $0 : nil })
+        if kind == "guardian", !user.posts.isEmpty, known.byNumber[number + Self.parentSuffix] != nil { number += Self.parentSuffix }
+        return (number, known.byNumber[number].flatMap { ($0.kind == "pupil") == (kind == "pupil") ? $0 : nil })
     }
 
     /// - Returns: nil where his row is refused or is not needed.
