@@ -85,7 +85,8 @@ struct ExportedTables {
             let loans = try tx.records(
                 """
                 select l.id, l.person_id, l.copy_id, c.number, b.title, l.lent_on, l.due_on, l.returned_on, l.is_lost
-                from library_loan l join library_book b on b.id = l.book_id join library_copy c on c.id = l.copy_id
+                from library_loan l join library_book b on b.id = l.book_id and b.school_id = l.school_id
+                join library_copy c on c.id = l.copy_id
                 where l.school_id = \(school.id) and (\(after)::uuid is null or l.id > \(after)::uuid) order by l.id limit \(Self.loansAtOnce)
                 """
             ) { row -> Lent in

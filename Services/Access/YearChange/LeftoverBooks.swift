@@ -39,7 +39,7 @@ struct LeftoverBooks: Sendable {
             """
             select count(*) filter (where not lent.is_here), count(*) filter (where lent.is_here and lent.is_old) from (
                 select \(isHere) as is_here, \(isOldTextbook) as is_old from library_loan l join library_book b on b.id = l.book_id
-                where l.school_id = \(school) and l.returned_on is null) lent
+                where l.school_id = \(school) and b.school_id = \(school) and l.returned_on is null) lent
             """, as: Int.self, Int.self)
         return Counts(ofLeavers: counted?.0 ?? 0, oldTextbooks: counted?.1 ?? 0)
     }

@@ -31,7 +31,8 @@ struct ExportCanteen {
             """
             select menu.day, meal.meal, meal.ration, meal.shift, d.section, d.name, d.yield_grams, d.price_kopecks, d.kilocalories,
                 d.protein_grams, d.fat_grams, d.carbohydrate_grams, d.recipe, d.allergens
-            from menu join meal on meal.menu_id = menu.id join dish d on d.meal_id = meal.id
+            from menu cross join lateral (select * from meal where menu_id = menu.id offset 0) meal
+            cross join lateral (select * from dish where meal_id = meal.id offset 0) d
             where menu.school_id = \(school) order by menu.day, meal.position, d.position
             """
         ) { row -> [String] in
