@@ -26,7 +26,7 @@ from walk import Page, Walk, bills  # noqa: E402
 @pytest.fixture(scope="module")
 def demo() -> Iterator[Demo]:
     folder = Path(os.environ.get("ZVONOK_RUN", tempfile.mkdtemp())) / "cost"
-    installation = Installation(RELEASED / "3a52811", folder, int(os.environ.get("ZVONOK_PORTS", "18900")))
+    installation = Installation(RELEASED / "840b9156", folder, int(os.environ.get("ZVONOK_PORTS", "18900")))
     yield installation.demo
     installation.end()
 
