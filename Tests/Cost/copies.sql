@@ -21,7 +21,8 @@ create function pg_temp.copied(field pg_attribute) returns text language sql as 
             then 't.%I # c.number'
         when kind in ('bigint', 'integer') and (is_unique or field.attidentity <> '') then 't.%I + c.number * 100000000'
         when kind = 'bytea' and is_unique then 'sha256(t.%I || c.digit::bytea)'
-        when kind = 'text' and (is_unique or field.attname ~ '^(roster_number|account_number|pupil_code)$|email$')
+        when kind = 'text' and (is_unique or field.attname ~ '^(roster_number|account_number|pupil_code)$|email$'
+            or field.attrelid = 'identity.list_number'::regclass)
             then 'pg_temp.renumbered(t.%I, c.digit)'
         when kind in ('text', 'text[]', 'jsonb', 'uuid[]') then $x$case when t.%1$I::text not like '%%-____-____-%%' then t.%1$I
             else regexp_replace(t.%1$I::text, '(?<=[0-9a-f]{8}-[0-9a-f]{4}-)[4578]', c.digit, 'gi')::%2$s end$x$

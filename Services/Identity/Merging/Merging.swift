@@ -97,8 +97,8 @@ struct MergingPreview: Sendable {
                     isPrimary: state.isPrimary, terms: state.terms)
             }.sorted { ($0.name.listed, $0.id.uuidString) < ($1.name.listed, $1.id.uuidString) }
         }
-        guard let kept = try account(check.keptID, children(states.kept), now: check.now, in: transaction),
-            let extra = try account(check.extraID, children(states.extra), now: check.now, in: transaction)
+        guard let kept = try account(check.keptID, children(states.kept), at: schools, now: check.now, in: transaction),
+            let extra = try account(check.extraID, children(states.extra), at: schools, now: check.now, in: transaction)
         else { return nil }
         let same = try transaction.first(
             """
@@ -119,11 +119,11 @@ struct MergingPreview: Sendable {
     }
 
     private static func account(
-        _ id: UUID, _ children: [Child], now: Date, in transaction: borrowing Transaction
+        _ id: UUID, _ children: [Child], at schools: [UUID], now: Date, in transaction: borrowing Transaction
     ) throws -> Account? {
         try transaction.record(
             """
-            select p.surname, p.given_name, p.patronymic, l.name as login, p.roster_number,
+            select p.surname, p.given_name, p.patronymic, l.name as login, \(ListNumbers.number(at: schools)) as roster_number,
                 (select max(x.last_seen_at) from session x where x.person_id = p.id) as last_seen_at,
                 (select count(*) from session x where x.person_id = p.id and x.ended_at is null and x.expires_at > \(now)) as sessions,
                 coalesce(c.phone is not null, false) as has_phone, coalesce(coalesce(c.email, c.new_email) is not null, false) as has_email,
