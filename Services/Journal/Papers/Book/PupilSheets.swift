@@ -48,6 +48,8 @@ struct PupilSheets {
 
     private func particulars(in tx: borrowing Transaction) throws -> Paper.Part {
         let birthdays = try Birthdays.of(entries.pupils.map(\.id), in: tx)
+        let moved = entries.pupils.filter { $0.schoolID != shown.record.schoolID }.map(\.id)
+        let formerNumbers = moved.isEmpty ? [:] : try Directory.numbers(of: moved, at: shown.record.schoolID, in: tx)
         let (first, last) = shown.moves(in: shown.period)
         let rows = entries.pupils.enumerated().map { index, pupil in
             let sex = pupil.gender.map { $0 == .female ? visit.tr("f.") : visit.tr("m.") }
@@ -58,7 +60,7 @@ struct PupilSheets {
             return Paper.Row([
                 .number(index + 1), .text(pupil.name?.full ?? pupil.pupilCode), .text(sex ?? ""),
                 birthdays[pupil.id].map(Paper.Cell.day) ?? .empty,
-                .text(pupil.rosterNumber ?? ""), .text(moves ?? ""),
+                .text(formerNumbers[pupil.id] ?? pupil.rosterNumber ?? ""), .text(moves ?? ""),
                 .text(moves == nil ? "" : orders.joined(separator: "\n")),
             ])
         }
