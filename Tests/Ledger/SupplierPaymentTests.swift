@@ -106,10 +106,11 @@ import Testing
         }
     }
 
-    @Test("With an old proof no bank details change and no money leaves; with a fresh one the same form is taken") func askedAgain() async throws {
+    @Test("With an old proof no bank details change and no money leaves") func askedAgain() async throws {
         try await Cabinet.story(school) { cabinet in
             let (school, some) = (cabinet.school, UUID.v7().text)
             let (root, form) = ("/ledger/schools/\(school.school.text)/", Self.supplier.merging(["once": some]) { $1 })
+            _ = try await cabinet.bookkeeper()
             let stale = try await cabinet.reader(school.accountant, provedUntil: .distantPast)
             for act in [
                 "supplier/details", "supplier/payments", "cash-outs/\(some)/payment", "card-payments/\(some)/refunds", "leavers/payouts",
@@ -129,7 +130,8 @@ import Testing
             let (school, accountant) = (cabinet.school, try await cabinet.bookkeeper())
             let otherBank = Self.payer.filter { ["account", "bic", "correspondent"].contains($0.key) }
             for (change, count) in [([:], 1), (["signer": "Блинов Б. Б."], 1), (otherBank, 2)] {
-                let saved = try await accountant.post("/ledger/schools/\(school.school.text)/supplier/details", Self.supplier.merging(change) { $1 })
+                let saved = try await accountant.post(
+                    "/ledger/schools/\(school.school.text)/supplier/details", Self.supplier.merging(change) { $1 })
                 #expect(saved.status == .seeOther)
                 #expect(try await school.said().filter { $0 == SupplyAccountChanged.name }.count == count)
             }
