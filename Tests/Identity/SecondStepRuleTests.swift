@@ -13,7 +13,9 @@ import Testing
 @Suite("A school that requires the second step", .database(School.migrations)) struct SecondStepRuleTests {
     let school = School(database: TestDatabase.current.database)
 
-    private func schoolID() async throws -> UUID { try #require(try await school.database.rows("select id from school", as: UUID.self).first) }
+    private func schoolID() async throws -> UUID {
+        try #require(try await school.database.rows("select id from school", as: UUID.self).first)
+    }
 
     /// Gives the cashier another role and the login «vera».
     private func appoint(_ role: Role) async throws {
@@ -28,7 +30,8 @@ import Testing
         try await school.database.execute("update school set second_factor = true")
         let (led, id) = (try await story.signIn(browser, "vera"), try await school.id("S3"))
         let box = SecretBox(try await IdentityService.parts(database: school.database).configuration)
-        let code = try #require(try await school.database.transaction { try SetUpSecondFactor(personID: id, now: Date()).waiting(box, in: $0) })
+        let code = try #require(
+            try await school.database.transaction { try SetUpSecondFactor(personID: id, now: Date()).waiting(box, in: $0) })
         _ = try await browser.post("/identity/sign-in/set-up", hidden(led, adding: ["code": code.code(step: TimeCode.step(at: Date()))]))
         #expect(try await browser.get("/identity/schools/\(schoolID().text)/export.zip").status == .ok)
         try await waitSixMinutes(browser)
@@ -36,13 +39,16 @@ import Testing
     }
 
     private func waitSixMinutes(_ browser: Browser) async throws {
-        try await school.database.execute("update session set started_at = started_at - interval '6 min', proved_at = proved_at - interval '6 min'")
+        try await school.database.execute(
+            "update session set started_at = started_at - interval '6 min', proved_at = proved_at - interval '6 min'")
         #expect(try await browser.post("/identity/session/renewal").status == .noContent)
     }
 
     private func hidden(_ page: Browser.Seen, adding typed: [String: String] = [:]) -> [String: String] {
         let fields = page.body.matches(of: /type="hidden" name="([^"]+)" value="([^"]*)"/)
-        return typed.merging(fields.map { (String($0.1), String($0.2).replacing("&quot;", with: "\"").replacing("&amp;", with: "&")) }) { $1 }
+        return typed.merging(fields.map { (String($0.1), String($0.2).replacing("&quot;", with: "\"").replacing("&amp;", with: "&")) }) {
+            $1
+        }
     }
 
     @Test("The rule covers who reads a whole school or moves money; a narrow one stays with its six roles") func roles() async throws {
@@ -86,19 +92,25 @@ import Testing
         #expect(!SecondStepRule.isForNewSchools(try await IdentityService.parts(database: school.database)))
         let parts = try await IdentityService.parts(database: school.database, settings: ["newSchools.requireSecondStep": "true"])
         let isRequired = SecondStepRule.isForNewSchools(parts)
-        let list = "school,name,time_zone,modules,second_factor\ndemo,А,Europe/Moscow,,\nlisted,Б,Europe/Moscow,,\nfree,В,Europe/Moscow,,no\n"
-        _ = try await ImportRoster(roster: Roster(files: [("school.csv", list)]), requiresSecondStep: isRequired).run(school.database, school.outbox)
+        let list =
+            "school,name,time_zone,modules,second_factor\ndemo,А,Europe/Moscow,,\nlisted,Б,Europe/Moscow,,\nfree,В,Europe/Moscow,,no\n"
+        _ = try await ImportRoster(roster: Roster(files: [("school.csv", list)]), requiresSecondStep: isRequired).run(
+            school.database, school.outbox)
         let founding = FoundSchool(
             code: "founded", name: "Г", zone: .moscow, curator: PersonName(surname: "Громова", given: "Нина"), gender: .female, now: Date(),
             requiresSecondStep: isRequired)
         _ = try await school.database.transaction { try founding.run(in: $0, school.outbox) }
-        #expect(try await school.database.rows("select code from school where second_factor order by 1", as: String.self) == ["founded", "listed"])
+        #expect(
+            try await school.database.rows("select code from school where second_factor order by 1", as: String.self) == [
+                "founded", "listed",
+            ])
     }
 
     @Test("The authorised body requires it of its municipality") func municipality() async throws {
         try await school.story { browser, story in
             let founding = FoundSchool(
-                code: "river", name: "Район", zone: .moscow, curator: PersonName(surname: "Громова", given: "Нина"), gender: .female, now: Date(),
+                code: "river", name: "Район", zone: .moscow, curator: PersonName(surname: "Громова", given: "Нина"), gender: .female,
+                now: Date(),
                 isMunicipality: true)
             let (town, head) = try await school.database.transaction { try founding.run(in: $0, school.outbox) }
             let numbers = try await school.database.rows("select roster_number from person where id = \(head)", as: String.self)
@@ -118,7 +130,9 @@ import Testing
             let zip = "/identity/schools/\(try await schoolID().text)/export.zip"
             let (question, told) = try await (browser.get(zip), browser.get(zip, accept: "application/json"))
             #expect(question.status == .forbidden && told.status == .forbidden && told.body.contains("/identity/session/proof"))
-            #expect(try await browser.post("/identity/session/proof", hidden(question, adding: ["proof": code])).body.contains("href=\"\(zip)\""))
+            #expect(
+                try await browser.post("/identity/session/proof", hidden(question, adding: ["proof": code])).body.contains(
+                    "href=\"\(zip)\""))
             #expect(try await browser.get(zip).status == .ok)
             try await waitSixMinutes(browser)
             for attempt in 1...6 {
@@ -126,7 +140,8 @@ import Testing
                 #expect(refused.body.contains(attempt <= 5 ? "Код не подошёл" : "Слишком много неверных кодов"))
             }
             #expect(try await browser.get(zip).status == .forbidden)
-            let elsewhere = try await browser.post("/identity/session/proof", ["proof": "gz7mtk4q", "to": "//other.test", "back": "//other.test"])
+            let elsewhere = try await browser.post(
+                "/identity/session/proof", ["proof": "gz7mtk4q", "to": "//other.test", "back": "//other.test"])
             #expect(elsewhere.status == .ok && !elsewhere.body.contains("other.test"))
         }
     }

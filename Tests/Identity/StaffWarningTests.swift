@@ -24,8 +24,10 @@ import Testing
 
     private func warnings(_ kind: WarningKind) async throws -> [SendWarningLetter] {
         struct Envelope: Decodable { let data: SendWarningLetter }
-        return try await school.database.rows("select body from outbox where routing_key = \(SendWarningLetter.name) order by seq", as: Data.self)
-            .map { try EventCoding.decoder.decode(Envelope.self, from: $0).data }.filter { $0.kind == kind }
+        return try await school.database.rows(
+            "select body from outbox where routing_key = \(SendWarningLetter.name) order by seq", as: Data.self
+        )
+        .map { try EventCoding.decoder.decode(Envelope.self, from: $0).data }.filter { $0.kind == kind }
     }
 
     @Test("Staff are told of a new browser once, also where several share it; parents are not") func newBrowser() async throws {
@@ -52,7 +54,8 @@ import Testing
                 // Entered, republished, changed, repeated, and an older state late.
                 for (version, account) in [(Int64(1), "1111"), (2, "1111"), (4, "7777"), (4, "7777"), (3, "5555")] {
                     let details = BankDetailsChanged(
-                        schoolID: id, version: version, payee: "Школа", account: account, bank: "Банк", bic: "044525225", correspondent: "0")
+                        schoolID: id, version: version, payee: "Школа", account: account, bank: "Банк", bic: "044525225", correspondent: "0"
+                    )
                     try BankDetailsChange(details, version: version, now: Date(), in: tx)?.tell(school.letters, in: tx)
                     try WhenBankDetailsChange(details: details, version: version).react(in: tx)
                 }

@@ -14,7 +14,8 @@ struct ProofRoutes: Sendable {
             again: { visit, errors in
                 let (reader, fields) = (try await visit.formReader(), ProofPage.fields)
                 return ProofPage(
-                    visit, to: reader[fields.to] ?? "", back: reader[fields.back] ?? "", waiting: reader[fields.waiting] ?? "", errors: errors)
+                    visit, to: reader[fields.to] ?? "", back: reader[fields.back] ?? "", waiting: reader[fields.waiting] ?? "",
+                    errors: errors)
             }
         ) { try await prove($0) }
     }

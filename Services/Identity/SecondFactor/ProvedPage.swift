@@ -20,6 +20,8 @@ struct ProvedPage: Page {
         self.to = SignInRoutes.local(to) ?? "/"
         self.back = SignInRoutes.local(back) ?? "/"
         isDownload = waiting.isEmpty
-        values = Form(encoded: waiting).values.sorted { $0.key < $1.key }.flatMap { name, texts in texts.map { Value(name: name, value: $0) } }
+        values = Form(encoded: waiting).values.sorted { $0.key < $1.key }.flatMap { name, texts in
+            texts.map { Value(name: name, value: $0) }
+        }
     }
 }

@@ -35,7 +35,9 @@ struct SchoolRulesRoutes: Sendable {
     private func show(_ visit: Visit, of place: UUID, isMunicipality: Bool) async throws -> SchoolRulesPage {
         let (rules, staff) = try await database.read { try (SchoolRules.read(place, in: $0), StaffMember.of(place, in: $0)) }
         guard let rules else { throw Problem.notFound }
-        let without = staff.count { member in !member.hasSecondFactor && member.roles.contains { SecondStepRule.whole.roles.contains($0.role) } }
+        let without = staff.count { member in
+            !member.hasSecondFactor && member.roles.contains { SecondStepRule.whole.roles.contains($0.role) }
+        }
         return SchoolRulesPage(visit, rules, isMunicipality: isMunicipality, without: without, done: visit.query(Self.done) != nil)
     }
 

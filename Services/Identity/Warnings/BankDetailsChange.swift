@@ -23,7 +23,8 @@ struct BankDetailsChange: Sendable {
 
     func tell(_ letters: AccessLetters, in transaction: borrowing Transaction) throws {
         guard let name = try transaction.first("select name from school where id = \(school)", as: String.self) else { return }
-        try Audit.note(.bankDetailsChanged, by: by, school: school, detail: [account.rawValue: "…" + ending], at: at, id: id, in: transaction)
+        try Audit.note(
+            .bankDetailsChanged, by: by, school: school, detail: [account.rawValue: "…" + ending], at: at, id: id, in: transaction)
         let directors = try transaction.rows(
             "select person_id from role_held where school_id = \(school) and role = \(Role.director.rawValue) and not ended", as: UUID.self)
         try StaffWarning(kind: .bankDetails, occasion: id.text, about: name, link: "/identity/audit", at: at)
