@@ -59,7 +59,9 @@ struct ImportGuardians: Sendable {
         var touched = TouchedPeople()
         touched.people = people.touched.union(renumbered)
         // A parent who was given a role by hand: a page's list of parents does not say where his letters go.
-        let appointed = scope == nil ? [] : try ParentsOnStaff.staff(among: Array(people.ids.values), in: transaction)
+        var appointed = scope == nil ? [] : try ParentsOnStaff.staff(among: Array(people.ids.values), in: transaction)
+        // Whom another school knows too is skipped below, and named for that.
+        appointed.subtract(try SchoolsOf.shared(Array(appointed), beyond: [school], in: transaction))
         let onStaff = Set(staff.keys).union(people.ids.filter { appointed.contains($0.value) }.keys)
         step.guesses += firsts.filter { onStaff.contains($0.person.number) }.map { ParentsOnStaff.note($0.person.name) }
         let contacts = try UpsertContacts(
