@@ -102,7 +102,7 @@ import Testing
     func badLines() async throws {
         var files = School.files
         files[2].text += "demo,9Я,P8,Котов,Илья,,m,2011-01-01\nother,7Б,P9,Котов,Лев,,m,2011-01-01\n"
-        files[3].text += "P77,G7,мать,Котова,Зоя,,f,+79160000007,zoya@example.org\nP1,S1,мать,Савина,Инна,,f,,\n"
+        files[3].text += "P77,G7,мать,Котова,Зоя,,f,+79160000007,zoya@example.org\nP1,S1,мать,Лосева,Нина,,f,,\n"
         files[3].text += "P3,P1,сестра,Ветрова,Анна,,f,,\n"
         files[4].text += "demo,S9,Котов,Пётр,,m,classTeacher,9Я,,,\n"
         let report = try await school.open(files)
