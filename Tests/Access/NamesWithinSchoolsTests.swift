@@ -30,7 +30,8 @@ import Testing
 
     private func rename(_ device: Device, to name: String) async throws -> Device? {
         try await database.transaction { tx in
-            try ChangeDevice(device: device.id, name: name, place: "Двор", direction: nil, settings: device.settings).run(in: tx, outbox: outbox)
+            try ChangeDevice(device: device.id, name: name, place: "Двор", direction: nil, settings: device.settings)
+                .run(in: tx, outbox: outbox)
             return try Device.device(device.id, in: tx)
         }
     }

@@ -82,7 +82,9 @@ import Testing
     @Test("A unique number finds its person, and an ambiguous one asks for the school") func commands() async throws {
         try await bring(Self.alike)
         #expect(try await owner("P2", at: nil) == school.id("P2"))
-        await #expect(throws: NumberedPerson.Ambiguous(number: "S3", schools: ["demo", "other"])) { try await school.give("S3", login: "vera") }
+        await #expect(throws: NumberedPerson.Ambiguous(number: "S3", schools: ["demo", "other"])) {
+            try await school.give("S3", login: "vera")
+        }
         let unsaid = try await bring([Self.parents + "P1,G8,Лосева,Нина,,f\nP2,G9,Котова,Зоя,,f\n"])
         #expect(unsaid.guardians.added == 1 && unsaid.badLines.map { $0.reason.contains("several schools") } == [true])
         try await bring(["school," + Self.parents + "other,P1,G8,Лосева,Нина,,f\ndemo,P1,G8,Белова,Ада,,f\n"])
@@ -135,7 +137,8 @@ import Testing
     @Test("A school gives its own leaver's number to a new child, whom the leaver's mother does not get") func reused() async throws {
         let mother = try await school.id("G3")
         try await dismiss("P3")
-        let report = try await bring([Self.pupils + "demo,7Б,P3,Носов,Ян,,m,2013-10-10\n", Self.parents + "P3,G3,Носова,Ада,,f\n"], page: "demo")
+        let report = try await bring(
+            [Self.pupils + "demo,7Б,P3,Носов,Ян,,m,2013-10-10\n", Self.parents + "P3,G3,Носова,Ада,,f\n"], page: "demo")
         #expect(report.pupils == .init(added: 1) && report.guardians == .init(added: 1))
         #expect(try await children(of: mother) == ["Семён"])
     }

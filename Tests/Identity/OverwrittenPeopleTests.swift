@@ -53,7 +53,8 @@ private let before = School.migrations.map { series in
         let named = try await database.read { try OverwrittenPeople.all(in: $0) }
         #expect(
             named == [
-                "pupil 1 of b, Новикова Мария: was at a under another surname (personal file В-1)", "staff 4 of b, Новикова Мария: was at a",
+                "pupil 1 of b, Новикова Мария: was at a under another surname (personal file В-1)",
+                "staff 4 of b, Новикова Мария: was at a",
             ])
     }
 }

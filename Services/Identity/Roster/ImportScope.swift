@@ -29,7 +29,8 @@ struct ImportScope: Sendable {
         return Known(
             code: own?.code ?? "", name: own?.name ?? "", others: Set(schools.filter { $0.id != school }.flatMap { [$0.code, $0.name] }),
             appointment: try Appointment.of(by, at: school, about: nil, in: transaction),
-            ownNumber: try transaction.first("select number from list_number where person_id = \(by) and school_id = \(school)", as: String.self))
+            ownNumber: try transaction.first(
+                "select number from list_number where person_id = \(by) and school_id = \(school)", as: String.self))
     }
 
     /// Whoever decides where somebody's letters go may come by his password. So a list leaves the contacts of those whom another school

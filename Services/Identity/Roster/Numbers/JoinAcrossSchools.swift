@@ -42,7 +42,9 @@ struct JoinAcrossSchools {
             guard let first = same.first, same.allSatisfy({ $0.owner.id == first.owner.id }) else { continue }
             joined[first.owner.id] = number
             notes.append(
-                Sentence("%@ (%@) is known at «%@» by the same number and name, and is taken for one person.", first.owner.name.full, number, first.school))
+                Sentence(
+                    "%@ (%@) is known at «%@» by the same number and name, and is taken for one person.", first.owner.name.full,
+                    number, first.school))
         }
         try ListNumbers.give(joined.map { ($0.key, $0.value) }, at: school, in: tx)
         return notes
