@@ -73,7 +73,7 @@ struct OtherOffice {
     /// Tries with other people until the school accepts it, a few times.
     mutating func perform(_ act: Act) async throws {
         own = try await Self.people(of: id, school.database)
-        for _ in 1...12 where try await attempt(act) {
+        for _ in 1...25 where try await attempt(act) {
             succeeded.insert(act)
             break
         }
@@ -168,6 +168,8 @@ struct OtherOffice {
     private mutating func load(_ name: String, _ content: Data) async throws -> Bool {
         trail.append(String(bytes: content, encoding: .utf8) ?? name)
         let brought = try await browser.post(path + "/lists", [:], file: "file", named: name, content)
+        // Chance may name one person twice in a ZIP.
+        if brought.status == .unprocessableContent, brought.body.contains("sourcedId") { return false }
         let form = ["complete": dice.chance(20) ? "yes" : "", "renumber": pick(["yes", ""]), "leaving": "1"]
         return try await post(#require(brought.location), form)
     }
