@@ -10,18 +10,14 @@ enum WhatIsKept {
         traces: { person, tx in
             try DeviceMessage.forget(person, in: tx)
             try ForgetReadings.of(person, in: tx)
-            try tx.execute("delete from waiting_card t where \(waitsFor(person))")
+            try tx.execute("delete from waiting_card where \(try waitsFor(person, in: tx))")
         })
 
-    /// A line of a card list has no identifier of its person. It is his while he has its number at its school; one that is nobody's
+    /// A line of a card list has no identifier of its person. It is a pupil's while he has its number at its school; one that is nobody's
     /// goes with `SweepWaitingCards`.
-    private static func waitsFor(_ person: UUID) -> SQL {
-        """
-        (t.school_id, t.person_number) in (
-            select school_id, roster_number from directory_person where id = \(person)
-            union all select n.key::uuid, n.value from directory_person p, jsonb_each_text(p.list_numbers) n where p.id = \(person)
-            union all select school_id, roster_number from directory_pupil where id = \(person))
-        """
+    private static func waitsFor(_ person: UUID, in tx: borrowing Transaction) throws -> SQL {
+        let child = try Directory.child(person, in: tx)
+        return "school_id = \(child?.schoolID) and person_number = \(child?.rosterNumber)"
     }
 
     private static let tables: [KeptTable] = [
@@ -33,7 +29,9 @@ enum WhatIsKept {
         KeptTable("reading", about: ["person_id"], .blanked("person_id = null, card = null")),
         KeptTable("roll_call_tick", about: ["person_id"], merely: ["ticked_by"], .deleted),
         KeptTable("card", about: ["person_id"], .deleted),
-        KeptTable("waiting_card", about: [], where: { waitsFor($0) }, .deleted),
+        KeptTable(
+            "waiting_card", about: [],
+            shown: { reading, tx in "select * from waiting_card where \(try waitsFor(reading.person, in: tx))" }, .deleted),
         // The card is the school's.
         KeptTable("spare_card", about: ["person_id"], .blanked("person_id = null, card_id = null, given_on = null")),
         KeptTable("terminal_user", about: ["person_id"], .deleted),

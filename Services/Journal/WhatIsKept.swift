@@ -15,6 +15,13 @@ enum WhatIsKept {
     static let book = KeptBook(tables) { person, tx in
         try ForgetTeacher.run(person, in: tx)
         try WhenOrderChanges.noteErased(person, in: tx)
+        try tx.execute("delete from waiting_line where \(try waitsFor(person, in: tx))")
+    }
+
+    /// An imported line is a pupil's while he has its number at its school.
+    private static func waitsFor(_ person: UUID, in tx: borrowing Transaction) throws -> SQL {
+        let child = try Directory.child(person, in: tx)
+        return "school_id = \(child?.schoolID) and person_number = \(child?.rosterNumber)"
     }
 
     private static let tables: [KeptTable] = [
@@ -31,6 +38,10 @@ enum WhatIsKept {
                 where t.person_id = \(reading.person)
                 """
             }, .deleted),
+        // It may be a remark.
+        KeptTable(
+            "waiting_line", about: [], isForGuardians: true,
+            shown: { reading, tx in "select * from waiting_line where \(try waitsFor(reading.person, in: tx))" }, .deleted),
         KeptTable("attendance", about: ["person_id"], hides: ["note_id", "lesson_day"], .kept(classJournal)),
         KeptTable("lesson_press", about: ["person_id"], merely: ["pressed_by"], hides: ["id", "token", "step", "was", "became"], .deleted),
         // JR-15, D-10: remarks are for parents.

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -55,14 +56,22 @@ struct MealEntitlement: Sendable, Equatable {
 
     /// Those that were over before a day, locked: by their term, with their category, because the child left, or as a mistake.
     static func over(before day: Day, limit: Int, in transaction: borrowing Transaction) throws -> [MealEntitlement] {
-        try found(
+        let away = try found(
             """
-            least(
+            valid_from < \(day) and not exists (
+                select from \(Directory.peopleOfSchools) p
+                where p.person_id = meal_entitlement.person_id and p.school_id = meal_entitlement.school_id)
+            """, in: transaction)
+        let stays = Dictionary(grouping: try Directory.stays(ofPupils: Array(Set(away.map(\.personID))), in: transaction), by: \.personID)
+        let left = away.filter { one in
+            let last = stays[one.personID]?.last { $0.schoolID == one.schoolID }
+            return (last?.until ?? day) < day
+        }
+        return try found(
+            """
+            id = any(\(left.map(\.id))) or least(
                 valid_until, case when ended then entered_at::date end,
-                (select c.valid_until from meal_category c where c.id = meal_entitlement.category_id),
-                (select max(stay.until_at)::date from directory_past_class stay
-                    where stay.person_id = meal_entitlement.person_id and stay.school_id = meal_entitlement.school_id and not exists (
-                        select from directory_pupil p where p.id = stay.person_id and p.school_id = stay.school_id and not p.ended))
+                (select c.valid_until from meal_category c where c.id = meal_entitlement.category_id)
             ) < \(day)
             limit \(limit) for update skip locked
             """, in: transaction)
