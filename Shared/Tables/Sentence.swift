@@ -37,5 +37,7 @@ public struct FileRefused: Error, Sendable, Equatable, CustomStringConvertible {
     public var description: String { "\(sentence)" }
 
     /// Whether the file is over ``TableLimits``. No other way of reading it may be tried then.
-    public var isTooLarge: Bool { [TableLimits.tooLarge, TableLimits.longCell, TableLimits.tooComplex, TableBudget.page.refusal].contains(self) }
+    public var isTooLarge: Bool {
+        [TableLimits.tooLarge, TableLimits.longCell, TableLimits.tooComplex, TableBudget.page.refusal].contains(self)
+    }
 }

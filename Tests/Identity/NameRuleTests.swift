@@ -24,7 +24,8 @@ import Testing
         try await school.story { browser, story in
             try await school.give("G3", login: "irina")
             try await school.give("S1", login: "inna")
-            for (login, path) in [("irina", "/identity/profile/name"), ("inna", "/identity/people/\(try await school.id("S2").text)/data")] {
+            for (login, path) in [("irina", "/identity/profile/name"), ("inna", "/identity/people/\(try await school.id("S2").text)/data")]
+            {
                 let own = Browser(await browser.sameClient)
                 _ = try await story.signIn(own, login)
                 let refused = try await own.post(path, ["surname": "=NOW()", "given": "Ирина", "gender": "female"])

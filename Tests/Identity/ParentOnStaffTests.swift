@@ -30,7 +30,8 @@ import Testing
         #expect(try await school.decide(teacher, .enterLessons, about: "P2") != .allowed)
         #expect(try await school.decide(teacher, .seeDiary, about: "P3") == .allowed)
         #expect(try await school.decide(teacher, .setLimit, about: "P3") != .allowed)
-        let contacts = try await school.database.rows("select concat(email, phone) from contact where person_id = \(teacher)", as: String.self)
+        let contacts = try await school.database.rows(
+            "select concat(email, phone) from contact where person_id = \(teacher)", as: String.self)
         #expect(contacts.joined().isEmpty)
     }
 
@@ -102,12 +103,15 @@ import Testing
         try await school.give("G7", login: "father")
         let (teacher, father) = try await (school.id("S2"), school.id("G7"))
         try await school.database.transaction { tx in
-            _ = try tx.execute("insert into snils (person_id, keyed_hash, last_digits, entered_at) values (\(father), \(Data(count: 32)), '12 34', now())")
+            _ = try tx.execute(
+                "insert into snils (person_id, keyed_hash, last_digits, entered_at) values (\(father), \(Data(count: 32)), '12 34', now())")
         }
         try await school.withPages { client in
             let curator = try await school.signedIn("S1", at: client)
             let merging = "/identity/people/\(teacher.text)/merging/\(father.text)"
-            for person in [teacher, father] { #expect(try await curator.get("/identity/people/\(person.text)/merging").body.contains(merging)) }
+            for person in [teacher, father] {
+                #expect(try await curator.get("/identity/people/\(person.text)/merging").body.contains(merging))
+            }
             #expect(try await curator.post(merging).body.contains("У сотрудника ещё нет логина"))
             try await school.give("S2", login: "teacher")
             #expect(try await curator.post("/identity/people/\(father.text)/merging/\(teacher.text)").status == .conflict)

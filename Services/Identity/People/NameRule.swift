@@ -25,7 +25,9 @@ enum NameRule {
         return beginsWithHyphen || bytes.contains { $0 < 0x20 || $0 < 0x80 && "=+@<>;|\u{7f}".utf8.contains($0) } ? .signs : nil
     }
 
-    static func fault(of name: PersonName) -> Fault? { fault(of: name.surname) ?? fault(of: name.given) ?? fault(of: name.patronymic ?? "") }
+    static func fault(of name: PersonName) -> Fault? {
+        fault(of: name.surname) ?? fault(of: name.given) ?? fault(of: name.patronymic ?? "")
+    }
 
     /// What is wrong with the name that somebody gives for himself, by the field of the form.
     static func errors(ofOwn name: PersonName) -> [String: FieldMessage] {

@@ -46,7 +46,8 @@ struct EnterParent: Sendable {
 
     private func known(at school: UUID, in transaction: borrowing Transaction) throws -> UUID? {
         if let number {
-            let line = GuardianLine(child: .line(0), person: RosterPerson(number: number, name: name, gender: gender), relation: "", contact: contact)
+            let line = GuardianLine(
+                child: .line(0), person: RosterPerson(number: number, name: name, gender: gender), relation: "", contact: contact)
             if let staff = try ParentsOnStaff(school: school).named(by: [NumberClaim(line)], kind: "staff", in: transaction)[number],
                 try SchoolsOf.person(staff, in: transaction).contains(school)
             {

@@ -53,7 +53,6 @@ struct FileTimetable: Codable, Sendable, Equatable {
     /// The memory that names take. A few bytes of XML can repeat all names of a lesson, so its readers count them.
     static func bytes(of names: [String]) -> Int { names.reduce(0) { $0 + MemoryLayout<String>.size + $1.utf8.count } }
 
-
     enum Refused: Error, Equatable {
         /// It is neither a list nor a grid.
         case unknownKind
