@@ -23,6 +23,10 @@ import Testing
     /// Each side opens what it opened alone, and no contact of the parent's has come along.
     private func expectBothSides() async throws {
         let teacher = try await school.id("S2")
+        // Journal says who teaches 3А: he does not.
+        let (place, third) = try await (school.place(coded: "demo"), school.classID("3А"))
+        let group = GroupChanged(groupID: third, schoolID: place, version: 1, kind: .wholeClass, title: "3А", classIDs: [third])
+        try await school.database.transaction { try Directory.apply([Told(group)], in: $0) }
         let rights = try #require(try await school.rights("S2"))
         #expect(Set(rights.roles.map(\.role)) == [.classTeacher, .subjectTeacher])
         #expect(try await rights.children.map(\.childID) == [school.id("P2")])
