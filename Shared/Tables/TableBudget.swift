@@ -13,7 +13,15 @@ public struct TableBudget: Sendable {
         rows: TableLimits.rows, cells: TableLimits.cells, text: 200 << 20, unpacked: TableLimits.unpacked, interpreterMemory: 1 << 30,
         refusal: TableLimits.tooLarge)
 
-    private static let pageRows = 100_000
+    /// For all files of a ZIP of OneRoster together; each of them is also held to ``page``.
+    static var oneRoster: TableBudget {
+        var budget = page
+        budget.rows *= 2
+        return budget
+    }
+
+    /// The preview of a list of pupils takes about 3 KB a row.
+    private static let pageRows = 50_000
     private static let pageCells = 1_000_000
 
     private(set) var rows: Int

@@ -61,7 +61,7 @@ public struct OneRoster: Sendable {
 
     /// Nil for a file that is no ZIP of OneRoster.
     public init?(_ data: Data, name: String) throws(FileRefused) {
-        guard data.starts(with: [0x50, 0x4B, 3, 4]), let archive = Archive(data, within: .page) else { return nil }
+        guard data.starts(with: [0x50, 0x4B, 3, 4]), let archive = Archive(data, within: .oneRoster) else { return nil }
         let names = archive.names.filter { !$0.hasPrefix("__MACOSX/") }
         func paths(of file: String) -> [String] { names.filter { $0.split(separator: "/").last?.lowercased() == file } }
         guard let path = paths(of: OneRosterFile.manifestName).min(by: { $0.count < $1.count }) else {
@@ -139,7 +139,7 @@ public struct OneRoster: Sendable {
         of file: String, in archive: Archive, _ folder: String, _ budget: inout TableBudget, needing: [String]
     ) throws(FileRefused) -> [Row] {
         guard let data = try archive.content(of: folder + file) else { throw missing(file) }
-        let text = SeparatedText(try TextBytes.decode(data).text, within: budget)
+        let text = SeparatedText(try TextBytes.decode(data).text, within: .page)
         let sheet = try text.sheet(by: text.separatorOfHeader)
         for row in sheet.rows {
             try budget.spend(row: row.cells)

@@ -47,7 +47,7 @@ enum HeavyFiles {
     /// A list with as many rows as a page takes. `#` in a cell stands for the row's number.
     static func full(_ cells: [(title: String, value: String)], bytes: Int) -> File {
         let row = cells.map(\.value).joined(separator: "\t") + "\n"
-        let count = min(99_000, 990_000 / cells.count, (bytes - 10_000) / (row.utf8.count + 12))
+        let count = min(49_900, 990_000 / cells.count, (bytes - 10_000) / (row.utf8.count + 12))
         let rows = (0..<count).map { row.replacingOccurrences(of: "#", with: "\($0 + 100)") }
         return text("\(count) rows.csv", cells.map(\.title).joined(separator: "\t") + "\n" + rows.joined())
     }
