@@ -23,7 +23,7 @@ import Testing
             let before = try await rows(of: first, people)
             // Whoever is the second school's too is seen there.
             let hidden = people.filter { !["G1", "S3", "X4"].contains($0.number) }
-            for _ in 1...5 {
+            for round in 1...15 where round <= 5 || office.succeeded.count < OtherOffice.Act.allCases.count {
                 for act in OtherOffice.Act.allCases.shuffled(using: &office.dice) {
                     try await office.perform(act)
                     let changed = try await rows(of: first, people).symmetricDifference(before)

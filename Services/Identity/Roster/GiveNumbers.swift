@@ -75,7 +75,12 @@ enum GiveNumbers {
             ) meant where people = 1 and lines = 1
             """, as: UUID.self, String.self)
         try ListNumbers.give(found, at: school, in: transaction)
+        // The last line of somebody whom another school knows too may be that school's.
+        let shared = Array(try SchoolsOf.shared(found.map(\.person), beyond: [school], in: transaction))
         return try transaction.rows(
-            "update person set roster_line = '', version = version + 1 where id = any(\(found.map(\.person))) returning id", as: UUID.self)
+            """
+            update person set roster_line = case when id = any(\(shared)) then roster_line else '' end, version = version + 1
+            where id = any(\(found.map(\.person))) returning id
+            """, as: UUID.self)
     }
 }
