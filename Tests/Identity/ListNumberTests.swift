@@ -143,6 +143,26 @@ import Testing
         #expect(try await children(of: mother) == ["Семён"])
     }
 
+    @Test(
+        "A leaver's mother under another surname is known again only by her phone or her child",
+        arguments: [("P2", "", false), ("P2", "+79160000099", false), ("P2", "+79160000003", true), ("P3", "", true)])
+    func nearNamesake(child: String, phone: String, isSame: Bool) async throws {
+        let mother = try await school.id("G3")
+        try await dismiss("P3")
+        #expect(try await bring(["phone," + Self.parents + "\(phone),\(child),G3,Носова,Ирина,,f\n"], page: "demo").badLines == [])
+        #expect(try await (owner("G3", at: "demo") == mother) == isSame)
+        #expect(try await children(of: mother).contains("Пётр") == (isSame && child == "P2"))
+    }
+
+    @Test("A leaver's namesake of another birthday, and staff of another surname, are new people") func namesakes() async throws {
+        try await bring([Self.staff + "demo,S9,Лугова,Елена,Сергеевна,f,nurse\n"])
+        try await school.database.execute("update role_held set ended = true where role = 'nurse'")
+        try await dismiss("P3")
+        let report = try await bring(
+            [Self.pupils + "demo,3А,P3,Ёлкин,Семён,,m,2017-02-02\n", Self.staff + "demo,S9,Зуева,Елена,Сергеевна,f,deputyHead\n"], page: "demo")
+        #expect(report.pupils == .init(added: 1) && report.staff == .init(added: 1))
+    }
+
     @Test("A forgotten parent's number is barred at her own school only") func forgotten() async throws {
         let erase = ErasePerson(personID: try await school.id("G3"), now: school.now)
         try await school.database.transaction { try erase.run(in: $0, school.outbox) }

@@ -17,21 +17,26 @@ struct FreeNumbers {
         // A pupil without a class waits for his order: he has not left.
         let owners = try tx.records(
             """
-            select \(NumberOwner.columns), n.is_borrowed from list_number n join person p on p.id = n.person_id
+            select \(NumberOwner.columns), n.is_borrowed, coalesce(c.roster_line, '') as contact, array(
+                    select k.number from guardianship g join list_number k on k.person_id = g.child_id and k.school_id = n.school_id
+                    where g.guardian_id = p.id) as children
+            from list_number n join person p on p.id = n.person_id left join contact c on c.person_id = p.id
             where n.school_id = \(school) and n.number = any(\(Array(claims.keys)))
                 and (n.is_borrowed or not \(ListNumbers.isPresent(at: school)))
                 and not exists (select from pupil w where w.person_id = p.id and w.class_id is null and w.school_id = \(school))
             order by n.number
             """
-        ) { row in try (owner: NumberOwner(row: row), isBorrowed: row["is_borrowed", as: Bool.self]) }
+        ) { row -> (NumberOwner, Bool, RosterContact, [String]) in
+            try (NumberOwner(row: row), row["is_borrowed"], RosterContact(fingerprint: row["contact"]), row["children"])
+        }
         var confirmed: [UUID] = []
         var freed: [UUID] = []
         var notes: [Sentence] = []
-        for (owner, isBorrowed) in owners {
+        for (owner, isBorrowed, contact, children) in owners {
             guard let claim = claims[owner.number] else { continue }
             if isBorrowed, claim.agrees(with: owner) {
                 confirmed.append(owner.id)
-            } else if isBorrowed || claim.isAnother(than: owner) {
+            } else if isBorrowed || claim.isAnother(than: owner, contact: contact, children: children) {
                 freed.append(owner.id)
                 notes.append(
                     Sentence(

@@ -8,9 +8,14 @@ struct NumberClaim: Sendable {
     let person: RosterPerson
     var birthDate: Day?
     var contact = RosterContact()
+    /// Of a parent's child, where the line gives it.
+    var childNumber: String?
 
     init(_ line: PupilLine) { (kind, person, birthDate) = ("pupil", line.person, line.birthDate) }
-    init(_ line: GuardianLine) { (kind, person, contact) = ("guardian", line.person, line.contact) }
+    init(_ line: GuardianLine) {
+        (kind, person, contact) = ("guardian", line.person, line.contact)
+        if case .number(let number, _) = line.child { childNumber = number }
+    }
     init(_ line: StaffLine) { (kind, person, contact) = ("staff", line.person, line.contact) }
 
     /// Whether name and birthday agree, as they are today or as the last list had them.
@@ -20,10 +25,15 @@ struct NumberClaim: Sendable {
         return owner.lastLine.hasPrefix(said) || (differences(from: owner.name) == 0 && (birthDate ?? owner.birthDate) == owner.birthDate)
     }
 
-    /// Whether more differs than a marriage or a corrected slip explains.
-    func isAnother(than owner: NumberOwner) -> Bool {
-        let others = differences(from: owner.name) + (birthDate != nil && birthDate != owner.birthDate ? 1 : 0)
-        return others > 1 && !agrees(with: owner)
+    /// A marriage or a slip explains one other part of a name. But many are «Елена Сергеевна», so something else must then agree: a pupil's
+    /// birthday, or an adult's phone, e-mail or child.
+    ///
+    /// - Parameter children: the numbers of the owner's children.
+    func isAnother(than owner: NumberOwner, contact known: RosterContact, children: [String]) -> Bool {
+        guard !agrees(with: owner) else { return false }
+        guard differences(from: owner.name) <= 1 else { return true }
+        if kind == "pupil" { return birthDate != owner.birthDate }
+        return Set(contact.shown).isDisjoint(with: known.shown) && !children.contains { $0 == childNumber }
     }
 
     private func differences(from other: PersonName) -> Int {
