@@ -86,8 +86,8 @@ struct OtherOffice {
         case .oneRoster: return try await load("school.zip", oneRoster())
         case .entry: return try await enter()
         case .appointment:
-            return try await post(
-                path + "/appointment", ["number": pick(foreign).number, "from": pick(["", "demo"]), "role": "librarian"])
+            let fields = ["number": pick(foreign).number, "from": pick(["", "demo"]), "role": "librarian"]
+            return try await post(path + "/appointment", fields.filter { $0 != ("from", "") })
         case .role: return try await post(page(anybody(), "roles"), ["school": id.text, "role": pick(["nurse", "deputyHead"])])
         case .correction: return try await post(page(anybody(), "data"), alias().fields)
         case .invitation: return try await invite()

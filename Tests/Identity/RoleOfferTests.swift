@@ -95,16 +95,25 @@ import Testing
     func numbers() async throws {
         try await story { curator, path, _ in
             let vera = try await school.id("S3")
-            try await school.open([("school.csv", "school,name,time_zone,modules\nthird,Лицей,Europe/Moscow,\n")])
+            try await school.open([("school.csv", "school,name,time_zone,modules\nthird,Школа № 71,Europe/Moscow,\n")])
             try await school.open([("staff.csv", "school,staff_number,surname,given_name,gender,role\nthird,S3,Котов,Лев,m,nurse\n")])
-            for (number, from, words) in [("S3", "", "в нескольких школах"), ("S3", "Колледж", "с таким названием нет")] {
+            #expect(try await curator.post(path + "/appointment", ["number": "S3", "role": "nurse"]).body.contains("в нескольких школах"))
+            for (number, from, words) in [
+                ("S2", "", "укажите школу"), ("S3", "Колледж", "с таким названием нет"), ("S3", "школа 7", "с таким названием нет"),
+                ("S3", "школа", "Подходит несколько школ"),
+            ] {
                 let refused = try await curator.post(path + "/appointment", ["number": number, "from": from, "role": "nurse"])
                 #expect(refused.status == .unprocessableContent && refused.body.contains(words))
             }
-            let pupil = FindAppointee(number: "P1", from: "", school: try await school.place(coded: "other"))
+            let pupil = FindAppointee(number: "P1", from: nil, school: try await school.place(coded: "other"))
             await #expect(throws: AppointmentRefused.nobody) { try await school.database.read { try pupil.run(in: $0) } }
             _ = try await curator.post(path + "/appointment", ["number": "S3", "from": "набережная", "role": "nurse"])
             #expect(try await school.database.rows("select person_id from role_offer", as: UUID.self) == [vera])
+            for from in ["71", "школа 71", "Школа №71"] {
+                #expect(try await curator.post(path + "/appointment", ["number": "S3", "from": from, "role": "nurse"]).status == .seeOther)
+            }
+            let shown = try await school.database.rows("select known_as from role_offer where person_id <> \(vera)", as: String.self)
+            #expect(shown == ["№\u{a0}S3, Школа № 71"])
         }
     }
 }

@@ -56,13 +56,15 @@ enum AppointmentRefused: Error, Equatable, Sendable, CaseIterable {
     /// The number means somebody at more than one other school.
     case ambiguous
     case noSuchSchool
+    case needsSchool
+    case severalSchools
 
     /// Beside which field it is said.
     var field: String {
         switch self {
         case .needsClass, .noSuchClass: "class"
         case .pupil, .nobody, .oneself: "number"
-        case .ambiguous, .noSuchSchool: "from"
+        case .ambiguous, .noSuchSchool, .needsSchool, .severalSchools: "from"
         case .notYours, .above, .lastOne: "role"
         }
     }
@@ -80,6 +82,8 @@ enum AppointmentRefused: Error, Equatable, Sendable, CaseIterable {
         case .lastOne: "This is the last who administers the school: give the role to another first."
         case .ambiguous: "Several schools use this number. Write the name of the person's school in full."
         case .noSuchSchool: "There is no school of this name."
+        case .needsSchool: "Nobody at your school has this number. Check it, or write the person's school."
+        case .severalSchools: "Several schools fit this name. Write it in full, or write the school's code."
         }
     }
 }

@@ -110,10 +110,10 @@ struct StaffRoutes: Sendable {
         let form = try await visit.form()
         func text(_ field: String) -> String { String((form[field] ?? "").trimmed.prefix(40)) }
         let (number, className) = (text("number"), text("class"))
-        let from = String((form["from"] ?? "").trimmed.prefix(200))
+        let from = form["from"].map { String($0.trimmed.prefix(200)) }
         func again(_ field: String, _ wrong: String) async throws -> Answer {
             let typed = StaffPage.Typed(
-                school: school, number: number, from: from, role: text("role"), className: className, wrong: [field: wrong])
+                school: school, number: number, from: from ?? "", role: text("role"), className: className, wrong: [field: wrong])
             return .page(try await staff(visit, typed: typed), .unprocessableContent)
         }
         guard let role = Role(rawValue: text("role")) else { return try await again("role", visit.tr("Choose the role.")) }
@@ -122,10 +122,10 @@ struct StaffRoutes: Sendable {
             let person = try await cabinet.database.transaction { transaction -> UUID? in
                 let found = try FindAppointee(number: number, from: from, school: school).run(in: transaction)
                 let outcome = try GiveRole(
-                    personID: found, school: school, role: role, className: className, subject: "", by: viewer, now: now,
-                    knownAs: ["№\u{a0}\(number)", from].filter { !$0.isEmpty }.joined(separator: ", ")
+                    personID: found.id, school: school, role: role, className: className, subject: "", by: viewer, now: now,
+                    knownAs: ["№\u{a0}\(number)", found.schoolName].compactMap(\.self).joined(separator: ", ")
                 ).run(in: transaction, outbox)
-                return outcome == .given ? found : nil
+                return outcome == .given ? found.id : nil
             }
             guard let person else { return .seeOther("/identity/staff") }
             return .seeOther(Routes.address("/identity/people/{person}/roles", person))
