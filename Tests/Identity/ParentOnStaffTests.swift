@@ -87,6 +87,13 @@ import Testing
             #expect(try await teacher.post("/identity/profile/children", ["code": code]).status == .seeOther)
             let profile = try await teacher.visit("/identity/profile").body
             #expect(profile.contains("Ветров Пётр") && !profile.contains("action=\"/identity/profile/name\""))
+            let curator = try await school.signedIn("S1", at: client)
+            let invitations = "/identity/classes/\(try await school.classID("3А").text)/invitations"
+            #expect(try await curator.get(invitations).body.contains("куратор объединит две записи"))
+            try await expectBothSides()
+            let (kept, listed) = try await (school.id("S2"), school.id("G7"))
+            #expect(try await curator.post("/identity/people/\(kept.text)/merging/\(listed.text)").status == .seeOther)
+            #expect(try await !curator.get(invitations).body.contains("куратор объединит две записи"))
         }
         try await expectBothSides()
     }

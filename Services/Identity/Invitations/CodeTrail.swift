@@ -14,6 +14,8 @@ struct CodeTrail: Sendable, Equatable {
     /// Nil while nobody has used it.
     let usedBy: PersonName?
     let usedAt: Date?
+    /// Whom it was made for, where another account used it.
+    let meantForID: UUID?
 
     enum Circle: Sendable {
         case schoolClass(UUID)
@@ -31,7 +33,8 @@ struct CodeTrail: Sendable, Equatable {
             """
             select i.id, i.kind, c.surname, c.given_name, c.patronymic,
                 b.surname as by_surname, b.given_name as by_given, b.patronymic as by_patronymic, i.issued_at,
-                u.surname as user_surname, u.given_name as user_given, u.patronymic as user_patronymic, i.used_at
+                u.surname as user_surname, u.given_name as user_given, u.patronymic as user_patronymic, i.used_at,
+                case when i.used_by <> i.person_id and not u.ended then i.person_id end as meant_for
             from invitation i left join person c on c.id = i.child_id left join person b on b.id = i.issued_by
                 left join person u on u.id = i.used_by
             where i.kind <> 'family' and (i.class_id = \(schoolClass) or i.kind = 'staff' and i.school_id = \(school))
@@ -42,7 +45,8 @@ struct CodeTrail: Sendable, Equatable {
             try CodeTrail(
                 id: row["id"], kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, childName: row.optionalName(),
                 issuedBy: row.optionalName("by_surname", "by_given", "by_patronymic"), issuedAt: row["issued_at"],
-                usedBy: row.optionalName("user_surname", "user_given", "user_patronymic"), usedAt: row["used_at"])
+                usedBy: row.optionalName("user_surname", "user_given", "user_patronymic"), usedAt: row["used_at"],
+                meantForID: row["meant_for"])
         }
     }
 }

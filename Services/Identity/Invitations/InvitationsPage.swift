@@ -110,6 +110,8 @@ struct ClassInvitationsPage: Page {
     private(set) var registered: Int?
     /// Names the staff whom the reader may not invite.
     private(set) var aboveReader: String?
+    /// Listed parents who may have another account. The curator decides: a father may have entered the mother's code.
+    private(set) var duplicates: [String] = []
 
     private mutating func count(_ visit: Visit) {
         let waiting = people.count(where: \.canIssue)
@@ -157,6 +159,13 @@ struct ClassInvitationsPage: Page {
             return Open(id: id, who: who, until: visit.tr("good until %@", visit.lastDay(until)), origin: visit.origin(of: id, in: trail))
         }
         hasOpen = !open.isEmpty
+        for person in people where !person.isRegistered {
+            guard let listed = person.name, let user = trail.first(where: { $0.meantForID == person.personID })?.usedBy else { continue }
+            let hint = visit.tr(
+                "%@ entered the code made for %@. If this is one person, the curator merges the two accounts under «People».",
+                user.full, listed.full)
+            if !duplicates.contains(hint) { duplicates.append(hint) }
+        }
         used = isOneFamily ? [] : visit.used(trail)
         hasUsed = !used.isEmpty
         count(visit)
