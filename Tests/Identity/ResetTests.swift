@@ -78,12 +78,17 @@ import Testing
             var command = GiveLogin(number: "G1", login: nil, password: "gz7mtk4q", now: Date())
             command.resetsSecondStep = true
             _ = try await command.run(school.database, school.outbox, school.bench, nil)
+            #expect(try await curator.get("/identity/audit").body.contains("Пароль сброшен оператором"))
             let letters = try await school.askedLetters().filter { $0.email == "olga@example.org" }
             #expect(letters.map(\.about) == ["password", "secondStep", "secondStep", "password"])
             _ = try await Story(school: school).signIn(mother, "user-G1")
             let profile = try await mother.get("/identity/profile").body
             #expect(profile.ranges(of: "Ваш пароль был сброшен").count == 2 && profile.ranges(of: "шаг входа был сброшен").count == 2)
             #expect(profile.contains("Савина Инна Петровна") && profile.contains("оператор системы"))
+            let once = try await GiveLogin(number: "G1", login: nil, password: nil, now: Date())
+                .run(school.database, school.outbox, school.bench, nil)
+            let asked = try await Browser(client).post("/identity/sign-in", ["login": once.login, "password": once.password])
+            #expect(asked.body.contains("Вам выдали пароль"))
         }
     }
 }

@@ -73,7 +73,7 @@ struct GiveLogin: Sendable {
                     try AccessReset.secondStep.tell(personID, now: now, in: transaction, outbox)
                 }
                 if known != nil { try AccessReset.password.tell(personID, now: now, in: transaction, outbox) }
-                try Audit.note(.loginGiven, by: nil, about: personID, at: now, in: transaction)
+                try Audit.note(known == nil ? .loginGiven : .passwordSetByOperator, by: nil, about: personID, at: now, in: transaction)
             }
         } catch let error as PostgresError where error.constraint == "login_name_once" {
             throw Refused.login(.isTaken)

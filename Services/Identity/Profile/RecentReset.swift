@@ -13,7 +13,7 @@ struct RecentReset: Sendable {
     let by: PersonName?
 
     static func all(of personID: UUID, now: Date, in transaction: borrowing Transaction) throws -> [RecentReset] {
-        let actions = [AuditAction.passwordGiven, .loginGiven, .secondFactorReset].map(\.rawValue)
+        let actions = [AuditAction.passwordGiven, .passwordSetByOperator, .loginGiven, .secondFactorReset].map(\.rawValue)
         // The operator's first login for somebody resets nothing.
         return try transaction.records(
             """
