@@ -30,8 +30,12 @@ import Testing
                 _ = try await story.signIn(own, login)
                 let refused = try await own.post(path, ["surname": "=NOW()", "given": "Ирина", "gender": "female"])
                 #expect(refused.status == .unprocessableContent && refused.body.contains("Имя не может"), "\(path)")
+                let taken = try await own.post(path, ["surname": "Ц1аева", "given": "Ирина", "patronymic": "-", "gender": "female"])
+                #expect(taken.status == .seeOther, "\(path)")
             }
         }
+        let patronymics = try await school.database.rows("select concat(patronymic) from person where surname = 'Ц1аева'", as: String.self)
+        #expect(patronymics == ["", ""])
         var registration = school.registration(code: try await school.code(for: "G1", child: "P1", in: "7Б"))
         registration.patronymic = "=NOW()"
         #expect(try await school.register(registration) == .refused(["patronymic": FieldMessage(NameRule.Fault.signs.text)]))

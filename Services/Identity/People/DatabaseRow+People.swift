@@ -8,7 +8,7 @@ extension DatabaseRow {
     func name(_ surname: StaticString = "surname", _ given: StaticString = "given_name", _ patronymic: StaticString = "patronymic") throws
         -> PersonName
     {
-        try PersonName(surname: self[surname], given: self[given], patronymic: self[patronymic, as: String?.self])
+        try PersonName(surname: self[surname], given: self[given], patronymic: self[patronymic, as: String?.self]).withoutDash
     }
 
     /// The name of a person whom a left join may not have found.

@@ -38,3 +38,10 @@ enum NameRule {
         return errors
     }
 }
+
+extension PersonName {
+    /// The name without a dash that stands for «no patronymic».
+    var withoutDash: PersonName {
+        patronymic?.allSatisfy { "-–—".contains($0) } == true ? PersonName(surname: surname, given: given) : self
+    }
+}

@@ -33,7 +33,7 @@ struct ChangeOwnName: Sendable {
         guard try kind == "guardian" || MunicipalStaff.worksNowhereElse(personID, in: transaction) else {
             throw ProfileRefused(fields: ["surname": "Your name is kept by the school."])
         }
-        let name = PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed)
+        let name = PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed).withoutDash
         let wrong = NameRule.errors(ofOwn: name)
         guard wrong.isEmpty else { throw ProfileRefused(fields: wrong) }
         try RenamePerson(personID: personID, name: name).run(in: transaction)

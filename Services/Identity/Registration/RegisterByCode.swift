@@ -72,7 +72,7 @@ struct RegisterByCode: Sendable {
         let own = isGuardian ? PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed) : nil
         if let own { wrong.merge(NameRule.errors(ofOwn: own)) { $1 } }
         guard wrong.isEmpty, let name else { throw RegistrationRefused(fields: wrong) }
-        return Checked(login: name, name: own, phone: number, email: mail)
+        return Checked(login: name, name: own?.withoutDash, phone: number, email: mail)
     }
 
     func run(

@@ -22,7 +22,10 @@ struct PersonInputs: Inputs {
         guard let first, let middle else { return nil }
         var name = PersonName(surname: last ?? "", given: first, patronymic: middle)
         if let last, first.isEmpty, middle.isEmpty, last.contains(" ") {
-            guard let whole = PersonName(written: last) else {
+            // A birthday or a second person was pasted with the name.
+            let hasMore =
+                last.contains(",") || last.split(separator: " ").contains { $0.count(where: \.isNumber) > $0.count(where: \.isLetter) }
+            guard !hasMore, let whole = PersonName(written: last) else {
                 errors[surname] = visit.tr("Write surname, name and patronymic each into its own field.")
                 return nil
             }
@@ -31,10 +34,8 @@ struct PersonInputs: Inputs {
         if name.given.isEmpty { errors[given] = visit.tr("Write the name.") }
         for (input, word) in [(surname, name.surname), (given, name.given), (patronymic, name.patronymic ?? "")] {
             if let fault = NameRule.fault(of: word) { errors[input] = visit.tr(fault.text) }
-            // A birthday or a second person was pasted with the name.
-            if word.contains(where: { $0.isNumber || $0 == "," }) { errors[input] = visit.tr("Only letters stand in a name.") }
         }
-        return name.withCapitals
+        return name.withCapitals.withoutDash
     }
 
     /// The one that was chosen, else the one that the name says.
