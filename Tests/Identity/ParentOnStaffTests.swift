@@ -123,6 +123,7 @@ import Testing
             for person in [teacher, father] {
                 #expect(try await curator.get("/identity/people/\(person.text)/merging").body.contains(merging))
             }
+            #expect(try await curator.get(merging).body.contains("Нет контактов, которые можно сравнить"))
             #expect(try await curator.post(merging).body.contains("У сотрудника ещё нет логина"))
             try await school.give("S2", login: "teacher")
             #expect(try await curator.post("/identity/people/\(father.text)/merging/\(teacher.text)").status == .conflict)

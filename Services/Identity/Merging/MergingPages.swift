@@ -84,7 +84,12 @@ struct MergingPreviewPage: Page {
         ]
         let phones = preview.hasSamePhone ? visit.tr("the same phone") : visit.tr("different phones")
         let mails = preview.hasSameEmail ? visit.tr("the same e-mail") : visit.tr("different e-mail addresses")
-        sameness = visit.tr("The two accounts have: %@.", "\(phones), \(mails)")
+        var compared: [String] = []
+        if preview.kept.hasPhone, preview.extra.hasPhone { compared.append(phones) }
+        if preview.kept.hasEmail, preview.extra.hasEmail { compared.append(mails) }
+        sameness =
+            compared.isEmpty
+            ? visit.tr("There are no contacts to compare.") : visit.tr("The two accounts have: %@.", compared.joined(separator: ", "))
         children = preview.children.map { Child(visit, $0) }
         let refused = refusal ?? preview.refusal
         self.refusal = refused.map { visit.tr($0.text) }
