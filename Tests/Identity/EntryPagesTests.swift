@@ -45,12 +45,14 @@ import Testing
     @Test("Every mistake is named beside its field, and nothing that was typed is lost")
     func mistakes() async throws {
         try await story { browser, school, place in
-            let wrong = try await browser.post("\(place)/pupils/new", ["surname": "Лосев2", "birth": "31.02.2013", "number": "  P77 "])
+            let wrong = try await browser.post("\(place)/pupils/new", ["surname": "Лосев|", "birth": "31.02.2013", "number": "  P77 "])
             #expect(wrong.status == .unprocessableContent)
             for field in ["class", "surname", "given", "birth", "gender"] {
                 #expect(wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
             }
-            for typed in ["Лосев2", "31.02.2013", "P77"] { #expect(wrong.body.contains("value=\"\(typed)\""), "\(typed)") }
+            for typed in ["Лосев|", "31.02.2013", "P77"] { #expect(wrong.body.contains("value=\"\(typed)\""), "\(typed)") }
+            let pasted = try await browser.post("\(place)/pupils/new", ["surname": "Лосев Фёдор 03.02.2013"])
+            #expect(pasted.body.contains("id=\"surname-wrong\""))
             let taken = try await browser.post(
                 "\(place)/pupils/new",
                 [
