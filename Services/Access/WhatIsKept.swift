@@ -27,6 +27,7 @@ enum WhatIsKept {
         KeptTable("refusal", about: ["person_id"], .deleted),
         KeptTable("presence", about: ["person_id"], .deleted),
         KeptTable("reading", about: ["person_id"], .blanked("person_id = null, card = null")),
+        KeptTable("roll_call_start", about: [], merely: ["begun_by"], .kept("It is the school's record of its alarms.")),
         KeptTable("roll_call_tick", about: ["person_id"], merely: ["ticked_by"], .deleted),
         KeptTable("card", about: ["person_id"], .deleted),
         KeptTable(

@@ -143,6 +143,9 @@ import Web
             let next = try #require(try await keeper.post("/access/roll-calls").location)
             #expect(try await result(next, keeper).out.isEmpty)
             #expect(try await keeper.get("/access/roll-calls").body.contains(call.address))
+            let beginner = school.teacher
+            let name = try #require(try await school.database.read { try Directory.people([beginner], in: $0)[beginner]?.name.initials })
+            for path in [call.address, "/access/roll-calls"] { #expect(try await keeper.get(path).body.contains("Кто начал: \(name)")) }
 
             let sweeper = SweepRollCalls(try await AccessService.parts(database: school.database))
             #expect(try await sweeper.sweep(at: now + 399 * 86_400) == 0)

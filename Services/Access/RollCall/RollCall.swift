@@ -11,6 +11,7 @@ struct RollCall: Sendable, Equatable {
         let id: UUID
         let beganAt: Date
         let endedAt: Date?
+        let begunBy: UUID?
     }
 
     /// A roll call that nobody ends is over after this time, and a later start begins another.
@@ -23,6 +24,8 @@ struct RollCall: Sendable, Equatable {
     let beganAt: Date
     private(set) var endedAt: Date?
     private(set) var starts: [UUID]
+    /// Who sent its starts, each once, the earliest first.
+    private(set) var begunBy: [UUID]
 
     /// When it was ended, or when it is over by itself.
     var overAt: Date { min(endedAt ?? .distantFuture, beganAt + Self.longest) }
@@ -34,10 +37,12 @@ struct RollCall: Sendable, Equatable {
         var calls: [RollCall] = []
         for start in starts.sorted(by: { ($0.beganAt, $0.id.text) < ($1.beganAt, $1.id.text) }) {
             guard var last = calls.last, start.beganAt < last.overAt else {
-                calls.append(RollCall(id: start.id, beganAt: start.beganAt, endedAt: start.endedAt, starts: [start.id]))
+                let begunBy = [start.begunBy].compactMap(\.self)
+                calls.append(RollCall(id: start.id, beganAt: start.beganAt, endedAt: start.endedAt, starts: [start.id], begunBy: begunBy))
                 continue
             }
             last.starts.append(start.id)
+            if let person = start.begunBy, !last.begunBy.contains(person) { last.begunBy.append(person) }
             last.endedAt = [last.endedAt, start.endedAt].compactMap(\.self).min()
             calls[calls.count - 1] = last
         }
@@ -47,8 +52,9 @@ struct RollCall: Sendable, Equatable {
     /// All that a school keeps, oldest first.
     static func all(at school: UUID, in tx: borrowing Transaction) throws -> [RollCall] {
         let rows = try tx.rows(
-            "select id, began_at, ended_at from roll_call_start where school_id = \(school)", as: UUID.self, Date.self, Date?.self)
-        return merged(rows.map { Start(id: $0.0, beganAt: $0.1, endedAt: $0.2) })
+            "select id, began_at, ended_at, begun_by from roll_call_start where school_id = \(school)",
+            as: UUID.self, Date.self, Date?.self, UUID?.self)
+        return merged(rows.map { Start(id: $0.0, beganAt: $0.1, endedAt: $0.2, begunBy: $0.3) })
     }
 
     /// The roll call of a start at one of these schools.

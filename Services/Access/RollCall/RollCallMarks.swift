@@ -65,8 +65,8 @@ struct RollCallMarks: Codable, Sendable, Equatable {
         if !starts.isEmpty {
             try tx.execute(
                 """
-                insert into roll_call_start (school_id, id, began_at)
-                select \(school), id, began_at
+                insert into roll_call_start (school_id, id, began_at, begun_by)
+                select \(school), id, began_at, \(sender)
                 from unnest(\(starts.map(\.start))::uuid[], \(starts.map { $0.moment.time(receivedAt: now) })::timestamptz[]) as sent (id, began_at)
                 order by id, began_at on conflict do nothing
                 """)

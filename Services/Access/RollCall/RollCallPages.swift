@@ -33,6 +33,7 @@ struct RollCallsPage: Page {
     struct Line: Encodable, Sendable, Equatable {
         let began: String
         let state: String
+        let begunBy: String?
         let address: String
     }
 
@@ -49,7 +50,8 @@ extension RollCallsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { tx in
             let school = try RollCallSchool(for: visit, in: tx).record
-            return (school: school, calls: try RollCall.all(at: school.id, in: tx))
+            let calls = try RollCall.all(at: school.id, in: tx)
+            return (school: school, calls: calls, staff: try Directory.people(calls.flatMap(\.begunBy), in: tx))
         }
         let format = Format(visit.language, zone: read.school.zone)
         title = visit.tr("All roll calls")
@@ -57,6 +59,7 @@ extension RollCallsPage {
         calls = read.calls.reversed().map { call in
             Line(
                 began: call.began(format, now: visit.now), state: call.state(for: visit, format),
+                begunBy: call.whoBegan(among: read.staff, for: visit),
                 address: Routes.address("/access/roll-calls/{call}", call.id))
         }
         let isRunning = read.calls.last?.isRunning(at: visit.now) ?? false
@@ -68,6 +71,12 @@ extension RollCall {
     /// «20 ноября, 10:05».
     func began(_ format: Format, now: Date) -> String {
         "\(format.date(format.zone.day(of: beganAt), thisYear: format.zone.day(of: now).year)), \(format.time(beganAt))"
+    }
+
+    /// Beginning one shows everybody's whereabouts, so it is never done namelessly.
+    func whoBegan(among staff: [UUID: PersonRecord], for visit: Visit) -> String? {
+        let names = begunBy.compactMap { staff[$0]?.name.initials }
+        return names.isEmpty ? nil : visit.tr("Begun by: %@", names.joined(separator: ", "))
     }
 
     func state(for visit: Visit, _ format: Format) -> String {

@@ -25,6 +25,7 @@ struct RollCallResultPage: Page {
     let school: String
     /// «20 ноября, 10:05, завершена в 10:20».
     let when: String
+    let begunBy: String?
     let summary: String
     /// The gates had nobody inside, so the list of the missing proves nothing.
     let isUnknown: Bool
@@ -50,7 +51,7 @@ extension RollCallResultPage {
         let roll: Roll
         let sight: RollSight
         let ticks: [RollCallTick]
-        let tickers: [UUID: PersonRecord]
+        let staff: [UUID: PersonRecord]
         let mayEnd: Bool
     }
 
@@ -62,7 +63,7 @@ extension RollCallResultPage {
             people.isEmpty ? nil : Group(id: id, name: name, count: people.count, people: people)
         }
         func note(of tick: RollCallTick) -> String {
-            let by = tick.tickedBy.flatMap { read.tickers[$0] }.map { visit.tr("tick: %@", $0.name.initials) }
+            let by = tick.tickedBy.flatMap { read.staff[$0] }.map { visit.tr("tick: %@", $0.name.initials) }
             let late = tick.receivedAt > call.overAt ? visit.tr("arrived after the end") : nil
             return [by, late].compactMap(\.self).joined(separator: ", ")
         }
@@ -87,6 +88,7 @@ extension RollCallResultPage {
         title = visit.tr("Result of the roll call")
         school = read.school.name
         when = "\(call.began(format, now: visit.now)), \(call.state(for: visit, format))"
+        begunBy = call.whoBegan(among: read.staff, for: visit)
         let all = read.roll.groups.flatMap(\.people)
         summary = visit.tr("Not ticked: %@. Came out: %@.", all.count(where: isMissing), all.count { ticked[$0.id] != nil } + typed.count)
         isUnknown = !read.roll.groups.contains { $0.id != "visitors" && $0.people.contains { $0.isExpected(at: call) } }
@@ -112,7 +114,7 @@ extension RollCallResultPage {
             school: school, call: call,
             roll: try Roll(of: school, past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx),
             sight: try RollSight(of: visit.viewer, at: id, isAlarm: call.isRunning(at: visit.now), in: tx), ticks: ticks,
-            tickers: try Directory.people(Array(Set(ticks.compactMap(\.tickedBy))), in: tx),
+            staff: try Directory.people(Array(Set(ticks.compactMap(\.tickedBy) + call.begunBy)), in: tx),
             mayEnd: try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(id))
     }
 }
