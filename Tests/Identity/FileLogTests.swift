@@ -36,6 +36,9 @@ import Testing
             let files = try await head.get("/identity/audit?kind=files").body
             for text in ["файл: алфавитная книга", "«Б»; файл: список класса", "Савина"] { #expect(files.contains(text), "\(text)") }
             #expect(!files.contains("Назначена категория"))
+            #expect(files.contains("<b>Скачан файл</b>"))
+            let terms = try await head.get("/identity/audit?kind=categories").body
+            #expect(terms.contains("действует с: ") && !terms.contains("действует с: \(office.today.iso)"))
             for query in ["", "?kind=categories", "?person=\(child.text)"] {
                 #expect(try await head.get("/identity/audit\(query)").body.contains("Назначена категория"))
                 let ofCurator = try await office.browser.get("/identity/audit\(query)").body

@@ -135,7 +135,7 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
         case .orderCancelled: "An order about pupils was cancelled"
         case .bookCorrected: "The alphabetical book was corrected"
         case .schoolExported: "The school's data were exported"
-        case .fileTaken: "A file with names was downloaded"
+        case .fileTaken: "A file was downloaded"
         case .categoryGiven: "A category of free meals was given"
         case .categoryCorrected: "A document of free meals was changed"
         case .categoryTaken: "A category of free meals was taken away"

@@ -46,6 +46,7 @@ struct AuditPage: Page {
         self.personName = personName?.full
         name = .text("q", visit.tr("Name of who did it or whom it concerns"), value: filter.text, type: "search", most: 100)
         var kinds: [(kind: AuditKind?, title: String)] = [(nil, visit.tr("all entries")), (.files, visit.tr("downloaded files"))]
+        kinds.append((.bankDetails, visit.tr("changes of bank details")))
         if isDirector { kinds.append((.categories, visit.tr("categories of free meals"))) }
         kind = .choice(
             "kind", visit.tr("What to show"), kinds.map { Field.Choice($0.kind?.rawValue ?? "all", $0.title, isChosen: $0.kind == filter.kind) })
@@ -90,7 +91,8 @@ extension Visit {
     /// «role: cashier; class: 7 «Б»» in the reader's language.
     func facts(_ detail: [String: String]) -> String {
         detail.sorted { $0.key < $1.key }.map { key, value in
-            "\(tr(key)): \(Role(rawValue: value).map { tr($0.english) } ?? tr(value))"
+            let words = Role(rawValue: value).map { tr($0.english) } ?? Day(value).map(fullDate) ?? tr(value)
+            return "\(tr(key)): \(words)"
         }.joined(separator: "; ")
     }
 }

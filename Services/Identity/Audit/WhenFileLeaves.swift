@@ -35,7 +35,7 @@ extension NamedPaper {
         case .leaverMarks: "statement of a leaver's marks"
         case .studyCertificate: "certificate of study"
         case .substitutions: "hours of substitutions"
-        case .mealSheet: "sheet of meals and categories"
+        case .mealSheet: "sheet of meals"
         case .compensation: "sheet of compensation"
         case .certificateRegister: "register of certificates"
         case .refusedRows: "rows of a list that were not loaded"

@@ -2,6 +2,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// A change of a school's bank details: a line in its log, and a letter to its directors.
 struct BankDetailsChange: Sendable {
@@ -11,6 +12,9 @@ struct BankDetailsChange: Sendable {
         case payer = "account that pays the supplier"
         case topUps = "account for parents' payments"
     }
+
+    /// Of the log, narrowed to these changes.
+    static let logAddress = Routes.address("/identity/audit", query: ["kind": AuditKind.bankDetails.rawValue])
 
     let id: UUID
     let school: UUID
@@ -27,7 +31,7 @@ struct BankDetailsChange: Sendable {
             .bankDetailsChanged, by: by, school: school, detail: [account.rawValue: "…" + ending], at: at, id: id, in: transaction)
         let directors = try transaction.rows(
             "select person_id from role_held where school_id = \(school) and role = \(Role.director.rawValue) and not ended", as: UUID.self)
-        try StaffWarning(kind: .bankDetails, occasion: id.text, about: name, link: "/identity/audit", at: at)
+        try StaffWarning(kind: .bankDetails, occasion: id.text, about: name, link: Self.logAddress, at: at)
             .send(to: directors, letters, in: transaction)
     }
 }

@@ -35,7 +35,7 @@ struct WarningsPage: Page {
             let day = visit.zone.day(of: at)
             return Line(
                 text: visit.tr("Bank details were changed on %@: %@ %@.", visit.format.date(day), visit.tr(account), ending),
-                action: visit.tr("Who changed them"), address: Routes.address("/identity/audit", query: ["from": day, "to": day]))
+                action: visit.tr("Who changed them"), address: BankDetailsChange.logAddress)
         }
         let proposal = Line(
             text: visit.tr("One stolen password can open the whole school."), action: visit.tr("Require the second step"),
