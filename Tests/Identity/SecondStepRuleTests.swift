@@ -157,6 +157,7 @@ import Testing
             #expect(refused.status == .unprocessableContent && refused.body.contains("proof-wrong"))
             #expect(try await browser.post(rules, form).status == .forbidden)
             let proved = try await browser.post("/identity/session/proof", hidden(refused, adding: ["proof": "gz7mtk4q"]))
+            #expect(proved.body.contains("Не требовать второй шаг</button>"))
             #expect(hidden(proved) == form && proved.body.contains("action=\"\(rules)\""))
             #expect(try await school.database.rows("select second_factor from school", as: Bool.self) == [true])
             #expect(try await browser.post(rules, hidden(proved)).status == .seeOther)

@@ -12,6 +12,7 @@ struct ProvedPage: Page {
     let section = ""
     let to: String
     let back: String
+    let act: String
     let isDownload: Bool
     let values: [Value]
 
@@ -19,6 +20,7 @@ struct ProvedPage: Page {
         title = visit.tr("One step is left")
         self.to = SignInRoutes.local(to) ?? "/"
         self.back = SignInRoutes.local(back) ?? "/"
+        act = visit.tr(GraveAct.title(at: self.to) ?? "Finish what you began")
         isDownload = waiting.isEmpty
         values = Form(encoded: waiting).values.sorted { $0.key < $1.key }.flatMap { name, texts in
             texts.map { Value(name: name, value: $0) }
