@@ -182,6 +182,12 @@ import Testing
         #expect(pupils.map { $0.lines.first { $0.purpose == .photos }?.state } == [.given, .withdrawn])
     }
 
+    @Test("The consent to health data says who reads them in each of its states") func healthWords() {
+        for (state, words) in [(ConsentState.open, "Even without it"), (.given, "Once it is taken back"), (.withdrawn, "Nobody")] {
+            #expect(ConsentPurpose.health.effect(in: state, isOfChild: true, isAwaited: state == .open).hasPrefix(words))
+        }
+    }
+
     @Test("A text without a title or words is not published")
     func refused() {
         let empty = PublishConsentText(purpose: .photos, school: nil, title: " ", text: "", by: nil, now: school.now)

@@ -72,12 +72,13 @@ extension ConsentPurpose {
         }
     }
 
-    /// What happens when it is taken back; English, the catalogue has the Russian.
+    /// What holds without it; English, the catalogue has the Russian.
     ///
     /// - Parameters:
+    ///   - state: how things stand with it now.
     ///   - isOfChild: whether it is about a child, decided by who answers for him.
     ///   - isAwaited: whether the family has not decided yet, and does without what stands on it.
-    func effect(isOfChild: Bool, isAwaited: Bool) -> String {
+    func effect(in state: ConsentState, isOfChild: Bool, isAwaited: Bool) -> String {
         switch self {
         case .personalData where isAwaited:
             isOfChild
@@ -89,6 +90,10 @@ extension ConsentPurpose {
                 : "Once it is taken back, the evening letter does not come any more; letters about your own access still do."
         case .photos, .results:
             "It is not asked for here any more and changes nothing in the cabinet. The school sees your decision in the list of the class."
+        case .health where state == .open:
+            "Even without it, nurse, teacher, tutor, cook and cashier read of allergies and diet. To hide them, give it and take it back."
+        case .health where state == .withdrawn:
+            "Nobody at the school reads of allergies and diet now, and the till does not warn of them."
         case .health:
             "Once it is taken back, nobody at the school reads of allergies and diet. Until then nurse, teacher, tutor, cook and cashier do."
         }

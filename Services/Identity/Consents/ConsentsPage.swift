@@ -58,7 +58,8 @@ struct ConsentsPage: Page {
                 mayWithdraw: mayDecide && line.state.holds,
                 effect: visit.tr(
                     line.purpose.effect(
-                        isOfChild: child != nil || visit.viewer.isPupil, isAwaited: line.state == .open && !visit.viewer.children.isEmpty)))
+                        in: line.state, isOfChild: child != nil || visit.viewer.isPupil,
+                        isAwaited: line.state == .open && !visit.viewer.children.isEmpty)))
         }
     }
 }
