@@ -130,6 +130,20 @@ import Testing
         }
     }
 
+    @Test("an adult who was only let in reads that a parent must give the child's consent") func letIn() async throws {
+        try await school.open()
+        try await decide(school.masha, false, version: 1)
+        let grant = Guardianship(childID: school.masha, topics: [.money], isPrimary: false, until: nil, isLegal: false)
+        let rights = RightsChanged(personID: school.aunt, version: 2, roles: [], children: [grant])
+        try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+        try await school.withClient { [school] client in
+            for path in ["/notifier/home", "/notifier/letters", "/notifier/subscription"] {
+                let page = try await school.get(client, path, school.aunt).1
+                #expect(page.contains("Его должен дать родитель") && !page.contains("\(school.masha.text)/consents"), "\(path)")
+            }
+        }
+    }
+
     @Test("a letter that waits for the mail server does not go out after the consent was taken back, nor after unsubscribing") func waiting() async throws {
         try await school.open()
         try await school.tell(school.mark("5"))

@@ -28,16 +28,22 @@ struct Awaited: Encodable, Sendable {
                 child: nil, text: news.title, detail: detail.isEmpty ? nil : detail, action: visit.tr("Read it"), address: news.address)
         }
         // One row for all of them: it leads to the first, and to the next when that is given.
-        let consents = missing.prefix(1).map { first in
+        let own = missing.filter { $0.href != nil }
+        let consents = own.compactMap(\.href).prefix(1).map { first in
             Line(
                 child: nil, text: visit.tr("Letters need a consent"),
-                detail: visit.tr("to data processing: %@", missing.map(\.person).joined(separator: ", ")), action: visit.tr("Decide"),
-                address: first.href)
+                detail: visit.tr("to data processing: %@", own.map(\.person).joined(separator: ", ")), action: visit.tr("Decide"),
+                address: first)
+        }
+        let ofParents = missing.filter { $0.href == nil }.map {
+            Line(
+                child: nil, text: visit.tr("%@: letters need a consent", $0.person), detail: visit.tr("A parent must give it."),
+                action: visit.tr("About the letters"), address: "/notifier/letters")
         }
         let asked =
             waits.map { Line(child: $0.child, text: $0.headline ?? $0.text, detail: $0.detail, action: $0.action, address: $0.address) }
             + news.filter(\.isWaiting).map(line) + consents
-        var lines = asked + news.filter { !$0.isWaiting }.map(line)
+        var lines = asked + news.filter { !$0.isWaiting }.map(line) + ofParents
         guard !lines.isEmpty else { return nil }
         lines[0].isMain = !asked.isEmpty
         heading =

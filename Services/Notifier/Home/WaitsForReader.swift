@@ -98,8 +98,8 @@ extension WaitsForReader {
                 lines.append(
                     WaitsForReader(
                         text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Whom to ask about it"),
-                        address: Routes.address("/canteen/children/{child}/menu", day.child.id), child: kid.named, headline: headline,
-                        detail: detail))
+                        address: Routes.address("/canteen/children/{child}/menu", day.child.id, fragment: "ask"), child: kid.named,
+                        headline: headline, detail: detail))
             }
         }
         return lines

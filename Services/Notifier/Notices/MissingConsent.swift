@@ -7,7 +7,8 @@ import Web
 /// What keeps a guardian's letters back, with the page where he can decide it.
 struct MissingConsent: Encodable, Sendable {
     let text: String
-    let href: String
+    /// Nil for an adult who was only let in: a parent decides.
+    let href: String?
     /// Whose consent it is: a child's name, or «you».
     let person: String
 }
@@ -25,11 +26,14 @@ extension MissingConsent {
                 : "You have taken back your consent to the processing of personal data: no letter comes."
             all.append(MissingConsent(text: visit.tr(text), href: "/identity/profile/consents", person: visit.tr("you")))
         }
-        for child in children where consents.stop(lettersAbout: child.id, to: reader) {
-            all.append(
-                MissingConsent(
-                    text: visit.tr("%@: there is no consent to the processing of personal data, and letters tell nothing.", child.name),
-                    href: Routes.address("/identity/children/{child}/consents", child.id), person: child.name))
+        let stopped = children.filter { consents.stop(lettersAbout: $0.id, to: reader) }
+        guard !stopped.isEmpty else { return all }
+        let own = try tx.rows("select child_id from \(Directory.representatives) r where guardian_id = \(reader)", as: UUID.self)
+        for child in stopped {
+            let text = visit.tr("%@: there is no consent to the processing of personal data, and letters tell nothing.", child.name)
+            let href = own.contains(child.id) ? Routes.address("/identity/children/{child}/consents", child.id) : nil
+            let advice = href == nil ? " " + visit.tr("A parent must give it.") : ""
+            all.append(MissingConsent(text: text + advice, href: href, person: child.name))
         }
         return all
     }
