@@ -66,7 +66,7 @@ import Testing
             let lines = try await browser.get("/identity/schools/\(id.text)/warnings").body
             #expect(lines.contains("счёт поставщика …2345") && lines.contains("счёт для платежей родителей …7777"))
             let address = "/identity/audit?kind=bank-details"
-            #expect(lines.contains(address) && letters.allSatisfy { $0.link?.hasSuffix(address) == true })
+            #expect(lines.contains(address) && letters.allSatisfy { $0.link.hasSuffix(address) })
             let log = try await browser.get(address).body
             #expect(log.ranges(of: "<li><b>").count == 2)
             #expect(log.ranges(of: "счёт поставщика: …2345").count == 1 && log.contains("Зуева"))
