@@ -73,8 +73,9 @@ enum AdultColumns: String, CaseIterable, Sendable {
         let column = key(isWhole ? .name : .surname)
         guard !Self.meansNobody(row[column]) else { return nil }
         let parts = PersonName(surname: row[column], given: row[key(.given)], patronymic: row[key(.patronymic)])
+        // Digits are a phone or a date in the same cell, but «1» also stands for the palochka, as in «Ц1аева».
         guard let name = isWhole ? PersonName(written: row[column]) : parts, !name.given.isEmpty, name.full.count <= 200,
-            !name.full.contains(where: { $0.isNumber || "@;,()/".contains($0) })
+            !name.full.contains(where: { $0.isNumber && $0 != "1" || "@;,()/".contains($0) })
         else { throw LineRefused("Write surname, name and patronymic of one adult here, and nothing else.", at: column) }
         if let why = row.refusal(of: key(.number)) { throw LineRefused(why, at: key(.number)) }
         return try RosterPerson(number: row[key(.number)], name: name, in: row, gender: key(.gender), relation: relation(in: row))

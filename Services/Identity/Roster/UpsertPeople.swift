@@ -75,7 +75,7 @@ struct UpsertPeople {
         let known = try RosterKnown.people(entries.map(\.number), at: school, in: transaction)
         result.ids = known.mapValues(\.id)
         result.merged = Set(known.filter(\.value.isMerged).keys)
-        let renamed = spared.filter { owner in entries.contains { $0.number == owner.number && $0.name != owner.name } }
+        let renamed = spared.filter { owner in entries.contains { $0.number == owner.number && $0.name.withoutDash != owner.name } }
         result.notes = renamed.map { Sentence("%@ has to do with another school too: a list does not change this person's name.", $0.name.full) }
         return result
     }
