@@ -28,17 +28,17 @@ struct Awaited: Encodable, Sendable {
                 child: nil, text: news.title, detail: detail.isEmpty ? nil : detail, action: visit.tr("Read it"), address: news.address)
         }
         // One row for all of them: it leads to the first, and to the next when that is given.
-        let own = missing.filter { $0.href != nil }
-        let consents = own.compactMap(\.href).prefix(1).map { first in
+        let own = missing.filter(\.mayDecide)
+        let consents = own.prefix(1).map { first in
             Line(
                 child: nil, text: visit.tr("Letters need a consent"),
                 detail: visit.tr("to data processing: %@", own.map(\.person).joined(separator: ", ")), action: visit.tr("Decide"),
-                address: first)
+                address: first.href)
         }
-        let ofParents = missing.filter { $0.href == nil }.map {
+        let ofParents = missing.filter { !$0.mayDecide }.map {
             Line(
                 child: nil, text: visit.tr("%@: letters need a consent", $0.person), detail: visit.tr("A parent must give it."),
-                action: visit.tr("About the letters"), address: "/notifier/letters")
+                action: visit.tr("About the letters"), address: $0.href)
         }
         let asked =
             waits.map { Line(child: $0.child, text: $0.headline ?? $0.text, detail: $0.detail, action: $0.action, address: $0.address) }

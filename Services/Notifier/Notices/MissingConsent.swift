@@ -7,10 +7,11 @@ import Web
 /// What keeps a guardian's letters back, with the page where he can decide it.
 struct MissingConsent: Encodable, Sendable {
     let text: String
-    /// Nil for an adult who was only let in: a parent decides.
-    let href: String?
+    let href: String
     /// Whose consent it is: a child's name, or «you».
     let person: String
+    /// False for an adult who was only let in: a parent decides, and `href` leads to the reader's letters.
+    var mayDecide = true
 }
 
 extension MissingConsent {
@@ -31,9 +32,10 @@ extension MissingConsent {
         let own = try tx.rows("select child_id from \(Directory.representatives) r where guardian_id = \(reader)", as: UUID.self)
         for child in stopped {
             let text = visit.tr("%@: there is no consent to the processing of personal data, and letters tell nothing.", child.name)
-            let href = own.contains(child.id) ? Routes.address("/identity/children/{child}/consents", child.id) : nil
-            let advice = href == nil ? " " + visit.tr("A parent must give it.") : ""
-            all.append(MissingConsent(text: text + advice, href: href, person: child.name))
+            let mayDecide = own.contains(child.id)
+            let href = mayDecide ? Routes.address("/identity/children/{child}/consents", child.id) : "/notifier/letters"
+            let advice = mayDecide ? "" : " " + visit.tr("A parent must give it.")
+            all.append(MissingConsent(text: text + advice, href: href, person: child.name, mayDecide: mayDecide))
         }
         return all
     }
