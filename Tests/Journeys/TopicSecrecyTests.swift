@@ -123,7 +123,7 @@ import Testing
         let balance = try await walk.database.read { try $0.account(of: world.child, at: now)?.balance } ?? .zero
         try await walk.walk(
             LedgerService.self, { things($0).merging(["charge": charges[0].chargeID]) { $1 } },
-            [.money: ["Льготное", "Кружок", "\"balance\":\(balance.kopecks)"]], shared: ["Купленное"])
+            [.money: ["Кружок", "\"balance\":\(balance.kopecks)"]], shared: ["Купленное", "Льготное"])
     }
 
     @Test("Identity", .database(IdentityService.migrations)) func identity() async throws {
