@@ -159,7 +159,8 @@ import Testing
         try await school.database.execute("update role_held set ended = true where role = 'nurse'")
         try await dismiss("P3")
         let report = try await bring(
-            [Self.pupils + "demo,3А,P3,Ёлкин,Семён,,m,2017-02-02\n", Self.staff + "demo,S9,Зуева,Елена,Сергеевна,f,deputyHead\n"], page: "demo")
+            [Self.pupils + "demo,3А,P3,Ёлкин,Семён,,m,2017-02-02\n", Self.staff + "demo,S9,Зуева,Елена,Сергеевна,f,deputyHead\n"],
+            page: "demo")
         #expect(report.pupils == .init(added: 1) && report.staff == .init(added: 1))
     }
 
