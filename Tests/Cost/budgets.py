@@ -9,10 +9,12 @@ BUDGETS = tomllib.loads(Path(__file__).with_name("budgets.toml").read_text())
 
 
 def statements(page: Page) -> int:
+    reader = "family" if page.who in FAMILY else "staff"
+    log = BUDGETS["log_of_files"][reader] if page.route.endswith((".pdf", ".xlsx")) else 0
     for entry in BUDGETS["larger"]:
         if page.route in entry["routes"]:
-            return int(entry["statements"])
-    return BUDGETS["statements"]["family" if page.who in FAMILY else "staff"]
+            return int(entry["statements"] + log)
+    return int(BUDGETS["statements"][reader] + log)
 
 
 def may_grow(page: Page) -> bool:
