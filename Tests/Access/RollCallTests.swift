@@ -143,8 +143,11 @@ import Web
             let next = try #require(try await keeper.post("/access/roll-calls").location)
             #expect(try await result(next, keeper).out.isEmpty)
             #expect(try await keeper.get("/access/roll-calls").body.contains(call.address))
-            let beginner = school.teacher
-            let name = try #require(try await school.database.read { try Directory.people([beginner], in: $0)[beginner]?.name.initials })
+            let beginner = PersonChanged(
+                personID: school.teacher, version: 1, name: PersonName(surname: "Ветрова", given: "Анна"), gender: .female, accent: .sea,
+                rosterNumber: nil, schoolID: nil, classID: nil, isPupil: false, ended: false)
+            try await school.database.transaction { try Directory.apply([Told(beginner)], in: $0) }
+            let name = beginner.name.initials
             for path in [call.address, "/access/roll-calls"] { #expect(try await keeper.get(path).body.contains("Кто начал: \(name)")) }
 
             let sweeper = SweepRollCalls(try await AccessService.parts(database: school.database))
