@@ -93,10 +93,12 @@ struct MonthChecks: Sendable {
                 select c.id, c.meals, array(select from_on from meal_rate where category_id = c.id order by from_on) as rate_days,
                     array(select amount_kopecks from meal_rate where category_id = c.id order by from_on) as rates
                 from meal_category c where c.school_id = \(school) and c.kind <> 'home'
+            ), held as materialized (
+                select person_id, class_id, category_id, from_on, until_on from entitled
+                where school_id = \(school) and kind <> 'home' and from_on <= \(month.last) and until_on >= \(month.first)
             )
             select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates
-            from entitled e join category c on c.id = e.category_id
-            where e.school_id = \(school) and e.from_on <= \(month.last) and e.until_on >= \(month.first)
+            from held e join category c on c.id = e.category_id
             """
         ) { row in
             try Holding(

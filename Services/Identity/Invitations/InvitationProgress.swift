@@ -79,7 +79,7 @@ struct StaffInvitee: Sendable, Equatable {
             select p.id, p.surname, p.given_name, p.patronymic,
                 (select array_agg(distinct r.role order by r.role) from role_held r
                  where r.person_id = p.id and r.school_id = \(school) and not r.ended) as roles,
-                exists (select from login l where l.person_id = p.id) as is_registered, i.id as invitation_id, i.expires_at
+                exists (select from login l where l.person_id = p.id offset 0) as is_registered, i.id as invitation_id, i.expires_at
             from person p left join lateral (
                 select id, expires_at from invitation x
                 where x.person_id = p.id and x.kind = 'staff' and x.school_id = \(school) and x.used_at is null and x.revoked_at is null

@@ -50,8 +50,8 @@ struct StaffMember: Sendable, Equatable {
         let roles = Dictionary(grouping: try HeldRole.rows("r.school_id = \(school)", in: transaction), by: \.person)
         return try transaction.records(
             """
-            select p.id, p.surname, p.given_name, p.patronymic, exists (select from login l where l.person_id = p.id) as is_registered,
-                exists (select from second_factor f where f.person_id = p.id and f.confirmed_at is not null) as has_second_factor
+            select p.id, p.surname, p.given_name, p.patronymic, exists (select from login l where l.person_id = p.id offset 0) as is_registered,
+                exists (select from second_factor f where f.person_id = p.id and f.confirmed_at is not null offset 0) as has_second_factor
             from person p
             where not p.ended
               and exists (select from role_held r where r.person_id = p.id and r.school_id = \(school) and not r.ended)

@@ -67,13 +67,14 @@ extension Transaction {
             "select closed_at from desk_day where desk_id = \(OrganisationAccount.cashDesk.id(of: schoolID)) and day = \(day)", as: Date.self)
         let sums = try records(
             """
-            select a.kind, t.kind <> 'topUp' as is_back, case when a.kind = 'cashDesk' then t.by_id end as by_id, k.number,
+            select a.kind, t.kind <> 'topUp' as is_back, case when a.kind = 'cashDesk' then t.by_id end as by_id,
+                (select k.number from desk_keeper k where k.desk_id = a.id and k.person_id = t.by_id) as number,
                 count(*) as count, -sum(e.amount)::bigint as amount, t.kind = 'return' as is_return
-            from transfer t
-            join entry e on e.transfer_id = t.id and e.position is null
+            from desk_transfer d
+            cross join lateral (select kind, by_id from transfer where id = d.transfer_id offset 0) t
+            cross join lateral (select account_id, amount from entry where transfer_id = d.transfer_id and position is null offset 0) e
             join account a on a.id = e.account_id and a.school_id = \(schoolID) and a.person_id is null
-            left join desk_keeper k on k.desk_id = a.id and k.person_id = t.by_id
-            where t.kind in ('topUp', 'return', 'payout') and t.business_on = \(day) and a.kind <> 'payouts'
+            where d.school_id = \(schoolID) and d.day = \(day) and a.kind <> 'payouts'
             group by 1, 2, 3, 4, 7 order by 1, 2, 7, 4, 3
             """
         ) { row in

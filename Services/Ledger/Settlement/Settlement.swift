@@ -73,15 +73,15 @@ extension Transaction {
     func settlement(of school: UUID, from: Date, until: Date) throws -> Settlement {
         let lines = try settlementLines(of: school, from: from, until: until)
         // What is on the accounts now, less what has moved since. A transfer names an account of every child whose money it moves.
+        // The charges' time is compared outside `offset 0`: inside, the planner may search all schools' charges of the period for each account.
         let (opening, closing) = try first(
             """
             with own as (select id, person_id, balance from meals_account where school_id = \(school)),
             held as (select id from account where person_id = any(array(select person_id from own))),
             line as (
                 select k.decided_at as made_at, -k.amount as moved from own cross join lateral (
-                    select decided_at, amount from charge
-                    where account_id = own.id and payee_id is not null and decided_at >= \(from) offset 0
-                ) k
+                    select decided_at, amount from charge where account_id = own.id and payee_id is not null offset 0
+                ) k where k.decided_at >= \(from)
                 union all
                 select t.made_at, e.amount from (
                     select t.id, t.made_at, t.other_id from held cross join lateral (

@@ -75,7 +75,9 @@ struct Loan: Sendable, Equatable {
 
     /// The open loans of a school that meet a condition on loan `l` and book `b`, by title.
     static func open(at school: UUID, where condition: SQL, in tx: borrowing Transaction) throws -> [Loan] {
-        try found("where l.school_id = \(school) and l.returned_on is null and (\(condition)) order by b.title, l.id", in: tx)
+        try found(
+            "where l.school_id = \(school) and b.school_id = \(school) and l.returned_on is null and (\(condition)) order by b.title, l.id",
+            in: tx)
     }
 
     /// The overdue loans of a school.
