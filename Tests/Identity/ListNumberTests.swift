@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 import Support
+import Tables
 import Testing
 
 @testable import Identity
@@ -162,6 +163,45 @@ import Testing
             [Self.pupils + "demo,3А,P3,Ёлкин,Семён,,m,2017-02-02\n", Self.staff + "demo,S9,Зуева,Елена,Сергеевна,f,deputyHead\n"],
             page: "demo")
         #expect(report.pupils == .init(added: 1) && report.staff == .init(added: 1))
+    }
+
+    @Test("BY-10: a list that deals the numbers anew renames nobody and gives nobody another's child", arguments: Seeds.of(0..<16))
+    func dealtAnew(seed: Int) async throws {
+        var dice = SeededGenerator(seed: seed)
+        let pupils = ["P1", "P2", "P3", "P4"].shuffled(using: &dice)
+        let parents = ["G1", "G2", "G3", "G4"].shuffled(using: &dice)
+        let staff = ["S2", "S3", "S4", "S5"].shuffled(using: &dice)
+        let before = try await rows()
+        let lists = [
+            Self.pupils + "demo,7Б,\(pupils[0]),Носова,Анна,Михайловна,f,2013-10-10\ndemo,7Б,\(pupils[1]),Котов,Лев,,m,2013-06-15\n",
+            Self.parents + "\(pupils[0]),\(parents[0]),Носова,Ольга,Игоревна,f\n\(pupils[1]),\(parents[1]),Котова,Ирина,,f\n",
+            Self.staff + "demo,\(staff[0]),Лугова,Вера,Львовна,f,deputyHead\ndemo,\(staff[1]),Лосев,Ян,,m,subjectTeacher\n",
+        ]
+        let report = try await bring(lists, page: seed.isMultiple(of: 2) ? "demo" : nil, complete: true)
+        #expect(report.badLines.contains { $0.reason.contains("belongs to") })
+        #expect(try await rows().isSuperset(of: before))
+        let strangers = try await school.database.rows(
+            """
+            select p.surname from guardianship g join person p on p.id = g.guardian_id join person c on c.id = g.child_id
+            where left(p.surname, 5) <> left(c.surname, 5)
+            """, as: String.self)
+        #expect(strangers == [])
+    }
+
+    @Test("A present mother's number brings her no new child under another surname, unless her own child stands beside it")
+    func presentMother() async throws {
+        let (mother, line) = (try await school.id("G3"), "P2,G3,Носова,Ирина,,f\n")
+        let refused = try await bring([Self.parents + line], page: "demo")
+        #expect(refused.badLines.map(\.why.values) == [["G3", "Ёлкина Ирина"]])
+        #expect(try await children(of: mother) == ["Семён"])
+        #expect(try await bring([Self.parents + line + "P3,G3,Носова,Ирина,,f\n"], page: "demo").badLines == [])
+        #expect(try await children(of: mother) == ["Пётр", "Семён"])
+    }
+
+    @Test("A slip, an adoption and a marriage are corrections") func corrections() async throws {
+        let pupils = "demo,7Б,P1,Носова,Анна,Ильинична,f,2013-03-07\ndemo,7Б,P3,Ёлкин,Семён,,m,2013-06-16\n"
+        let report = try await bring([Self.pupils + pupils, Self.staff + "demo,S3,Лугова,Вера,Львовна,f,cashier\n"], page: "demo")
+        #expect(report.badLines == [] && report.pupils == .init(changed: 2) && report.staff == .init(changed: 1))
     }
 
     @Test("A forgotten parent's number is barred at her own school only") func forgotten() async throws {

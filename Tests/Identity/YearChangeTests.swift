@@ -165,6 +165,26 @@ import Testing
         #expect(try await school.rights("G1")?.children.count == 1)
     }
 
+    @Test("BY-10: lists of newcomers that count from 1 again overwrite no child, and give none to a present mother")
+    func numberedAnew() async throws {
+        let turning = try await TurningSchool(school, classes: ["7Б": 1])
+        let (pupils, parents) = (
+            "class,pupil_number,surname,given_name,gender,birth_date\n", "pupil_number,guardian_number,surname,given_name,gender\n"
+        )
+        try await school.open([("guardians.csv", parents + "7Б-1,G1,Лосева,Инна,f\n")])
+        try await turning.hear()
+        var refused: [Int] = []
+        for list in [pupils + "1А,1,Котова,Анна,f,2020-02-02\n", pupils + "1Б,1,Носов,Ян,m,2020-03-03\n", parents + "1,G1,Котова,Зоя,f\n"] {
+            let command = ExpectNewcomers(
+                roster: try Roster(files: [("new.csv", list)]), school: turning.id, by: turning.curator, today: turning.june, now: Date())
+            refused.append(try await school.database.transaction { try command.run(in: $0, school.outbox).report }.badLines.count)
+        }
+        #expect(refused == [0, 1, 1])
+        try await turning.confirm(on: turning.september)
+        #expect(try await school.database.rows("select surname from person where roster_number = '1'", as: String.self) == ["Котова"])
+        #expect(try await school.rights("G1")?.children.count == 1)
+    }
+
     @Test("Last year's lists move nobody back, bring no graduate in and send no newcomer away, and say so") func staleLists() async throws {
         let classes: KeyValuePairs<String, Int> = ["7Б": 2, "11А": 1]
         let turning = try await TurningSchool(school, classes: classes)

@@ -122,7 +122,7 @@ struct ImportRoster: Sendable {
         var roster = roster
         var guesses: [Sentence] = []
         var bad: [BadLine] = []
-        let meant = WhoIsMeant(scope: scope)
+        let meant = WhoIsMeant(scope: scope, contested: TakenNumbers.numbers(in: roster.bad))
         let schools = try RosterKnown.schools(in: transaction)
         /// School by school: numbers mean people within one.
         func take<Content: Sendable>(

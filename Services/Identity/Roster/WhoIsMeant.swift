@@ -8,6 +8,8 @@ import Tables
 /// a spreadsheet has shortened. What could mean two people is refused. The lines about people that one call gets are of one school.
 struct WhoIsMeant: Sendable {
     let scope: ImportScope?
+    /// Numbers that this list gives to other people than their owners. A parent's line that names one does not mean the owner.
+    var contested: Set<String> = []
 
     /// Lines that can be taken, and those that cannot.
     struct Understood<Content: Sendable>: Sendable {
@@ -57,6 +59,7 @@ struct WhoIsMeant: Sendable {
     func pupils(_ lines: [Roster.Line<PupilLine>], in transaction: borrowing Transaction) throws -> Understood<PupilLine> {
         var understood = try withSchools(lines, \.school, in: transaction)
         let code = understood.lines.first?.content.school ?? ""
+        try TakenNumbers(school: code).refuse(in: &understood, NumberClaim.init, in: transaction)
         let index = try PupilIndex.read(of: code, in: transaction)
         let strangers = try scope?.strangers(in: transaction) ?? []
         var taken: [String: Int] = [:]
@@ -117,6 +120,7 @@ struct WhoIsMeant: Sendable {
         guard !lines.isEmpty else { return Understood() }
         let code = try scope?.known(in: transaction).code ?? lines[0].content.school
         var understood = try withChildren(lines, beside: pupils, at: code, in: transaction)
+        try TakenNumbers(school: code).refuse(in: &understood, NumberClaim.init, in: transaction)
         let lines = understood.lines
         var families = try FamilyIndex.read(of: code, in: transaction)
         let strangers = try scope?.strangers(in: transaction) ?? []
@@ -182,6 +186,10 @@ struct WhoIsMeant: Sendable {
                 line.content.pupilNumber = number
             case .number(let written, let name):
                 line.content.pupilNumber = index.numbers.padded(written)
+                if name == nil, contested.contains(written) {
+                    understood.bad.append(line.refused("The child with the number %@ is not taken.", written))
+                    continue
+                }
                 if let name, index.numbers.isAnothers(line.content.pupilNumber, than: name) {
                     understood.bad.append(line.refused("The pupil with the number %@ is not called %@.", written, name.listed))
                     continue
@@ -196,7 +204,9 @@ struct WhoIsMeant: Sendable {
 
     func staff(_ lines: [Roster.Line<StaffLine>], in transaction: borrowing Transaction) throws -> Understood<StaffLine> {
         var understood = try withSchools(lines, \.school, in: transaction)
-        let known = try StaffIndex.read(of: understood.lines.first?.content.school ?? "", in: transaction)
+        let code = understood.lines.first?.content.school ?? ""
+        try TakenNumbers(school: code).refuse(in: &understood, NumberClaim.init, in: transaction)
+        let known = try StaffIndex.read(of: code, in: transaction)
         let strangers = try scope?.strangers(in: transaction) ?? []
         let giver = try scope?.known(in: transaction)
         var made: [String: String] = [:]

@@ -27,8 +27,9 @@ struct ExpectNewcomers: Sendable {
         let before = try ExpectedPupil.all(of: change, in: tx)
         var expected = before
         var report = ImportRoster.Report(badLines: roster.bad + linesOfOtherKinds)
-        let meant = WhoIsMeant(scope: ImportScope(school: school, by: by))
-        let pupils = try new(meant.pupils(roster.pupils, in: tx), noting: &report, in: tx)
+        let scope = ImportScope(school: school, by: by)
+        let meant = WhoIsMeant(scope: scope)
+        let pupils = try new(meant.pupils(roster.pupils, in: tx), beside: before, noting: &report, in: tx)
         var places: [Int: Int] = [:]
         for line in pupils { places[line.number] = Self.put(line.content, among: &expected) }
 
@@ -36,10 +37,12 @@ struct ExpectNewcomers: Sendable {
             roster.guardians.filter { $0.content.childsRow != nil }, roster.guardians.filter { $0.content.childsRow == nil }
         )
         let adults = try meant.guardians(ofRows, beside: pupils, in: tx)
-        report.badLines += adults.bad
+        var others = WhoIsMeant.Understood(lines: ofNames)
+        try TakenNumbers(school: scope.known(in: tx).code).refuse(in: &others, NumberClaim.init, in: tx)
+        report.badLines += adults.bad + others.bad
         report.note(adults.guesses)
         var named = Set(places.values)
-        for line in adults.lines + ofNames {
+        for line in adults.lines + others.lines {
             guard let place = line.content.childsRow.flatMap({ places[$0] }) ?? Self.child(of: line.content, among: expected) else {
                 report.badLines.append(line.refused("This child is not among the newcomers, or several of them are called so."))
                 continue
@@ -66,7 +69,8 @@ struct ExpectNewcomers: Sendable {
 
     /// The lines that name nobody who is there.
     private func new(
-        _ understood: WhoIsMeant.Understood<PupilLine>, noting report: inout ImportRoster.Report, in tx: borrowing Transaction
+        _ understood: WhoIsMeant.Understood<PupilLine>, beside expected: [ExpectedPupil], noting report: inout ImportRoster.Report,
+        in tx: borrowing Transaction
     ) throws -> [Roster.Line<PupilLine>] {
         report.badLines += understood.bad
         let owners = try tx.rows(
@@ -81,6 +85,10 @@ struct ExpectNewcomers: Sendable {
             if !(1...12).contains(line.content.className.grade) {
                 report.badLines.append(line.refused(EntryRefused.gradeUnknown.text))
             } else if let owner, owner.hasLeft == nil || owner.birthDate != line.content.birthDate {
+                report.badLines.append(line.refused(EntryRefused.numberTaken.text))
+            } else if let other = expected.first(where: { $0.number == line.content.person.number }),
+                !NumberClaim(line.content).corrects(pupil: other.name, born: other.birthDate)
+            {
                 report.badLines.append(line.refused(EntryRefused.numberTaken.text))
             } else if owner?.hasLeft == false {
                 report.badLines.append(line.refused("%@ learns at the school already.", line.content.person.name.full))

@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -10,13 +11,15 @@ struct NumberClaim: Sendable {
     var contact = RosterContact()
     /// Of a parent's child, where the line gives it.
     var childNumber: String?
+    /// Of a member of staff.
+    var role: String?
 
     init(_ line: PupilLine) { (kind, person, birthDate) = ("pupil", line.person, line.birthDate) }
     init(_ line: GuardianLine) {
         (kind, person, contact) = ("guardian", line.person, line.contact)
-        if case .number(let number, _) = line.child { childNumber = number }
+        if !line.pupilNumber.isEmpty { childNumber = line.pupilNumber }
     }
-    init(_ line: StaffLine) { (kind, person, contact) = ("staff", line.person, line.contact) }
+    init(_ line: StaffLine) { (kind, person, contact, role) = ("staff", line.person, line.contact, line.role.rawValue) }
 
     /// Whether name and birthday agree, as they are today or as the last list had them.
     func agrees(with owner: NumberOwner) -> Bool {
@@ -36,7 +39,14 @@ struct NumberClaim: Sendable {
         return Set(contact.shown).isDisjoint(with: known.shown) && !children.contains { $0 == childNumber }
     }
 
-    private func differences(from other: PersonName) -> Int {
+    /// A line may correct a pupil's birthday, one part of his name, or surname and patronymic after an adoption.
+    func corrects(pupil name: PersonName, born: Day?) -> Bool {
+        guard birthDate == born else { return differences(from: name) == 0 }
+        return differences(from: name) < 2 || person.name.given.foldedLine == name.given.foldedLine
+    }
+
+    /// How many parts of the name differ.
+    func differences(from other: PersonName) -> Int {
         let name = person.name
         var parts = [(name.surname, other.surname), (name.given, other.given)]
         if let own = name.patronymic, let others = other.patronymic { parts.append((own, others)) }
