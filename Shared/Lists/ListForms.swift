@@ -134,9 +134,11 @@ struct ListForms: Sendable {
         /// Rolls back a list for which the page offers no button, if the request is sent anyway.
         struct NothingToLoad: Error {}
         let (list, school) = (try await read(visit), try visit.uuid("school"))
-        let table = try await table(list, visit)
+        let rows = try await table(list, visit).rows.count
         let failed = visit.tr("Something went wrong on our side. Nothing was loaded.")
-        try await LongLoading(list.id, rows: table.rows.count, for: visit, database).run(failure: { _ in failed }) { [self] done in
+        try await LongLoading(list.id, rows: rows, for: visit, database).run(failure: { _ in failed }) { [self] done in
+            // Read again in its turn: a list that waits holds only its bytes.
+            let table = try await table(list, visit)
             let bringing = try bringing(list, visit, isLook: false, done)
             do {
                 try await database.transaction { tx in

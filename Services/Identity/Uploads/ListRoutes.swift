@@ -176,21 +176,20 @@ struct ListRoutes: Sendable {
     }
 
     private func take(_ visit: Visit) async throws -> Answer {
-        let (school, upload, roster) = try await read(visit)
-        if upload.isOfNewcomers { return try await expect(upload, roster, at: school.id, visit) }
+        let (school, upload) = try await upload(visit)
+        if upload.isOfNewcomers { return try await expect(upload, read(visit).roster, at: school.id, visit) }
+        let rows = try await read(visit).roster.tables.map(\.rows.count).reduce(0, +)
         let (reader, inputs) = (try await visit.formReader(), UploadInputs.loading)
         let isComplete = reader[inputs.isComplete] ?? false
-        let command = TakeList(
-            upload: upload.id, school: school.id,
-            list: ImportRoster(
-                roster: roster, isComplete: isComplete,
-                scope: ImportScope(school: school.id, by: visit.viewer.personID, renumbers: reader[inputs.renumbers] ?? false)),
-            leaving: isComplete ? reader[inputs.leaving] : nil, now: visit.now)
+        let scope = ImportScope(school: school.id, by: visit.viewer.personID, renumbers: reader[inputs.renumbers] ?? false)
+        let leaving = isComplete ? reader[inputs.leaving] : nil
         let (database, outbox) = (cabinet.database, cabinet.outbox)
         let failed = visit.tr("Something went wrong on our side. Nothing was loaded.")
-        let rows = roster.tables.map(\.rows.count).reduce(0, +)
         let loading = LongLoading(upload.id, rows: rows, for: visit, database)
         try await loading.run(failure: { ($0 as? FieldErrors)?[inputs.leaving] ?? failed }) { done in
+            // Read again in its turn: a list that waits holds only its bytes.
+            let list = ImportRoster(roster: try await read(visit).roster, isComplete: isComplete, scope: scope)
+            let command = TakeList(upload: upload.id, school: school.id, list: list, leaving: leaving, now: visit.now)
             do {
                 try await database.transaction { try command.run(in: $0, outbox) { done.add($0) } }
             } catch TakeList.Refused.confirm(let count) {
