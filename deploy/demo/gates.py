@@ -134,7 +134,15 @@ def count(demo, gates):
     sent = [(gate, key) for gate in gates for key in gate.acknowledged]
     sent = list(dict.fromkeys(sent))
     devices = {line[0]: line[1] for line in demo.ask("select name, id from access.device")}
-    keys = [(derived(derived(devices[gate.name], key), "notice"), devices[gate.name], key, gate.told_at[key]) for gate, key in sent]
+    # A day that is played again may bring an earlier touch of a known passage, which then moves to it and keeps its identifier.
+    passages = {(device, key): passage for device, key, passage in demo.gather(
+        "create temporary table sent (device uuid, key text)", "sent", [(devices[gate.name], key) for gate, key in sent],
+        "select s.device, s.key, p.id from sent s join access.reading r on r.device_id = s.device and r.key = s.key"
+        " join access.passage p on p.device_id = s.device and p.person_id = r.person_id and p.occurred_at = r.occurred_at")}
+    keys = []
+    for gate, key in sent:
+        device = devices[gate.name]
+        keys.append((derived(passages.get((device, key)) or derived(device, key), "notice"), device, key, gate.told_at[key]))
     found = demo.gather(
         "create temporary table sent (notice uuid, device uuid, key text, told timestamptz)", "sent", keys,
         "select r.key is not null, r.outcome, p.id is not null, n.id is not null, extract(epoch from n.changed_at - s.told),"
