@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import itertools
 import json
 import re
@@ -14,6 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from installation import Demo
+from keep_alive import Connections
 
 #: Balances, statements and marks: their figures are promised. Of every other page, the names of its fields.
 WITH_FIGURES = re.compile(
@@ -37,6 +39,8 @@ def askable(demo: Demo, documents: Iterable[dict[str, Any]]) -> list[str]:
 
 def asked(demo: Demo, pages: Iterable[str]) -> dict[str, Any]:
     """Each «who address» with its answer, or with the status of a refusal. Reading changes what is unread, so the order is fixed."""
+    demo = copy.copy(demo)
+    demo.connections = Connections()
     wanted = defaultdict(list)
     for page in sorted(pages):
         who, address = page.split(" ", 1)
