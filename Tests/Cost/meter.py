@@ -23,9 +23,11 @@ class Cost:
     rows: int = 0
     #: Pages of 8 kB that were looked at, in memory or on the disk.
     buffers: int = 0
+    #: Where the rows came from, for whoever reads a failure.
+    scans: str = ""
 
     def __add__(self, other: Cost) -> Cost:
-        return Cost(self.statements + other.statements, self.rows + other.rows, self.buffers + other.buffers)
+        return Cost(self.statements + other.statements, self.rows + other.rows, self.buffers + other.buffers, other.scans)
 
 
 #: The cost of each statement, by its service and text.
@@ -58,8 +60,9 @@ def nodes(plan: dict[str, Any]) -> Iterator[dict[str, Any]]:
 
 def cost_of(plan: dict[str, Any]) -> Cost:
     scans = [node for node in nodes(plan) if "Relation Name" in node and node["Node Type"].endswith("Scan")]
-    rows = sum((node["Actual Rows"] + node.get("Rows Removed by Filter", 0)) * node["Actual Loops"] for node in scans)
-    return Cost(1, rows, plan["Shared Hit Blocks"] + plan["Shared Read Blocks"])
+    rows = [(node["Actual Rows"] + node.get("Rows Removed by Filter", 0)) * node["Actual Loops"] for node in scans]
+    sources = [f"{node.get('Index Name', node['Relation Name'])} {count}" for node, count in zip(scans, rows, strict=True) if count]
+    return Cost(1, sum(rows), plan["Shared Hit Blocks"] + plan["Shared Read Blocks"], ", ".join(sources))
 
 
 class Meter:
