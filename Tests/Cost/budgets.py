@@ -17,12 +17,6 @@ def statements(page: Page) -> int:
     return int(BUDGETS["statements"][reader] + log)
 
 
-def further_rows(statement: str, times: int) -> int:
-    """How many more rows a statement that a page makes so many times may read beside other schools."""
-    replanned = sum(entry["rows"] for entry in BUDGETS["replanned"] if entry["containing"] in statement)
-    return int(BUDGETS["rows"]["small_tables"] + times * replanned)
-
-
 def may_grow(page: Page) -> bool:
     return any(page.route in entry["routes"] for entry in BUDGETS["growing"])
 
@@ -34,6 +28,6 @@ def may_gain_buffers(page: Page) -> bool:
 def excepted_routes() -> set[str]:
     """Those of the entries that give their reason."""
     entries = BUDGETS["larger"] + BUDGETS["growing"] + BUDGETS["gaining"]
-    if not all(entry.get("reason") for entry in entries + BUDGETS["replanned"]):
+    if not all(entry.get("reason") for entry in entries):
         raise ValueError("an entry of budgets.toml gives no reason")
     return {route for entry in entries for route in entry["routes"]}

@@ -40,10 +40,7 @@ def pages(demo: Demo) -> list[Page]:
 @pytest.fixture(scope="module")
 def meter(demo: Demo, pages: list[Page]) -> Meter:
     # The planner reads tables as small as these whole, though it has an index. With dear rows it plans as it would for a city.
-    # It would also hash the 30 classes of one school, but look up each pupil's among those of four: more rows, though all its own.
-    meter = Meter(
-        demo, enable_seqscan="off", cpu_tuple_cost="10", cpu_index_tuple_cost="10", enable_hashjoin="off", enable_mergejoin="off",
-        max_parallel_workers_per_gather="0")
+    meter = Meter(demo, enable_seqscan="off", cpu_tuple_cost="10", cpu_index_tuple_cost="10")
     restart(demo)
     return meter
 
@@ -59,9 +56,9 @@ def is_within_budget(page: Page, bill: Bill) -> bool:
 
 def growth(before: Bill, after: Bill) -> dict[str, str]:
     """The statements that read more rows than they did."""
+    allowed = budgets.BUDGETS["rows"]["small_tables"]
     return {key[1]: f"{before[key].rows} rows ({before[key].scans}) -> {cost.rows} ({cost.scans})"
-            for key, cost in after.items()
-            if key in before and cost.rows > before[key].rows + budgets.further_rows(key[1], before[key].statements)}
+            for key, cost in after.items() if key in before and cost.rows > before[key].rows + allowed}
 
 
 def test_the_walk_reaches_the_pages_of_all_services(alone: dict[Page, Bill]) -> None:

@@ -22,10 +22,6 @@ THOROUGH = [*FAMILY, "class-teacher"]
 #: Streams, scripts, and ways out of a session or to another system.
 NO_PAGE = re.compile(r"/live$|\.js$|sign-out|renewal|gosuslugi|unsubscribe")
 IDENTIFIER = re.compile(r"[0-9a-fA-F-]{36}")
-#: What a service asks every few seconds by itself. All openings of a slow page have that in common, the more the busier the machine is.
-PULSE = re.compile(
-    r"database_history|database_heartbeat|^select epoch from owner_epoch for update|pg_stat_replication|'zvonok relay '"
-    r"|^delete from outbox |^update card_(payment|refund) set ask_at")
 SEARCH_FIELDS = {"q", "search", "words", "name", "who", "reader"}
 
 
@@ -116,10 +112,6 @@ class Walk:
         return found
 
 
-def without_pulse(bill: Bill) -> Bill:
-    return {key: cost for key, cost in bill.items() if not PULSE.search(key[1])}
-
-
 def bills(
     demo: Demo, meter: Meter, pages: Iterable[Page], warming: int = 0, is_plausible: Callable[[Page, Bill], bool] = lambda *_: False,
 ) -> dict[Page, Bill]:
@@ -137,7 +129,7 @@ def bills(
 
             for _ in range(warming):
                 open_it()
-            bill = without_pulse(meter.bill(open_it, [page.service]))
+            bill = meter.bill(open_it, [page.service])
             for _ in range(2):
                 if not is_plausible(page, bill):
                     bill = common(bill, meter.bill(open_it, [page.service]))
