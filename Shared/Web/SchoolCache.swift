@@ -72,6 +72,10 @@ final class SchoolCache: Sendable {
         let pupils = viewer.children.map(\.id) + (viewer.isPupil ? [viewer.personID] : [])
         var ids = try Directory.children(pupils, in: transaction).map(\.schoolID)
         ids += try Directory.roles(of: viewer.personID, in: transaction).map(\.schoolID)
+        if ids.isEmpty {
+            // The token names no child who has left.
+            ids = try Directory.children(of: viewer.personID, on: SchoolZone.moscow.day(of: now), in: transaction).map(\.schoolID)
+        }
         guard !ids.isEmpty else { return [] }
         let schools = try Directory.schools(Array(Set(ids)), in: transaction)
         homes.withLock { homes in
