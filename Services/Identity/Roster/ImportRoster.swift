@@ -413,9 +413,9 @@ extension Roster.Line {
     /// A number that means somebody of another kind: a pupil is no guard tomorrow.
     func refused(taken other: RosterKnown.Person, _ number: String) -> BadLine {
         switch other.kind {
-        case "pupil": refused("number %@ is a pupil's", number)
-        case "guardian": refused("number %@ is a guardian's", number)
-        default: refused("number %@ is a member of staff's", number)
+        case "pupil": refused("number %@ is a pupil's: pupils, parents and staff share one set of numbers, so write a free one or none", number)
+        case "guardian": refused("number %@ is a guardian's: pupils, parents and staff share one set of numbers, so write a free one or none", number)
+        default: refused("number %@ is a member of staff's: pupils, parents and staff share one set of numbers, so write a free one or none", number)
         }
     }
 }
