@@ -182,7 +182,7 @@ struct TwoSchools: Sendable {
         #expect(try await two.place("P1").classID == target)
     }
 
-    @Test("SC-01: a second request waits for the first; the same class, a class that is none and a pupil who has left are no target")
+    @Test("SC-01: a second request waits for the first; the same class, a class that is none and a pupil who has not come are no target")
     func refusals() async throws {
         try await two.open()
         let (own, target) = (try await two.school.classID("7Б"), try await two.classOfOther(7))
@@ -198,7 +198,7 @@ struct TwoSchools: Sendable {
         await #expect(throws: TransferRefused.isDecided) { try await two.confirm(again, by: "X1") }
         #expect(try await two.place("P1").classID == own)
         #expect(try await two.said().map(\.state) == [.asked, .refused, .asked, .withdrawn])
-        try await two.school.database.execute("update pupil set ended = true where person_id = \(try await two.school.id("P1"))")
+        try await two.school.database.execute("update pupil set ended = true, class_id = null where person_id = \(try await two.school.id("P1"))")
         await #expect(throws: TransferRefused.hasLeft) { try await two.ask("P1", to: target, by: "G1") }
     }
 

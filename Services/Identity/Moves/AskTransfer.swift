@@ -19,7 +19,10 @@ struct AskTransfer: Sendable {
         let pupil = try transaction.first(
             "select school_id, class_id, ended from pupil where person_id = \(childID) for update",
             as: UUID.self, UUID?.self, Bool.self)
-        let from = pupil.flatMap { school, schoolClass, hasLeft in hasLeft ? nil : TransferRule.Place(schoolID: school, classID: schoolClass) }
+        // A leaver comes from his last school and from no class. A newcomer who waits for his order has no school yet.
+        let from = pupil.flatMap { school, schoolClass, hasLeft in
+            hasLeft && schoolClass == nil ? nil : TransferRule.Place(schoolID: school, classID: hasLeft ? nil : schoolClass)
+        }
         let target = try transaction.first(
             "select c.school_id, c.id from class c join school s on s.id = c.school_id where c.id = \(classID) and not c.ended and not s.ended",
             as: UUID.self, UUID.self

@@ -19,8 +19,8 @@ struct ConfirmTransfer: Sendable {
         let place = try transaction.first(
             "select school_id, class_id, ended from pupil where person_id = \(open.childID) for update",
             as: UUID.self, UUID?.self, Bool.self)
-        guard let (schoolID, classID, hasLeft) = place, !hasLeft else { throw TransferRefused.hasLeft }
-        guard schoolID == open.from.schoolID, classID == open.from.classID else { throw TransferRefused.placeChanged }
+        guard let (schoolID, classID, hasLeft) = place, !hasLeft || classID != nil else { throw TransferRefused.hasLeft }
+        guard schoolID == open.from.schoolID, hasLeft || classID == open.from.classID else { throw TransferRefused.placeChanged }
         let target = try transaction.first(
             "select s.time_zone from class c join school s on s.id = c.school_id where c.id = \(open.toClass) and not c.ended and not s.ended",
             as: String.self)
@@ -29,11 +29,20 @@ struct ConfirmTransfer: Sendable {
         let movements = try Movements(of: [open.childID], in: transaction)
         try transaction.pipeline([
             """
-            update pupil set school_id = \(open.toSchool), class_id = \(open.toClass), version = version + 1
+            update pupil set school_id = \(open.toSchool), class_id = \(open.toClass), ended = false, version = version + 1
+            where person_id = \(open.childID)
+            """,
+            // The school that he has left may be a day ahead.
+            """
+            update pupil set since_on = greatest(since_on, (select max(until_on) + 1 from past_class where person_id = \(open.childID)))
             where person_id = \(open.childID)
             """,
             // His name travels with his place.
-            "update person set version = version + 1 where id = \(open.childID)",
+            """
+            update person set version = version + 1, rights_number = rights_number + ended::int, ended = false, ended_at = null,
+                ended_by = null
+            where id = \(open.childID)
+            """,
             // What one school has printed opens nothing at another.
             """
             update invitation set revoked_at = \(now)
@@ -47,12 +56,14 @@ struct ConfirmTransfer: Sendable {
             """,
             """
             update transfer set state = \(open.next.rawValue), decided_by = \(by), decided_at = \(now), moved_on = \(today),
+                from_class_id = \(hasLeft ? nil : classID),
                 place_version = (select version from pupil where person_id = \(open.childID)), version = version + 1
             where id = \(id)
             """,
         ])
         try Audit.note(.transferConfirmed, by: by, about: open.childID, school: open.from.schoolID, at: now, in: transaction)
-        try TouchedPeople(people: [open.childID], pupils: [open.childID]).publish(to: outbox, in: transaction)
+        try TouchedPeople(people: [open.childID], pupils: [open.childID], rights: hasLeft ? [open.childID] : [])
+            .publish(to: outbox, in: transaction)
         try movements.note(outbox, in: transaction)
         try TransferFacts.publish([id], to: outbox, in: transaction)
     }

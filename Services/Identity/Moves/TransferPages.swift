@@ -23,6 +23,7 @@ struct ChildTransferPage: Page {
     let accent: String
     let name: String
     let place: String
+    let hasLeft: Bool
     let done: String?
     /// What waits for a decision or for a service.
     let open: [TransferCard]
@@ -39,6 +40,7 @@ struct ChildTransferPage: Page {
         accent = read.accent
         name = read.name
         place = visit.words(read.place)
+        hasLeft = read.hasLeft
         self.done = done
         let isOpen: (TransferRecord) -> Bool = { TransferRule.isOpen($0.state) }
         let waits = read.transfers.contains { $0.state == .asked }
@@ -72,6 +74,7 @@ struct ChildTransferPage: Page {
         let name: String
         let accent: String
         let place: TransferRecord.Place
+        let hasLeft: Bool
         let transfers: [TransferRecord]
         let seesMoney: Bool
         let schools: [SchoolRecord]
@@ -88,11 +91,13 @@ struct ChildTransferPage: Page {
             return Reading(
                 child: child, name: name.full, accent: record.accent.rawValue,
                 place: .init(
-                    schoolID: record.schoolID, school: schools.first { $0.id == record.schoolID }?.name ?? "", className: record.className),
+                    schoolID: record.schoolID, school: schools.first { $0.id == record.schoolID }?.name ?? "",
+                    className: record.hasLeft ? nil : record.className),
+                hasLeft: record.hasLeft,
                 transfers: try TransferRecord.of(child: child, in: transaction),
                 seesMoney: try Directory.decide(viewer, .seeMoney, about: .child(child), on: day, in: transaction) == .allowed,
                 schools: schools, chosen: chosen,
-                classes: try Directory.classes(ofSchool: chosen, in: transaction).filter { $0.id != record.classID })
+                classes: try Directory.classes(ofSchool: chosen, in: transaction).filter { record.hasLeft || $0.id != record.classID })
         }
     }
 }

@@ -48,7 +48,7 @@ enum TransferRule {
     /// Why a guardian's wish is not taken up.
     ///
     /// - Parameters:
-    ///   - from: the pupil's place; nil when he has left.
+    ///   - from: the pupil's place, without a class once he has left; nil when he has never had one.
     ///   - target: the class asked for; nil when there is none, or none any more.
     ///   - hasOpen: whether another wish waits for its decision. One that is confirmed keeps nobody: the place is settled, and
     ///     a service that answers late answers about that transfer, by its number.

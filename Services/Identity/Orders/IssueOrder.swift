@@ -126,6 +126,7 @@ extension PupilHistory {
     mutating func redate(_ id: UUID, to day: Day, today: Day, open: Set<UUID>) throws {
         guard let index = lines.firstIndex(where: { $0.id == id }), lines[index].effectiveOn != day else { return }
         guard canRedate(lines[index], open: open) else { throw OrderRefused.dayIsFixed }
+        if let stay = formerStay(endedBy: lines[index]) { return try end(stay, by: index, before: day) }
         var history = self
         if lines[index].state == .done { history.place = place.without(lines[index]) }
         (history.lines[index].state, history.lines[index].effectiveOn) = (.ahead, day)
@@ -135,7 +136,26 @@ extension PupilHistory {
     }
 
     func canRedate(_ line: OrderLine, open: Set<UUID>) -> Bool {
-        line.changeID == nil && (line.state == .ahead || canUndo(line, open: open))
+        line.changeID == nil && (line.state == .ahead || canUndo(line, open: open) || formerStay(endedBy: line) != nil)
+    }
+
+    /// The past stay that a line has ended, where the pupil went on to another school.
+    private func formerStay(endedBy line: OrderLine) -> Int? {
+        guard line.state == .done, line.kind.endsStudies, !place.isErased,
+            let stay = place.past.firstIndex(where: { $0.schoolID == line.schoolID && $0.until + 1 == line.effectiveOn })
+        else { return nil }
+        return (place.past.dropFirst(stay + 1).first?.schoolID ?? place.schoolID) == line.schoolID ? nil : stay
+    }
+
+    /// Each school owns its days: the former one moves the end of its stay, and the next one's first day stands.
+    private mutating func end(_ stay: Int, by index: Int, before day: Day) throws {
+        let (old, line) = (place.past[stay], lines[index])
+        let isOvertaken = lines[..<index].contains { $0.state == .done && $0.schoolID == line.schoolID && $0.effectiveOn > day }
+        guard !isOvertaken, old.from.map({ $0 < day }) ?? true else { throw OrderRefused.beforeLastMovement }
+        let next = place.past.dropFirst(stay + 1).first?.from ?? place.since ?? line.effectiveOn
+        guard day <= next else { throw OrderRefused.atNextSchool }
+        place.past[stay] = PastClass(schoolID: old.schoolID, classID: old.classID, from: old.from, until: day - 1)
+        lines[index].effectiveOn = day
     }
 
     private func isTooEarly(_ day: Day) -> Bool {

@@ -53,12 +53,10 @@ extension PupilHistory {
         if !old.hasLeft, new.hasLeft || new.schoolID != old.schoolID {
             var leaving = OrderLine(
                 schoolID: old.schoolID, personID: old.personID, kind: .leaving, effectiveOn: day, fromClassID: old.classID, state: .done)
-            if !new.hasLeft {
-                (leaving.reason, leaving.elsewhere, leaving.isTransfer) = (.familysWish, schools[new.schoolID], true)
-                (line.elsewhere, line.isTransfer) = (schools[old.schoolID], true)
-            }
+            if !new.hasLeft { (leaving.reason, leaving.elsewhere, leaving.isTransfer) = (.familysWish, schools[new.schoolID], true) }
             add(leaving)
         }
+        if new.schoolID != old.schoolID { (line.elsewhere, line.isTransfer) = (schools[old.schoolID], true) }
         guard !new.hasLeft else { return }
         line.toClassID = new.classID
         if old.hasLeft || new.schoolID != old.schoolID {
@@ -92,15 +90,14 @@ extension PupilHistory {
     /// His first day in the class was corrected.
     private mutating func correctDays(to new: PupilPlace) {
         guard new.since != place.since else { return }
+        let own = lines.indices.filter { lines[$0].state == .done && lines[$0].schoolID == new.schoolID }
         if new.past.count < place.past.count, let away = place.past.last.map({ $0.until + 1 }) {
             // He was never away.
-            for index in lines.indices where lines[index].state == .done && lines[index].effectiveOn >= away {
-                if lines[index].schoolID == new.schoolID { lines[index].state = .cancelled }
-            }
+            for index in own where lines[index].effectiveOn >= away { lines[index].state = .cancelled }
             return
         }
         // All of that day: he may have passed through another class on it.
-        let ofThatDay = lines.indices.filter { lines[$0].state == .done && lines[$0].effectiveOn == place.since }
+        let ofThatDay = own.filter { lines[$0].effectiveOn == place.since }
         shiftLastLeaving(to: new)
         for index in ofThatDay {
             if let day = new.since {
@@ -113,7 +110,7 @@ extension PupilHistory {
             let line = OrderLine(
                 schoolID: new.schoolID, personID: new.personID, kind: .enrolment, effectiveOn: day, toClassID: new.classID, state: .done)
             // An order may have enrolled him before his first day was emptied.
-            if let known = lines.firstIndex(where: { $0.state == .done && $0.kind == .enrolment }) {
+            if let known = own.first(where: { lines[$0].kind == .enrolment }) {
                 lines[known].effectiveOn = day
             } else {
                 lines.insert(line, at: 0)

@@ -14,6 +14,7 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
     case notNextGrade
     case notSameGrade
     case beforeLastMovement
+    case atNextSchool
     case tooYoung
     case reasonNeeded
     case dayIsFixed
@@ -26,7 +27,7 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
         case .numberTaken, .numberOfAnother, .numberOfOtherKind: "order"
         case .nobodyChosen, .notAtSchool, .atSchoolAlready, .anotherAhead, .ofYearChange: "pupil"
         case .inClassAlready, .noSuchClass, .notNextGrade, .notSameGrade: "class"
-        case .beforeLastMovement, .dayIsFixed: "effective"
+        case .beforeLastMovement, .atNextSchool, .dayIsFixed: "effective"
         case .tooYoung, .reasonNeeded: "reason"
         case .fileNumberTaken: "file"
         }
@@ -48,6 +49,8 @@ enum OrderRefused: Error, Equatable, Sendable, CaseIterable {
         case .notNextGrade: "A promotion leads to a higher grade."
         case .notSameGrade: "The year is repeated in a class of the same grade."
         case .beforeLastMovement: "The pupil's last movement took effect later. Write a later day."
+        case .atNextSchool:
+            "The pupil came to the next school earlier. Write an earlier day, or ask that school to correct the first day there."
         case .tooYoung: "Nobody is expelled before the age of 15."
         case .reasonNeeded: "Choose the reason."
         case .dayIsFixed: "The day of this line cannot be changed here any more."

@@ -39,7 +39,8 @@ struct PupilDates {
         try transaction.first("select since_on from pupil where person_id = \(pupil) for update", as: Day?.self) ?? nil
     }
 
-    /// Sets the first day in his present class. The class before it, if he came straight from there, ends the day before.
+    /// Sets the first day in his present class. The class before it, if he came straight from there, ends the day before;
+    /// but when he left another school is that school's to say.
     ///
     /// - Returns: whether the day has changed.
     /// - Throws: ``EntryRefused``.
@@ -48,20 +49,22 @@ struct PupilDates {
         let present = try since(in: transaction)
         let before = try transaction.first(
             """
-            select c.from_on, c.until_on, c.class_id = u.class_id from past_class c join pupil u on u.person_id = c.person_id
+            select c.from_on, c.until_on, c.class_id = u.class_id, c.school_id = u.school_id
+            from past_class c join pupil u on u.person_id = c.person_id
             where c.person_id = \(pupil) order by c.until_on desc limit 1
-            """, as: Day?.self, Day.self, Bool?.self)
+            """, as: Day?.self, Day.self, Bool?.self, Bool.self)
         var day: Day?
         if case .on(let named) = first { day = named }
         guard day != present else { return false }
-        if let (from, until, isSameClass) = before {
+        if let (from, until, isSameClass, isSameSchool) = before {
             guard let named = day else { throw EntryRefused.firstDayNeeded }
+            if !isSameSchool, named <= until { throw EntryRefused.atFormerSchool }
             if let from, named <= from { throw EntryRefused.beforeEarlierClass }
             if isSameClass == true, named <= until + 1 {
                 // He was never away.
                 try transaction.execute("delete from past_class where person_id = \(pupil) and until_on = \(until)")
                 day = from
-            } else if named <= until || present == until + 1 {
+            } else if isSameSchool, named <= until || present == until + 1 {
                 try transaction.execute("update past_class set until_on = \(named - 1) where person_id = \(pupil) and until_on = \(until)")
             }
         }

@@ -14,6 +14,7 @@ struct OwnProfile: Sendable, Equatable {
         /// Named by the school, and not let in by another guardian.
         let isLegal: Bool
         let topics: Set<Topic>
+        let hasLeft: Bool
     }
 
     struct Session: Sendable, Equatable {
@@ -40,23 +41,25 @@ struct OwnProfile: Sendable, Equatable {
     let className: ClassName?
     let schoolName: String?
     let children: [Child]
+    /// His children who have left their school.
+    let leavers: [Child]
     let sessions: [Session]
 
     static func read(_ id: UUID, now: Date, in transaction: borrowing Transaction) throws -> OwnProfile? {
         let children = try transaction.records(
             """
             select c.id, c.surname, c.given_name, c.patronymic, c.accent, k.grade, k.letter, s.name as school_name,
-                g.topics, g.source <> 'family' as is_legal
+                g.topics, g.source <> 'family' as is_legal, c.ended
             from guardianship g join person c on c.id = g.child_id join pupil u on u.person_id = c.id
                 join school s on s.id = u.school_id left join class k on k.id = u.class_id
-            where g.guardian_id = \(id) and not g.ended and not c.ended
+            where g.guardian_id = \(id) and not g.ended and (not c.ended or u.class_id is not null)
               and (g.until_on is null or g.until_on >= (\(now) at time zone s.time_zone)::date)
             order by c.birth_on, c.given_name, c.id
             """
         ) { row in
             try Child(
                 id: row["id"], name: row.name(), accent: row["accent"], className: row.optionalClassName(), schoolName: row["school_name"],
-                isLegal: row["is_legal"], topics: Set(row.topics()))
+                isLegal: row["is_legal"], topics: Set(row.topics()), hasLeft: row["ended"])
         }
         let sessions = try transaction.records(
             """
@@ -81,7 +84,7 @@ struct OwnProfile: Sendable, Equatable {
                 kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, name: row.name(), birthDate: row["birth_on"], login: row["login"],
                 phone: row["phone"], email: row["email"], isEmailConfirmed: row["email_confirmed"], newEmail: row["new_email"],
                 language: row["language"], signature: row["signature"], className: row.optionalClassName(), schoolName: row["school_name"],
-                children: children, sessions: sessions)
+                children: children.filter { !$0.hasLeft }, leavers: children.filter(\.hasLeft), sessions: sessions)
         }
     }
 }

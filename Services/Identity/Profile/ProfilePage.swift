@@ -17,6 +17,7 @@ struct ProfilePage: Page {
         /// What he may do about the child: no other is shown.
         let links: [ProfileSafety.Link]
         let hasLinks: Bool
+        let hasLeft: Bool
     }
 
     struct Session: Encodable, Sendable {
@@ -63,6 +64,7 @@ struct ProfilePage: Page {
     let addsChildren: Bool
     let children: [Child]
     let hasChildren: Bool
+    let leavers: [Child]
     let code: FilledField
     let loginName: String
     let current: FilledField
@@ -89,7 +91,7 @@ struct ProfilePage: Page {
         title = visit.tr("Profile")
         self.safety = safety
         self.done = done
-        isGuardian = profile.kind == .guardian || !profile.children.isEmpty
+        isGuardian = profile.kind == .guardian || !profile.children.isEmpty || !profile.leavers.isEmpty
         addsChildren = profile.kind != .pupil
         hasMessages = visit.menuSections.contains("messages")
         editsName = profile.kind == .guardian || !visit.schools.isEmpty && visit.schools.allSatisfy(\.isMunicipality)
@@ -112,20 +114,22 @@ struct ProfilePage: Page {
         }
         contactPassword = FilledField(value: "", wrong: wrong["contact-password"].map(visit.sentence))
         signature = field("signature", profile.signature)
-        children = profile.children.map { child in
+        func shown(_ child: OwnProfile.Child) -> Child {
             let links = [
                 child.isLegal
                     ? ProfileSafety.Link(title: visit.tr("To another class or school"), address: Routes.address("/identity/children/{child}/transfer", child.id)) : nil,
-                child.isLegal && child.topics.contains(.money)
+                child.isLegal && child.topics.contains(.money) && !child.hasLeft
                     ? ProfileSafety.Link(title: visit.tr("PIN of the terminal"), address: Routes.address("/identity/children/{child}/pin", child.id)) : nil,
                 child.topics.contains(.certificate)
                     ? ProfileSafety.Link(title: visit.tr("Certificate"), address: Routes.address("/journal/children/{child}/certificate", child.id)) : nil,
             ].compactMap(\.self)
+            let schoolClass = child.hasLeft ? nil : child.className
             return Child(
                 id: child.id, name: child.name.full, given: child.name.given, accent: child.accent,
-                place: [child.className?.description, child.schoolName].compactMap(\.self).joined(separator: ", "), links: links,
-                hasLinks: !links.isEmpty)
+                place: [schoolClass?.description, child.schoolName].compactMap(\.self).joined(separator: ", "), links: links,
+                hasLinks: !links.isEmpty, hasLeft: child.hasLeft)
         }
+        (children, leavers) = (profile.children.map(shown), profile.leavers.map(shown))
         hasChildren = !children.isEmpty
         letters = hasChildren ? "/notifier/letters" : nil
         code = field("code", nil)
@@ -150,7 +154,7 @@ struct ProfilePage: Page {
         func isRefused(_ fields: String...) -> Bool { fields.contains { wrong[$0] != nil } }
         unfolded = Unfolded(
             name: isRefused("surname", "given", "patronymic"), contact: addressWaits || isRefused("phone", "email", "contact-password"),
-            signature: isRefused("signature"), code: profile.kind == .guardian && profile.children.isEmpty || isRefused("code"),
+            signature: isRefused("signature"), code: profile.kind == .guardian && profile.children.isEmpty && profile.leavers.isEmpty || isRefused("code"),
             password: isRefused("current", "password", "repeated"), login: isRefused("login", "login-password"))
     }
 }

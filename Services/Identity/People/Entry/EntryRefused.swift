@@ -12,13 +12,14 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     /// A pupil who was in another class before has a known first day.
     case firstDayNeeded
     case beforeEarlierClass
+    case atFormerSchool
     case leavesBeforeComing
 
     var field: String {
         switch self {
         case .noSuchClass, .gradeUnknown, .classNotEmpty, .classKnown: "class"
         case .numberTaken: "number"
-        case .firstDayNeeded, .beforeEarlierClass: "since"
+        case .firstDayNeeded, .beforeEarlierClass, .atFormerSchool: "since"
         case .keptElsewhere: "surname"
         case .leavesBeforeComing: "left"
         case .namesakes, .notOfThisSchool: "namesake"
@@ -39,6 +40,8 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
         case .classKnown: "The school has this class already."
         case .firstDayNeeded: "The pupil was in a class before: write the first day in this one."
         case .beforeEarlierClass: "The pupil came to the previous class on this day or later. Write a later day."
+        case .atFormerSchool:
+            "On this day the pupil was still at the former school. Write a later day, or ask that school to correct the day of withdrawal in its order."
         case .leavesBeforeComing: "The pupil came to the class on this day or later. Write a later day."
         }
     }
