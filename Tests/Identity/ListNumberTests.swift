@@ -204,6 +204,24 @@ import Testing
         #expect(report.badLines == [] && report.pupils == .init(changed: 2) && report.staff == .init(changed: 1))
     }
 
+    @Test("A twin whose sister is in the list, and a teacher with other contacts, are no corrections") func twins() async throws {
+        try await bring(["email," + Self.staff + "lugova@example.org,demo,S9,Лугова,Елена,Сергеевна,f,nurse\n"])
+        let before = try await rows()
+        let twins = "demo,7Б,P1,Ветрова,Алла,Михайловна,f,2013-03-07\ndemo,7Б,P9,Ветрова,Анна,Михайловна,f,2013-03-07\n"
+        let nurse = "email," + Self.staff + "zueva@example.org,demo,S9,Зуева,Елена,Сергеевна,f,nurse\n"
+        #expect(try await bring([Self.pupils + twins, nurse], page: "demo").badLines.count == 3)
+        #expect(try await rows() == before)
+    }
+
+    @Test("A line of staff without a phone leaves a mother hers") func phone() async throws {
+        try await school.store(.nurse, of: "G3", at: "demo")
+        try await school.give("G3", login: "irina")
+        #expect(try await bring(["email," + Self.staff + "work@example.org,demo,G3,Ёлкина,Ирина,,f,nurse\n"], page: "demo").badLines == [])
+        let contact = try await school.database.rows(
+            "select concat(phone, ' ', email) from contact where person_id = \(try await school.id("G3"))", as: String.self)
+        #expect(contact == ["+79160000003 work@example.org"])
+    }
+
     @Test("A forgotten parent's number is barred at her own school only") func forgotten() async throws {
         let erase = ErasePerson(personID: try await school.id("G3"), now: school.now)
         try await school.database.transaction { try erase.run(in: $0, school.outbox) }

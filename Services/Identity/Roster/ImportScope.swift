@@ -10,6 +10,8 @@ struct ImportScope: Sendable {
     let by: UUID
     /// Whether pupils whom the list has under other numbers than before are the same ones.
     var renumbers = false
+    /// Whether parents are taken whom ``DoubtfulParents`` would hold back.
+    var trustsNumbers: Bool = false
 
     /// What is known of the school, read once for each transaction.
     struct Known {

@@ -72,9 +72,8 @@ struct ImportStaff: Sendable {
 
         var touched = TouchedPeople()
         touched.people = people.touched
-        let contacts = try UpsertContacts(
-            entries: firsts.compactMap { line in people.ids[line.person.number].map { ($0, line.contact) } }, scope: scope
-        ).run(in: transaction)
+        let listed = firsts.compactMap { line in people.ids[line.person.number].map { (person: $0, contact: line.contact) } }
+        let contacts = try UpsertContacts(entries: ParentsOnStaff.keepingPhones(listed, in: transaction), scope: scope).run(in: transaction)
         touched.contacts = contacts.changed.union(cleared)
         step.report.noteSkippedContacts(
             of: firsts.filter { people.ids[$0.person.number].map(contacts.skipped.contains) ?? false }.map(\.person.name.full))

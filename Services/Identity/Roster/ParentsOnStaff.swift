@@ -53,6 +53,21 @@ struct ParentsOnStaff {
                 """, as: UUID.self))
     }
 
+    /// A line of staff that gives an address and no phone leaves a parent the phone by which the class teacher reaches her.
+    static func keepingPhones(
+        _ entries: [(person: UUID, contact: RosterContact)], in tx: borrowing Transaction
+    ) throws -> [(person: UUID, contact: RosterContact)] {
+        let lacking = entries.filter { $0.contact.phone == nil && $0.contact.email != nil }.map(\.person)
+        let rows = try tx.rows(
+            """
+            select c.person_id, c.roster_line from contact c
+            where c.person_id = any(\(lacking)) and exists (select from guardianship g where g.guardian_id = c.person_id and not g.ended)
+            """, as: UUID.self, String.self)
+        let listed = Dictionary(rows) { $1 }.mapValues(RosterContact.init(fingerprint:))
+        return entries.map { person, contact in (person, RosterContact(phone: contact.phone ?? listed[person]?.phone, email: contact.email))
+        }
+    }
+
     /// Makes staff of parents. Those who have not registered lose the contacts that a list of parents gave.
     ///
     /// - Returns: whose contacts have changed.

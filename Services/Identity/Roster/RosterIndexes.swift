@@ -115,6 +115,12 @@ struct PupilIndex: Sendable {
         return found.count > 1 ? .several : found.first.map { .known($0.number) } ?? .new
     }
 
+    /// The number that was made here for the only pupil of this name.
+    func madeNumber(of name: PersonName) -> String? {
+        let found = numbers(called: name, in: nil)
+        return found.count == 1 ? found.first(where: MadeNumber.isOne) : nil
+    }
+
     /// The numbers of pupils who are called so, and are in this class where one is given.
     func numbers(called name: PersonName, in className: ClassName?) -> [String] {
         (byName[name.listed.foldedLine] ?? []).filter { entry in

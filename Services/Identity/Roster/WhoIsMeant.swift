@@ -121,6 +121,10 @@ struct WhoIsMeant: Sendable {
         let code = try scope?.known(in: transaction).code ?? lines[0].content.school
         var understood = try withChildren(lines, beside: pupils, at: code, in: transaction)
         try TakenNumbers(school: code).refuse(in: &understood, NumberClaim.init, in: transaction)
+        if scope?.trustsNumbers == false {
+            let earlier = Set(understood.lines.map(\.content.pupilNumber)).subtracting(pupils.map(\.content.person.number))
+            try DoubtfulParents(about: earlier, at: code, in: transaction).refuse(in: &understood)
+        }
         let lines = understood.lines
         var families = try FamilyIndex.read(of: code, in: transaction)
         let strangers = try scope?.strangers(in: transaction) ?? []
@@ -190,7 +194,21 @@ struct WhoIsMeant: Sendable {
                     understood.bad.append(line.refused("The child with the number %@ is not taken.", written))
                     continue
                 }
-                if let name, index.numbers.isAnothers(line.content.pupilNumber, than: name) {
+                let (isCount, isKnown) = (DoubtfulParents.isCount(written), index.numbers.contains(line.content.pupilNumber))
+                let isAnothers = name.map { index.numbers.isAnothers(line.content.pupilNumber, than: $0) } ?? false
+                if isCount, !isKnown || isAnothers, let number = name.flatMap(index.madeNumber(of:)) {
+                    line.content.pupilNumber = number
+                    understood.guesses.append(
+                        Sentence(
+                            "Children who have no number at the school are found by their names, and the number beside the name is passed over."
+                        ))
+                } else if isCount, !isKnown, name == nil, scope != nil {
+                    understood.bad.append(
+                        line.refused(
+                            "No pupil has the number %@. If it only counts the rows of the pupils' list, add a column «Ребёнок» with the child's surname and name.",
+                            written))
+                    continue
+                } else if let name, isAnothers {
                     understood.bad.append(line.refused("The pupil with the number %@ is not called %@.", written, name.listed))
                     continue
                 }

@@ -167,7 +167,9 @@ struct ListRoutes: Sendable {
     }
 
     private func expect(_ upload: ListUpload, _ roster: Roster, at school: UUID, _ visit: Visit) async throws -> Answer {
-        let list = ExpectNewcomers(roster: roster, school: school, by: visit.viewer.personID, today: visit.today, now: visit.now)
+        let list = ExpectNewcomers(
+            roster: roster, school: school, by: visit.viewer.personID, today: visit.today, now: visit.now,
+            trustsNumbers: try await visit.formReader()[UploadInputs.loading.trustsNumbers] ?? false)
         let outbox = cabinet.outbox
         do { try await cabinet.database.transaction { try list.take(upload.id, in: $0, outbox) } } catch let refused as YearRefused {
             throw Problem(refused, visit)
@@ -181,7 +183,9 @@ struct ListRoutes: Sendable {
         let rows = try await read(visit).roster.tables.map(\.rows.count).reduce(0, +)
         let (reader, inputs) = (try await visit.formReader(), UploadInputs.loading)
         let isComplete = reader[inputs.isComplete] ?? false
-        let scope = ImportScope(school: school.id, by: visit.viewer.personID, renumbers: reader[inputs.renumbers] ?? false)
+        let scope = ImportScope(
+            school: school.id, by: visit.viewer.personID, renumbers: reader[inputs.renumbers] ?? false,
+            trustsNumbers: reader[inputs.trustsNumbers] ?? false)
         let leaving = isComplete ? reader[inputs.leaving] : nil
         let (database, outbox) = (cabinet.database, cabinet.outbox)
         let failed = visit.tr("Something went wrong on our side. Nothing was loaded.")

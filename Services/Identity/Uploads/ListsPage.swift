@@ -179,6 +179,9 @@ struct ListPage: Page {
     /// The question whether pupils with other numbers are the same.
     let renumbers: String?
     let isRenumberingTicked: Bool
+    /// The question whether parents who were held back are their children's.
+    let doubtfulParents: String?
+    let isTrustTicked: Bool
     let mayTake: Bool
 
     init(
@@ -258,7 +261,15 @@ struct ListPage: Page {
                 others, "%d pupil has another number than before: it is the same person",
                 "%d pupils have other numbers than before: they are the same people")
         isRenumberingTicked = form.reader?[UploadInputs.loading.renumbers] ?? false
-        mayTake = !isDone && (sums.contains { $0.added + $0.changed > 0 } || others > 0 || leaving != nil)
+        let doubtful = Set(lines.filter { $0.why.text == DoubtfulParents.refusal }.map(\.line)).count
+        doubtfulParents =
+            isDone || doubtful == 0
+            ? nil
+            : visit.trn(
+                doubtful, "%d row names the child by its number alone: I have checked that it is this parent's child",
+                "%d rows name the children by their numbers alone: I have checked that they are these parents' children")
+        isTrustTicked = form.reader?[UploadInputs.loading.trustsNumbers] ?? false
+        mayTake = !isDone && (sums.contains { $0.added + $0.changed > 0 } || others + doubtful > 0 || leaving != nil)
     }
 
     static let shownLines = 40

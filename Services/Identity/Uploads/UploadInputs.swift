@@ -7,6 +7,8 @@ enum UploadInputs {
         let isComplete = Input.confirmation("complete")
         /// Pupils under other numbers than before are the same people.
         let renumbers = Input.confirmation("renumber")
+        /// Parents who name their children by a doubtful number are those children's.
+        let trustsNumbers = Input.confirmation("trust-numbers")
         /// How many pupils leave, where they are many.
         let leaving = Input.whole(
             "leaving", .tr("More than a quarter of the school would leave. Write how many, if it is so:"), in: 0...999_999

@@ -13,6 +13,8 @@ struct ExpectNewcomers: Sendable {
     let by: UUID
     let today: Day
     let now: Date
+    /// Whether parents are taken whom ``DoubtfulParents`` would hold back.
+    var trustsNumbers: Bool = false
 
     /// What became of the lines.
     struct Outcome: Sendable {
@@ -39,6 +41,7 @@ struct ExpectNewcomers: Sendable {
         let adults = try meant.guardians(ofRows, beside: pupils, in: tx)
         var others = WhoIsMeant.Understood(lines: ofNames)
         try TakenNumbers(school: scope.known(in: tx).code).refuse(in: &others, NumberClaim.init, in: tx)
+        if !trustsNumbers { DoubtfulParents(about: before).refuse(in: &others) }
         report.badLines += adults.bad + others.bad
         report.note(adults.guesses)
         var named = Set(places.values)

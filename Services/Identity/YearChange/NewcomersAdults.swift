@@ -34,7 +34,7 @@ enum NewcomersAdults {
             }
         }
         let before = Set(try links(of: children, in: tx).map { [$0.child, $0.guardian] })
-        let scope = ImportScope(school: change.schoolID, by: by)
+        let scope = ImportScope(school: change.schoolID, by: by, trustsNumbers: true)
         try FreeNumbers(school: change.schoolID, claims: lines.map { NumberClaim($0.content) }).run(in: tx, outbox)
         let meant = try WhoIsMeant(scope: scope).guardians(lines, beside: [], in: tx)
         let imported = try ImportGuardians(lines: sparingKnownParents(meant.lines, at: change.schoolID, in: tx), scope: scope)

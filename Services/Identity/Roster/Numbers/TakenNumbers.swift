@@ -12,18 +12,31 @@ struct TakenNumbers {
     private static let refusal: String =
         "The number %@ belongs to %@. Give a different person a free number. If it is the same one, correct the data on the person's page first."
 
+    private struct Listed: Hashable {
+        let name: String
+        let birthDate: Day?
+
+        init(_ name: PersonName, born: Day?) { (self.name, birthDate) = (name.full.foldedLine, born) }
+    }
+
     private struct Holder {
         let owner: NumberOwner
         let contact: RosterContact
         let children: [String]
         let roles: [String]
 
-        /// An adult's line may correct one part of the name while a phone, an e-mail, a child or a role stays.
-        func isMeant(by claim: NumberClaim) -> Bool {
+        /// An adult's line may correct one part of the name while a phone, an e-mail, a child or a role stays. A role counts
+        /// only where the contacts do not contradict.
+        ///
+        /// - Parameter listed: everybody of the list. Whom another line names is not corrected by this one, which is a twin's or a namesake's.
+        func isMeant(by claim: NumberClaim, among listed: Set<Listed>) -> Bool {
             // The importer has its own answer to a number of another kind.
             if claim.kind != owner.kind || claim.agrees(with: owner) { return true }
+            let isListed = listed.contains(Listed(owner.name, born: owner.kind == "pupil" ? owner.birthDate : nil))
+            if isListed, claim.kind != "guardian" { return false }
             if claim.kind == "pupil" { return claim.corrects(pupil: owner.name, born: owner.birthDate) }
-            if claim.differences(from: owner.name) < 2, roles.contains(where: { $0 == claim.role }) { return true }
+            let keepsRole = roles.contains { $0 == claim.role } && claim.contact.joined(with: contact) != nil
+            if keepsRole, claim.differences(from: owner.name) < 2 { return true }
             return !claim.isAnother(than: owner, contact: contact, children: children)
         }
     }
@@ -38,9 +51,10 @@ struct TakenNumbers {
     {
         let claims = understood.lines.map { claim($0.content) }
         let holders = try holders(of: claims.map(\.person.number), in: tx)
+        let listed = Set(claims.map { Listed($0.person.name, born: $0.birthDate) })
+        let agreeing = claims.filter { holders[$0.person.number]?.isMeant(by: $0, among: listed) == true }
         // One line with her own child speaks for a mother's other lines.
-        let meant = Set(
-            claims.filter { holders[$0.person.number]?.isMeant(by: $0) == true }.map { [$0.person.number, $0.person.name.full] })
+        let meant = Set(agreeing.map { [$0.person.number, $0.person.name.full] })
         var kept: [Roster.Line<Content>] = []
         for (line, person) in zip(understood.lines, claims.map(\.person)) {
             if let holder = holders[person.number], !meant.contains([person.number, person.name.full]) {

@@ -1,0 +1,108 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Tables
+
+/// Holds back new parents whose line names the child by nothing but a number like 1, 2, 3, where the names speak against it. Such a number
+/// may only count the rows of some list of pupils, and would show the parent whoever has it at the school.
+struct DoubtfulParents {
+    struct Child {
+        let name: PersonName
+        let className: ClassName?
+        var parents: [RosterPerson] = []
+
+        fileprivate func sharesSurname(with adult: RosterPerson) -> Bool {
+            !DoubtfulParents.stems(of: name).isDisjoint(with: DoubtfulParents.stems(of: adult.name))
+        }
+
+        fileprivate func has(_ adult: RosterPerson) -> Bool {
+            parents.contains {
+                !adult.number.isEmpty && $0.number == adult.number || $0.name.listed.foldedLine == adult.name.listed.foldedLine
+            }
+        }
+    }
+
+    /// A page that finds it in the report asks whether the parents are right.
+    static let refusal: String =
+        "The number %@ means %@, %@. If %@ is another child's parent, add a column «Ребёнок» with that child's surname and name."
+
+    /// By their numbers.
+    let children: [String: Child]
+
+    /// Whether a number could be a row's.
+    static func isCount(_ number: String) -> Bool { Int(number).map { (1..<10_000).contains($0) && "\($0)" == number } ?? false }
+
+    /// A parent of another surname is held back, unless the list gives the child a second parent of its own surname and there is no other
+    /// mother or father. Where most surnames differ, all are held back: those that agree do so by chance.
+    func refuse(in understood: inout WhoIsMeant.Understood<GuardianLine>) {
+        let lines = understood.lines
+        let new: [(place: Int, child: Child)] = lines.indices.compactMap { place in
+            let line = lines[place].content
+            guard case .number(_, nil) = line.child, Self.isCount(line.pupilNumber), let child = children[line.pupilNumber] else {
+                return nil
+            }
+            return child.has(line.person) ? nil : (place, child)
+        }
+        let listed = Dictionary(grouping: lines.map(\.content), by: \.pupilNumber).mapValues { $0.map(\.person) }
+        let strange = new.filter { place, child in
+            let (adult, beside) = (lines[place].content.person, listed[lines[place].content.pupilNumber, default: []])
+            guard !child.sharesSurname(with: adult) else { return false }
+            let hasRival = (child.parents + beside).contains { $0.gender == adult.gender && $0.name != adult.name }
+            return hasRival || !beside.contains(where: child.sharesSurname)
+        }
+        let held = strange.count * 2 > new.count ? new : strange
+        understood.bad += held.map { place, child in
+            let line = lines[place]
+            return line.refused(
+                Self.refusal, line.content.pupilNumber, child.name.full, child.className?.text ?? "—", line.content.person.name.full)
+        }
+        let places = Set(held.map(\.place))
+        understood.lines = lines.indices.filter { !places.contains($0) }.map { lines[$0] }
+    }
+
+    /// The parts of a surname without the endings that tell a woman from a man.
+    private static func stems(of name: PersonName) -> Set<Substring> {
+        Set(
+            name.surname.foldedLine.split { !$0.isLetter }.map { part in
+                part.dropLast(["ая", "ий", "ый", "ой", "а", "a"].first { part.hasSuffix($0) }?.count ?? 0)
+            })
+    }
+}
+
+extension DoubtfulParents {
+    /// - Parameter school: its code.
+    init(about numbers: Set<String>, at school: String, in tx: borrowing Transaction) throws {
+        var children: [String: Child] = [:]
+        let rows = try tx.records(
+            """
+            select n.number, p.surname, p.given_name, p.patronymic, k.grade, k.letter, a.surname as adult_surname,
+                a.given_name as adult_given, a.patronymic as adult_patronymic, a.gender, coalesce(m.number, '') as adult_number
+            from school s join list_number n on n.school_id = s.id join person p on p.id = n.person_id
+                join pupil u on u.person_id = p.id and u.school_id = s.id left join class k on k.id = u.class_id
+                left join guardianship g on g.child_id = p.id and not g.ended and g.source <> 'family' left join person a on a.id = g.guardian_id
+                left join list_number m on m.person_id = a.id and m.school_id = s.id
+            where s.code = \(school) and n.number = any(\(Array(numbers.filter(Self.isCount))))
+            """
+        ) { row -> (number: String, child: Child, parent: RosterPerson?) in
+            let gender = try row["gender", as: String?.self].flatMap(Gender.init(rawValue:)) ?? .female
+            let (name, number) = try (
+                row.optionalName("adult_surname", "adult_given", "adult_patronymic"), row["adult_number", as: String.self]
+            )
+            let child = try Child(name: row.name(), className: row.optionalClassName())
+            return (try row["number"], child, name.map { RosterPerson(number: number, name: $0, gender: gender) })
+        }
+        for (number, child, parent) in rows { children[number, default: child].parents += [parent].compactMap(\.self) }
+        self.init(children: children)
+    }
+
+    init(about newcomers: [ExpectedPupil]) {
+        var children: [String: Child] = [:]
+        for pupil in newcomers {
+            guard let number = pupil.number else { continue }
+            let parents = pupil.adults.map { RosterPerson(number: $0.number, name: $0.name, gender: $0.gender) }
+            children[number] = Child(name: pupil.name, className: pupil.className, parents: parents)
+        }
+        self.init(children: children)
+    }
+}
