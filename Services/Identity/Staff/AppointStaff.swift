@@ -50,7 +50,7 @@ struct GiveRole: Sendable {
         var detail = ["role": role.rawValue]
         if classID != nil { detail["class"] = ClassName(className.trimmed)?.description ?? "" }
         if !text.isEmpty { detail["subject"] = text }
-        try Audit.note(.roleGiven, by: by, about: personID, school: school, detail: detail, at: now, in: transaction)
+        try Audit.note(.roleGiven, by: by, about: personID, onlyAt: [school], detail: detail, at: now, in: transaction)
         try Appointment.publish(personID, to: outbox, in: transaction)
         return .given
     }
@@ -107,7 +107,7 @@ struct TakeRole: Sendable {
         }
         var detail = ["role": role.rawValue]
         if let className { detail["class"] = className.description }
-        try Audit.note(.roleTaken, by: by, about: personID, school: school, detail: detail, at: now, in: transaction)
+        try Audit.note(.roleTaken, by: by, about: personID, onlyAt: [school], detail: detail, at: now, in: transaction)
         try Appointment.publish(personID, to: outbox, in: transaction)
         return personID
     }
