@@ -24,6 +24,23 @@ import Web
         }
     }
 
+    @Test("BY-04: home names a child who has left, and leads each reader to what is still open to him") func leaver() async throws {
+        try await school.open()
+        let school = school
+        let left = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0000000000",
+            pupilCode: "I0", rosterNumber: nil, ended: true)
+        try await school.database.transaction { try Directory.apply([Told(left)], in: $0) }
+        let pages = ["results", "leaving", "statement", "cash-outs", "transfer"].map { "/children/\(school.masha.text)/\($0)\"" }
+        try await school.withClient { client in
+            let mother = try await school.get(client, "/notifier/home", school.mother).1
+            #expect(pages.allSatisfy { mother.contains($0) })
+            let aunt = try await school.get(client, "/notifier/home", school.aunt).1
+            #expect(aunt.contains("больше не учится в школе") && !aunt.contains("нет доступа ни к одному"))
+            #expect(!pages.dropLast().contains { aunt.contains($0) })
+        }
+    }
+
     @Test("a parent reads first that the school misses a child, until he or the teacher has said why") func missed() async throws {
         try await school.open()
         let (school, id) = (school, UUID.v7())

@@ -176,6 +176,7 @@ struct HomePage: Page {
     let lede: String
     let kids: [KidView]
     let hasNoKids: Bool
+    let leavers: [LeaverView]
     /// What may be promised without a connection: diary, attendance and meals; a note of absence.
     let hasOfflineDay: Bool
     let hasOfflineNote: Bool
@@ -217,13 +218,14 @@ extension HomePage {
         var low: [UUID: Money] = [:]
         var waiting: [Notice] = []
         var work: [WaitsForReader] = []
+        var leavers: [LeaverView] = []
     }
 
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let read = try await database.read(keepingPlans: true) { tx -> Read in
             // This brings a pupil's own record along.
-            let family = try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx).filter { !$0.hasLeft }
-            let children = try visit.viewer.isPupil ? Directory.children([visit.viewer.personID], in: tx) : family
+            let family = try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx)
+            let children = try visit.viewer.isPupil ? Directory.children([visit.viewer.personID], in: tx) : family.filter { !$0.hasLeft }
             var materials: [Day: DayMaterial] = [:]
             let days = try children.map { child in
                 let today = try Directory.zone(of: child.schoolID, in: tx).day(of: visit.now)
@@ -243,7 +245,8 @@ extension HomePage {
             return Read(
                 days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
                 unreached: try Unreached.of(reader.personID, in: tx), low: materials.values.first?.thresholds ?? [:],
-                waiting: materials.min { $0.key < $1.key }?.value.waitingNotices ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx))
+                waiting: materials.min { $0.key < $1.key }?.value.waitingNotices ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
+                leavers: try LeaverView.all(of: family, for: visit, in: tx))
         }
         let days = read.days
         let kids = days.map { KidView($0, visit.words(catalogue, zone: $0.zone)) }
@@ -258,7 +261,7 @@ extension HomePage {
             + papers + read.unreached.linesOfDevices(visit) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
-            lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty,
+            lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty, leavers: read.leavers,
             hasOfflineDay: menu.isSuperset(of: ["diary", "attendance", "meals"]), hasOfflineNote: menu.contains("absence"),
             missing: read.missing,
             waits: waits, diets: visit.sections.contains("diets") ? "/canteen/diets/waiting" : nil, news: read.news,
