@@ -77,3 +77,4 @@ def test_from_the_first_of_the_month_to_the_signed_papers(visitor, tmp_path):
     fits(director)
     named = printed(saved(director, "PDF", tmp_path))
     assert pupil.split()[0] in named and "Классный руководитель" in named and not re.search(r"\d{10}", named)
+    assert "Бухгалтер" not in named

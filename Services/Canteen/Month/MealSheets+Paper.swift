@@ -59,7 +59,9 @@ extension MealSheets {
         blocks += [.table(days)]
         let teacher = Paper.Signature(
             visit.tr("Class teacher"), name: sheet.classID.map { naming.roster.signer(.classTeacher, of: $0) } ?? "")
-        return Paper.Part(title, orientation: .landscape, blocks: blocks, signatures: [teacher] + naming.signaturesOfSchool)
+        // A row's days and sums would lead the accountant from a name to its account (D-05), so she signs her own copy.
+        let others = naming.isNamed ? [naming.signatureOfDirector] : naming.signaturesOfSchool
+        return Paper.Part(title, orientation: .landscape, blocks: blocks, signatures: [teacher] + others)
     }
 
     private func table(of sheet: MealSheet, _ groups: [Group], _ figures: [Figure]) -> Paper.Table {

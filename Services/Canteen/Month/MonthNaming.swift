@@ -51,9 +51,9 @@ struct MonthNaming: Sendable {
     /// Nil for a closed month.
     var notClosed: String? { booked.isClosed ? nil : visit.tr("The month is not closed: its figures may still change.") }
 
-    var signaturesOfSchool: [Paper.Signature] {
-        [.init(visit.tr("Accountant"), name: roster.signer(.accountant)), .init(visit.tr("Director"), name: roster.signer(.director))]
-    }
+    var signatureOfDirector: Paper.Signature { .init(visit.tr("Director"), name: roster.signer(.director)) }
+
+    var signaturesOfSchool: [Paper.Signature] { [.init(visit.tr("Accountant"), name: roster.signer(.accountant)), signatureOfDirector] }
 
     func paper(_ title: String, _ parts: [Paper.Part]) -> Paper {
         Paper(
