@@ -40,7 +40,6 @@ def test_a_mother_who_works_at_the_school_has_two_menus(visitor, guardian):
     follow(page, "Общение", "Сообщения")
     expect(top).to_contain_text("Учёба")
     page.set_viewport_size(PHONE)
-    follow(page, "Главные разделы", "Разделы")
     page.get_by_role("link", name="Моя работа").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Выдача книг")
     follow(page, "Общение", "Сообщения")
