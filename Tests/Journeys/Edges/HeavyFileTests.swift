@@ -17,7 +17,8 @@ import Testing
 
 /// No file takes a service over the memory that its unit allows.
 ///
-/// `ZVONOK_FULL_FILES` names parts of addresses, with commas between them: those doors also get the longest list that they take.
+/// `ZVONOK_FULL_FILES` names parts of addresses, with commas between them: those doors also get the longest list that they take,
+/// and each service then has a process of its own, as in its unit.
 @Suite struct HeavyFileTests {
     private static let aloneVariable = "ZVONOK_HEAVY_FILES_ALONE"
     private static let environment = ProcessInfo.processInfo.environment
@@ -32,12 +33,17 @@ import Testing
     /// Memory is a process's, so the test starts itself again, alone.
     @Test("every door that reads a file stays under the unit's MemoryMax") func doors() async throws {
         guard Self.environment[Self.aloneVariable] != nil else {
-            let said = try await ChildProcess.run(
-                "/proc/self/exe", ["--testing-library", "swift-testing", "--filter", "HeavyFileTests/doors"],
-                environment: [Self.aloneVariable: "yes"], within: .seconds(3600))
-            let lines = said.split(separator: "\n").filter { $0.hasPrefix("/") }
-            print(lines.joined(separator: "\n"))
-            #expect(lines.count >= 20, "too few doors were tried")
+            let services = ["ledger", "canteen", "access", "journal", "identity"]
+            var doors = 0
+            for together in Self.environment["ZVONOK_FULL_FILES"] == nil ? [services.joined(separator: " ")] : services {
+                let said = try await ChildProcess.run(
+                    "/proc/self/exe", ["--testing-library", "swift-testing", "--filter", "HeavyFileTests/doors"],
+                    environment: [Self.aloneVariable: together], within: .seconds(3600))
+                let lines = said.split(separator: "\n").filter { $0.hasPrefix("/") }
+                print(lines.joined(separator: "\n"))
+                doors += lines.count
+            }
+            #expect(doors >= 20, "too few doors were tried")
             return
         }
         let files = try await (HeavyFiles.tables(), HeavyFiles.ofDoors())
@@ -64,6 +70,7 @@ import Testing
         _ service: S.Type, _ files: (tables: [HeavyFiles.File], ofDoors: [String: [HeavyFiles.File]]),
         _ fill: @Sendable (inout EdgeSchool, Database) async throws -> Void
     ) async throws {
+        guard Self.environment[Self.aloneVariable]?.contains(S.name) == true else { return }
         try await TestDatabase.with(S.migrations) { lent in
             var school = EdgeSchool()
             try await school.settle(in: lent.database)
