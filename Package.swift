@@ -165,9 +165,9 @@ let executables: [Target] = [
             "CardPayments/keep_card_payment_forward", "CardPayments/keep_card_refund_forward",
             "Charging/charge_limit_left", "Charging/charge_refusal", "Charging/charge_spent", "Charging/charge_spent_on",
             "Charging/decide_charge", "Charging/decide_charges", "Charging/keep_charge_ended", "Charging/post_charge",
-            "Charging/withdraw_charges", "Charging/budget_parts", "Charging/meal_line", "Charging/open_month",
-            "Desk/keep_desk_day_closed", "Desk/note_desk_transfer", "PaidServices/keep_service_due_ended", "PaidServices/provides_service",
-            "Refunds/keep_request_ended",
+            "Charging/withdraw_charges", "Charging/budget_parts", "Charging/meal_line", "Charging/note_meal_transfer",
+            "Charging/open_month", "Desk/keep_desk_day_closed", "Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
+            "PaidServices/provides_service", "Refunds/keep_request_ended",
         ]),
     .service("Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Categories/entitled"], manuals: ["Sales"]),
     .service(

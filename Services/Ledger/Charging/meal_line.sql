@@ -1,4 +1,4 @@
--- revision 1
+-- revision 2
 -- What suppliers of meals were booked: a line for each charge, and one below zero for each reversal and refund, with its accounting month
 -- and who paid it. Ask for one supplier, and for `made_at` from the month's beginning: no line is made before its month.
 create or replace view meal_line as
@@ -8,15 +8,15 @@ select k.payee_id as supplier_id, k.id as movement_id, k.id as charge_id, 'charg
     k.amount, 0::bigint as budget, 0::bigint as subsidised, k.amount as own
 from charge k where k.payee_id is not null
 union all
-select e.account_id, t.id, k.id, t.kind, k.account_id, k.person_id, k.purchase, k.what, k.portions, t.made_at,
+select m.supplier_id, t.id, k.id, t.kind, k.account_id, k.person_id, k.purchase, k.what, k.portions, m.made_at,
     coalesce(k.meal_on, k.business_on), coalesce(t.month, date_trunc('month', t.business_on::timestamp)::date),
-    e.amount, paid.budget, e.amount - paid.budget - paid.own, paid.own
-from entry e
-join transfer t on t.id = e.transfer_id
+    paid.amount, paid.budget, paid.amount - paid.budget - paid.own, paid.own
+from meal_transfer m
+cross join lateral (select * from transfer where id = m.transfer_id offset 0) t
 cross join lateral (select * from charge c where c.id = coalesce(t.reverses, t.refunds, t.id) offset 0) k
 cross join lateral (
-    select coalesce(-sum(l.amount) filter (where l.position is null and l.account_id <> e.account_id), 0)::bigint as budget,
+    select sum(l.amount) filter (where l.account_id = m.supplier_id)::bigint as amount,
+        coalesce(-sum(l.amount) filter (where l.position is null and l.account_id <> m.supplier_id), 0)::bigint as budget,
         coalesce(-sum(l.amount) filter (where l.account_id = k.account_id), 0)::bigint as own
     from entry l where l.transfer_id = t.id
-) paid
-where e.position is null and t.kind in ('charge', 'reversal', 'refund');
+) paid;
