@@ -1,19 +1,22 @@
--- revision 1
+-- revision 2
 -- Who has which category on which days, both ends included (SM-3): by his grade or by a document, while he is in a class of the
 -- category's school and grades. Nothing is stored for a grade, so a pupil who arrives, leaves or changes class follows by himself.
+-- Ask for pupils or for a school: all else is looked up from the pupil's stay, in the same way however many schools there are.
 create or replace view entitled as
 select stay.person_id, stay.school_id, stay.class_id, class.grade, category.id as category_id, category.kind, held.id as entitlement_id,
-    term.from_on, term.until_on
+    term.from_on, term.until_on, category.title as category_title, category.meals as category_meals
 from (
     select id as person_id, school_id, class_id, placed_at as from_at, null::timestamptz as until_at
     from directory_pupil where not ended and class_id is not null
     union all
     select person_id, school_id, class_id, from_at, until_at from directory_past_class
 ) stay
-join directory_class class on class.id = stay.class_id
-join directory_school school on school.id = stay.school_id
-join meal_category category
-    on category.school_id = stay.school_id and not category.ended and class.grade between category.grade_from and category.grade_to
+cross join lateral (select grade from directory_class where id = stay.class_id offset 0) class
+cross join lateral (select time_zone from directory_school where id = stay.school_id offset 0) school
+cross join lateral (
+    select id, kind, valid_until, title, meals from meal_category
+    where school_id = stay.school_id and not ended and class.grade between grade_from and grade_to offset 0
+) category
 cross join lateral (
     select null::uuid as id, null::date as valid_from, null::date as valid_until where category.kind = 'grade'
     union all

@@ -31,10 +31,10 @@ struct BookedDay: Sendable, Equatable {
     /// Each charge as the canteen was told of it, by the day on which it was posted.
     static func told(_ school: UUID, on day: Day, until: Date, in zone: SchoolZone) -> SQL {
         let begins = zone.start(of: day)
-        // What was sold without the network may be booked weeks later.
+        // What was sold without the network may be booked weeks later. The attempts are looked up: a plain join may read all schools'.
         return """
             select a.charge_id, a.sale_id, s.person_id, a.charged_kopecks as amount
-            from sale s join attempt a on a.sale_id = s.id
+            from sale s cross join lateral (select * from attempt where sale_id = s.id offset 0) a
             where s.school_id = \(school) and s.day between \(day - 60) and \(day + 1) and a.state in ('accepted', 'withdrawing')
                 and (a.charged_at >= \(begins) and a.charged_at < \(until) or a.charged_at is null and a.charged_on = \(day))
             union all

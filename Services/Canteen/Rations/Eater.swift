@@ -48,9 +48,13 @@ extension Eater {
             left join class_ration home on home.class_id = child.class_id
             left join (
                 select e.person_id, array_agg(m.meal) as meals,
-                    array_agg(r.ration order by cardinality(c.meals) desc, c.id) filter (where r.ration is not null) as rations
-                from entitled e join meal_category c on c.id = e.category_id cross join unnest(c.meals) as m (meal)
-                left join subsidy_ration r on e.kind = 'document' and r.school_id = e.school_id and r.title = c.title
+                    array_agg(r.ration order by cardinality(e.category_meals) desc, e.category_id)
+                        filter (where r.ration is not null) as rations
+                from entitled e cross join unnest(e.category_meals) as m (meal)
+                left join lateral (
+                    select ration from subsidy_ration
+                    where e.kind = 'document' and school_id = e.school_id and title = e.category_title offset 0
+                ) r on true
                 where e.person_id = any(\(children.map(\.id))) and e.kind <> 'home' and \(day) between e.from_on and e.until_on
                 group by e.person_id
             ) held on held.person_id = child.id
