@@ -96,6 +96,31 @@ import Web
         }
     }
 
+    @Test("BY-10: after a leaving that is dated back, the former school only erases what it wrote for the next one's days")
+    func datedBack() async throws {
+        try await school.story { [school] client in
+            let (teacher, cell) = (try await school.reader(school.biologist, client), "cell-\(school.egor.text)")
+            let (before, after) = (
+                school.lesson.replacing("2026-11-20/3", with: "2026-11-06/3"), school.lesson.replacing("2026-11-20/3", with: "2026-11-13/3")
+            )
+            for lesson in [before, after] { #expect(try await teacher.post(lesson, [cell: "н"]).status == .seeOther) }
+            let moved = PupilChanged(
+                personID: school.egor, version: 2, schoolID: .v7(), classID: otherClass, accountNumber: "0270000009",
+                pupilCode: "I44F2EUE9",
+                since: try day("2026-11-09"),
+                pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, from: nil, until: try day("2026-11-08"))],
+                ended: false)
+            try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }
+            let refused = try await teacher.post(after, [cell: "2"])
+            #expect(refused.status == .unprocessableContent && refused.body.contains("можно только стереть"))
+            #expect(try await teacher.post(after, [cell: "н", "topic": "Корни"]).status == .seeOther)
+            #expect(try await teacher.post(before, [cell: "4"]).status == .seeOther)
+            #expect(try await teacher.post(after, [cell: ""]).status == .seeOther)
+            let register = "/journal/classes/\(school.schoolClass.text)/register" + School.biology
+            #expect(try await rows(teacher, register).first?.cells?.map(\.text) == ["4", ""])
+        }
+    }
+
     @Test("Pupils at the beginning, plus those who came, less those who left, are those at the end") func movement() async throws {
         try await school.story { [school] client in
             let guest = UUID.v7()

@@ -73,6 +73,9 @@ struct GradebookForm {
                 for pupil in pupils.map(\.id) {
                     guard let entry = entries[pupil] else { continue }
                     let now = known[pupil]?.entry(of: place).text ?? ""
+                    if entry != .empty, entry.text != now, try learners.learnsElsewhere(pupil, on: day, in: tx) {
+                        return .refused(FieldErrors(inputs.cells.cell(pupil, place: place), Learners.onlyErased(visit)))
+                    }
                     if merge.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }
                 }
             }

@@ -64,6 +64,19 @@ struct Learners: Sendable {
         return try listing(roll.pupils(from: lesson.day, to: lesson.day).union(written), in: transaction)
     }
 
+    /// Whether a pupil had begun at another school before a lesson's day. His leaving was dated back then, and a new entry here would
+    /// count in that school's results.
+    func learnsElsewhere(_ pupil: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
+        guard roll.hasGone(pupil, by: day) else { return false }
+        return try Directory.stays(ofPupils: [pupil], in: transaction).contains {
+            $0.schoolID != school && $0.from != day && $0.includes(day)
+        }
+    }
+
+    static func onlyErased(_ visit: Visit) -> String {
+        visit.tr("On this day the pupil was at another school already. What stands here can only be erased.")
+    }
+
     static func title(_ name: ClassName?, part: String?) -> String { [name?.text, part].compactMap(\.self).joined(separator: ", ") }
 
     /// Whether it is a lesson of theirs that the reader writes.

@@ -39,6 +39,9 @@ struct PressKey {
         switch key {
         case .cell(let key):
             let (pupil, place, work, entry) = try change(by: key)
+            if entry != .empty, try lesson.learners.learnsElsewhere(pupil, on: lesson.key.day, in: tx) {
+                throw Refusal(text: Learners.onlyErased(visit))
+            }
             try write([pupil: entry], place: place, work: work, in: tx)
             try LessonPress.add(name, [pupil: entry], place: place, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
         case .absent:
