@@ -98,7 +98,7 @@ import Testing
             let (mother, transfer) = (try await school.signedIn("G3", at: client), "/identity/children/\(leaving.personID.text)/transfer")
             let profile = try await mother.get("/identity/profile").body
             #expect(profile.contains(transfer) && profile.contains("больше там не учится") && !profile.contains("Детей пока нет"))
-            #expect(try await mother.get(transfer).body.contains("Карту выдаст новая школа"))
+            #expect(try await mother.get(transfer).body.contains("больше там не учится"))
         }
     }
 }

@@ -204,12 +204,16 @@ import Testing
         #expect(report.badLines == [] && report.pupils == .init(changed: 2) && report.staff == .init(changed: 1))
     }
 
-    @Test("A twin whose sister is in the list, and a teacher with other contacts, are no corrections") func twins() async throws {
+    @Test("A twin whose sister is in the list, and staff with other contacts, another subject or a login are no corrections") func twins()
+        async throws
+    {
         try await bring(["email," + Self.staff + "lugova@example.org,demo,S9,Лугова,Елена,Сергеевна,f,nurse\n"])
+        try await school.give("S3", login: "vera")
         let before = try await rows()
         let twins = "demo,7Б,P1,Ветрова,Алла,Михайловна,f,2013-03-07\ndemo,7Б,P9,Ветрова,Анна,Михайловна,f,2013-03-07\n"
         let nurse = "email," + Self.staff + "zueva@example.org,demo,S9,Зуева,Елена,Сергеевна,f,nurse\n"
-        #expect(try await bring([Self.pupils + twins, nurse], page: "demo").badLines.count == 3)
+        let others = "subject," + Self.staff + "История,demo,S2,Котов,Глеб,Ильич,m,subjectTeacher\n,demo,S3,Котова,Вера,Львовна,f,cashier\n"
+        #expect(try await bring([Self.pupils + twins, nurse, others], page: "demo").badLines.count == 5)
         #expect(try await rows() == before)
     }
 

@@ -99,7 +99,7 @@ extension Visit {
                 } else {
                     tr("The account keeps its number and what is on it")
                 }
-            case .access: part.count.map { trn($0, "%d card, it stays valid", "%d cards, they stay valid") } ?? tr("Cards stay valid")
+            case .access: part.count.flatMap { $0 == 0 ? nil : trn($0, "%d card, it stays valid", "%d cards, they stay valid") } ?? tr("Cards stay valid")
             case .canteen: part.count.map { trn($0, "%d purchase in the history", "%d purchases in the history") } ?? tr("What was bought stays in the history")
             case .journal: part.count.map { trn($0, "%d mark in the diary", "%d marks in the diary") } ?? tr("Marks stay in the diary")
             }

@@ -173,7 +173,12 @@ struct OrderLinePage: Page {
         let open = try histories.openClasses(in: tx)
         let mayRedate = histories.changed[stored.personID]?.canRedate(stored, open: open) ?? false
         let offered: [Field?] = [
-            mayRedate ? form.field(inputs.effective, stored.effectiveOn, hint: visit.tr("The pupil's days in classes follow it.")) : nil,
+            mayRedate
+                ? form.field(
+                    inputs.effective, stored.effectiveOn,
+                    hint: visit.tr(
+                        "The pupil's days in classes follow it. Marks and absences that stand for other days stay until the teachers erase them."
+                    )) : nil,
             stored.kind == .leaving ? form.reasonField(inputs.reason, stored.reason) : nil,
             form.elsewhereField(inputs.elsewhere, stored.elsewhere, of: stored.kind),
             stored.orderID == nil ? form.field(inputs.paper.number) : nil,

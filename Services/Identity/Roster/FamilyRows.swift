@@ -72,7 +72,7 @@ struct FamilyRows {
             }
             let contact = try RosterContact(row, phone: adult.key(.phone), email: adult.key(.email))
             var line = GuardianLine(child: child, person: person, relation: adult.relation(in: row), contact: contact)
-            line.school = row["school"]
+            (line.school, line.childsClass) = (row["school"], ClassName(row["class"]))
             guardians.append(Roster.Line(content: line, file: table.name, number: row.line, rows: names))
             if !row[adult.key(.surname)].isEmpty, !row[adult.key(.name)].isEmpty, row[adult.key(.name)] != person.name.full {
                 let why = Sentence("Surname and name are read from their own columns.")

@@ -32,7 +32,8 @@ extension CellAccount {
     /// Names what a list of parents says of the children and is not needed to find them.
     mutating func noteColumnsOfChildren(in table: Table) {
         let why = Sentence("The child is found by its number, or by its name and class.")
-        if table.rows.allSatisfy({ !$0["pupil_number"].isEmpty }) { table.skip("class", why: why, in: &self) }
+        let numbers = table.rows.map { $0["pupil_number"] }
+        if !numbers.contains(where: { $0.isEmpty || DoubtfulParents.isCount($0) }) { table.skip("class", why: why, in: &self) }
     }
 
     mutating func noteGenders(of people: [RosterPerson]) {

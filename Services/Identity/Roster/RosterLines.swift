@@ -207,6 +207,8 @@ struct GuardianLine: Equatable, Sendable {
     var school = ""
     /// Empty until it is known who is meant, where the list gives no number.
     var pupilNumber = ""
+    /// As the row has it beside the child's number.
+    var childsClass: ClassName?
     var person: RosterPerson
     let relation: String
     var contact: RosterContact
@@ -224,7 +226,7 @@ struct GuardianLine: Equatable, Sendable {
             child: try Child(row, name: PersonName(written: row["pupil_name"]), column: "pupil_name"),
             person: try RosterPerson(row, number: "guardian_number", surname: "guardian_surname"), relation: row["relation"],
             contact: try RosterContact(row))
-        school = row["school"]
+        (school, childsClass) = (row["school"], ClassName(row["class"]))
     }
 
     /// By which two lines are known to say the same.

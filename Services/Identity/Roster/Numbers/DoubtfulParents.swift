@@ -29,12 +29,15 @@ struct DoubtfulParents {
 
     /// By their numbers.
     let children: [String: Child]
+    /// The pupils without a number of the school: those of a list whose count was passed over are among them.
+    let unnumbered: [PersonName]
 
     /// Whether a number could be a row's.
     static func isCount(_ number: String) -> Bool { Int(number).map { (1..<10_000).contains($0) && "\($0)" == number } ?? false }
 
-    /// A parent of another surname is held back, unless the list gives the child a second parent of its own surname and there is no other
-    /// mother or father. Where most surnames differ, all are held back: those that agree do so by chance.
+    /// A parent is held back if the row names another class, if an unnumbered pupil has his surname, or if the child has another. A second
+    /// parent of the child's surname speaks for the last, unless there is another mother or father. Where most are held back, all are: the
+    /// others agree by chance.
     func refuse(in understood: inout WhoIsMeant.Understood<GuardianLine>) {
         let lines = understood.lines
         let new: [(place: Int, child: Child)] = lines.indices.compactMap { place in
@@ -45,8 +48,11 @@ struct DoubtfulParents {
             return child.has(line.person) ? nil : (place, child)
         }
         let listed = Dictionary(grouping: lines.map(\.content), by: \.pupilNumber).mapValues { $0.map(\.person) }
+        let otherFamilies = Set(unnumbered.flatMap(Self.stems))
         let strange = new.filter { place, child in
             let (adult, beside) = (lines[place].content.person, listed[lines[place].content.pupilNumber, default: []])
+            let isOtherClass = lines[place].content.childsClass.map { $0 != child.className } ?? false
+            if isOtherClass || !otherFamilies.isDisjoint(with: Self.stems(of: adult.name)) { return true }
             guard !child.sharesSurname(with: adult) else { return false }
             let hasRival = (child.parents + beside).contains { $0.gender == adult.gender && $0.name != adult.name }
             return hasRival || !beside.contains(where: child.sharesSurname)
@@ -93,7 +99,13 @@ extension DoubtfulParents {
             return (try row["number"], child, name.map { RosterPerson(number: number, name: $0, gender: gender) })
         }
         for (number, child, parent) in rows { children[number, default: child].parents += [parent].compactMap(\.self) }
-        self.init(children: children)
+        let unnumbered = try tx.records(
+            """
+            select p.surname, p.given_name, p.patronymic from school s join pupil u on u.school_id = s.id join person p on p.id = u.person_id
+            where s.code = \(school) and not u.ended and p.roster_number like '0-%'
+            """
+        ) { try $0.name() }
+        self.init(children: children, unnumbered: unnumbered)
     }
 
     init(about newcomers: [ExpectedPupil]) {
@@ -103,6 +115,6 @@ extension DoubtfulParents {
             let parents = pupil.adults.map { RosterPerson(number: $0.number, name: $0.name, gender: $0.gender) }
             children[number] = Child(name: pupil.name, className: pupil.className, parents: parents)
         }
-        self.init(children: children)
+        self.init(children: children, unnumbered: newcomers.filter { $0.number == nil }.map(\.name))
     }
 }

@@ -13,13 +13,16 @@ struct NumberClaim: Sendable {
     var childNumber: String?
     /// Of a member of staff.
     var role: String?
+    var subject: String = ""
 
     init(_ line: PupilLine) { (kind, person, birthDate) = ("pupil", line.person, line.birthDate) }
     init(_ line: GuardianLine) {
         (kind, person, contact) = ("guardian", line.person, line.contact)
         if !line.pupilNumber.isEmpty { childNumber = line.pupilNumber }
     }
-    init(_ line: StaffLine) { (kind, person, contact, role) = ("staff", line.person, line.contact, line.role.rawValue) }
+    init(_ line: StaffLine) {
+        (kind, person, contact, role, subject) = ("staff", line.person, line.contact, line.role.rawValue, line.subject)
+    }
 
     /// Whether name and birthday agree, as they are today or as the last list had them.
     func agrees(with owner: NumberOwner) -> Bool {

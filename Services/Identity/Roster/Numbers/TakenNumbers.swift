@@ -24,9 +24,11 @@ struct TakenNumbers {
         let contact: RosterContact
         let children: [String]
         let roles: [String]
+        let subjects: [String]
+        let isRegistered: Bool
 
         /// An adult's line may correct one part of the name while a phone, an e-mail, a child or a role stays. A role counts
-        /// only where the contacts do not contradict.
+        /// only for somebody who has not registered, and where neither subject nor contacts contradict.
         ///
         /// - Parameter listed: everybody of the list. Whom another line names is not corrected by this one, which is a twin's or a namesake's.
         func isMeant(by claim: NumberClaim, among listed: Set<Listed>) -> Bool {
@@ -36,7 +38,8 @@ struct TakenNumbers {
             if isListed, claim.kind != "guardian" { return false }
             if claim.kind == "pupil" { return claim.corrects(pupil: owner.name, born: owner.birthDate) }
             let keepsRole = roles.contains { $0 == claim.role } && claim.contact.joined(with: contact) != nil
-            if keepsRole, claim.differences(from: owner.name) < 2 { return true }
+            let keepsSubject = subjects.isEmpty || claim.subject.isEmpty || subjects.contains { $0.foldedLine == claim.subject.foldedLine }
+            if keepsRole, keepsSubject, !isRegistered, claim.differences(from: owner.name) < 2 { return true }
             return !claim.isAnother(than: owner, contact: contact, children: children)
         }
     }
@@ -74,7 +77,10 @@ struct TakenNumbers {
             select \(NumberOwner.columns), coalesce(c.roster_line, '') as contact, array(
                     select k.number from guardianship g join list_number k on k.person_id = g.child_id and k.school_id = n.school_id
                     where g.guardian_id = p.id and not g.ended) as children,
-                array(select r.role from role_held r where r.person_id = p.id and r.school_id = n.school_id and not r.ended) as roles
+                array(select r.role from role_held r where r.person_id = p.id and r.school_id = n.school_id and not r.ended) as roles,
+                array(select r.subject from role_held r
+                    where r.person_id = p.id and r.school_id = n.school_id and not r.ended and r.subject is not null) as subjects,
+                exists (select from login l where l.person_id = p.id) as is_registered
             from list_number n join person p on p.id = n.person_id left join contact c on c.person_id = p.id
             where n.school_id = \(id) and n.number = any(\(numbers)) and not n.is_borrowed and (\(ListNumbers.isPresent(at: id))
                 or exists (select from pupil w where w.person_id = p.id and w.class_id is null and w.school_id = \(id)))
@@ -82,7 +88,7 @@ struct TakenNumbers {
         ) { row in
             try Holder(
                 owner: NumberOwner(row: row), contact: RosterContact(fingerprint: row["contact"]), children: row["children"],
-                roles: row["roles"])
+                roles: row["roles"], subjects: row["subjects"], isRegistered: row["is_registered"])
         }
         return Dictionary(holders.map { ($0.owner.number, $0) }) { first, _ in first }
     }
