@@ -81,13 +81,17 @@ import Testing
         }
     }
 
-    @Test("BY-10: the same surname proves nothing beside an unnumbered namesake, or with another class") func namesakes() async throws {
+    @Test("BY-10: the same surname proves nothing beside unnumbered pupils, and no tick outweighs another class") func namesakes()
+        async throws
+    {
         try await school.office { office in
             try await load(pupils(["Котов", "Носов", "Зуев", "Гусев"]), office)
             try await load(["Номер;ФИО;Класс;Дата рождения", "1;Котов Лев Юрьевич;3А;03.03.2017"], office)
             let rows = ["1;7Б;Котова", "2;3А;Носова", "3;7Б;Зуева", "4;7Б;Гусева"].map { $0 + " Зоя Львовна" }
             try await load(["Номер ученика;Класс;ФИО родителя"] + rows, office)
-            #expect(try await ties() == ["Зуева Зуев", "Гусева Гусев"])
+            #expect(try await ties() == [])
+            try await load(["Номер ученика;Класс;ФИО родителя"] + rows, office, ["trust-numbers": "yes"])
+            #expect(try await ties() == ["Котова Котов", "Зуева Зуев", "Гусева Гусев"])
         }
     }
 

@@ -107,7 +107,7 @@ import Web
             let moved = PupilChanged(
                 personID: school.egor, version: 2, schoolID: .v7(), classID: otherClass, accountNumber: "0270000009",
                 pupilCode: "I44F2EUE9",
-                since: try day("2026-11-09"),
+                since: try day("2026-11-13"),
                 pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, from: nil, until: try day("2026-11-08"))],
                 ended: false)
             try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }

@@ -121,9 +121,9 @@ struct WhoIsMeant: Sendable {
         let code = try scope?.known(in: transaction).code ?? lines[0].content.school
         var understood = try withChildren(lines, beside: pupils, at: code, in: transaction)
         try TakenNumbers(school: code).refuse(in: &understood, NumberClaim.init, in: transaction)
-        if scope?.trustsNumbers == false {
+        if let scope {
             let earlier = Set(understood.lines.map(\.content.pupilNumber)).subtracting(pupils.map(\.content.person.number))
-            try DoubtfulParents(about: earlier, at: code, in: transaction).refuse(in: &understood)
+            try DoubtfulParents(about: earlier, at: code, in: transaction).refuse(in: &understood, isTrusted: scope.trustsNumbers)
         }
         let lines = understood.lines
         var families = try FamilyIndex.read(of: code, in: transaction)
@@ -209,7 +209,9 @@ struct WhoIsMeant: Sendable {
                             written))
                     continue
                 } else if let name, isAnothers {
-                    understood.bad.append(line.refused("The pupil with the number %@ is not called %@.", written, name.listed))
+                    understood.bad.append(
+                        line.refused(
+                            "The pupil with the number %@ is not called «%@». Correct the number or the name.", written, name.listed))
                     continue
                 }
             }

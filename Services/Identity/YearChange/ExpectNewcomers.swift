@@ -41,7 +41,7 @@ struct ExpectNewcomers: Sendable {
         let adults = try meant.guardians(ofRows, beside: pupils, in: tx)
         var others = WhoIsMeant.Understood(lines: ofNames)
         try TakenNumbers(school: scope.known(in: tx).code).refuse(in: &others, NumberClaim.init, in: tx)
-        if !trustsNumbers { DoubtfulParents(about: before).refuse(in: &others) }
+        DoubtfulParents(about: before).refuse(in: &others, isTrusted: trustsNumbers)
         report.badLines += adults.bad + others.bad
         report.note(adults.guesses)
         var named = Set(places.values)

@@ -64,12 +64,12 @@ struct Learners: Sendable {
         return try listing(roll.pupils(from: lesson.day, to: lesson.day).union(written), in: transaction)
     }
 
-    /// Whether a pupil had begun at another school before a lesson's day. His leaving was dated back then, and a new entry here would
-    /// count in that school's results.
+    /// Whether a pupil counts at another school on a lesson's day, as after a leaving that was dated back. A new entry here would count
+    /// in that school's results.
     func learnsElsewhere(_ pupil: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
         guard roll.hasGone(pupil, by: day) else { return false }
         return try Directory.stays(ofPupils: [pupil], in: transaction).contains {
-            $0.schoolID != school && $0.from != day && $0.includes(day)
+            $0.schoolID != school && $0.includes(day)
         }
     }
 

@@ -4,15 +4,21 @@ import Kernel
 import Postgres
 import Tables
 
-/// Holds back new parents whose line names the child by nothing but a number like 1, 2, 3, where the names speak against it. Such a number
-/// may only count the rows of some list of pupils, and would show the parent whoever has it at the school.
+/// Holds back new parents whose line names the child by nothing but a number like 1, 2, 3. Such a number may only count the rows of some
+/// list of pupils, and would show the parent whoever has it at the school.
 struct DoubtfulParents {
     struct Child {
         let name: PersonName
         let className: ClassName?
         var parents: [RosterPerson] = []
 
-        fileprivate func sharesSurname(with adult: RosterPerson) -> Bool {
+        /// A second parent of the child's surname speaks for one of another, unless there is another mother or father.
+        fileprivate func fits(_ adult: RosterPerson, beside listed: [RosterPerson]) -> Bool {
+            let hasRival = (parents + listed).contains { $0.gender == adult.gender && $0.name != adult.name }
+            return sharesSurname(with: adult) || !hasRival && listed.contains(where: sharesSurname)
+        }
+
+        private func sharesSurname(with adult: RosterPerson) -> Bool {
             !DoubtfulParents.stems(of: name).isDisjoint(with: DoubtfulParents.stems(of: adult.name))
         }
 
@@ -29,16 +35,17 @@ struct DoubtfulParents {
 
     /// By their numbers.
     let children: [String: Child]
-    /// The pupils without a number of the school: those of a list whose count was passed over are among them.
-    let unnumbered: [PersonName]
+    /// Whether some pupils have no number of the school, as those of a list whose count was passed over.
+    let hasUnnumbered: Bool
 
     /// Whether a number could be a row's.
     static func isCount(_ number: String) -> Bool { Int(number).map { (1..<10_000).contains($0) && "\($0)" == number } ?? false }
 
-    /// A parent is held back if the row names another class, if an unnumbered pupil has his surname, or if the child has another. A second
-    /// parent of the child's surname speaks for the last, unless there is another mother or father. Where most are held back, all are: the
-    /// others agree by chance.
-    func refuse(in understood: inout WhoIsMeant.Understood<GuardianLine>) {
+    /// A row that names another class is refused. Other parents are held back if the school has unnumbered pupils, if the names speak
+    /// against them, or if they do against most: the rest then agree by chance.
+    ///
+    /// - Parameter isTrusted: whether somebody has checked those who would be held back.
+    func refuse(in understood: inout WhoIsMeant.Understood<GuardianLine>, isTrusted: Bool) {
         let lines = understood.lines
         let new: [(place: Int, child: Child)] = lines.indices.compactMap { place in
             let line = lines[place].content
@@ -48,23 +55,24 @@ struct DoubtfulParents {
             return child.has(line.person) ? nil : (place, child)
         }
         let listed = Dictionary(grouping: lines.map(\.content), by: \.pupilNumber).mapValues { $0.map(\.person) }
-        let otherFamilies = Set(unnumbered.flatMap(Self.stems))
-        let strange = new.filter { place, child in
-            let (adult, beside) = (lines[place].content.person, listed[lines[place].content.pupilNumber, default: []])
-            let isOtherClass = lines[place].content.childsClass.map { $0 != child.className } ?? false
-            if isOtherClass || !otherFamilies.isDisjoint(with: Self.stems(of: adult.name)) { return true }
-            guard !child.sharesSurname(with: adult) else { return false }
-            let hasRival = (child.parents + beside).contains { $0.gender == adult.gender && $0.name != adult.name }
-            return hasRival || !beside.contains(where: child.sharesSurname)
+        let strange = Set(
+            new.filter { place, child in
+                !child.fits(lines[place].content.person, beside: listed[lines[place].content.pupilNumber, default: []])
+            }.map(\.place))
+        let holdsAll = hasUnnumbered || strange.count * 2 > new.count
+        var bad: [Int: BadLine] = [:]
+        for (place, child) in new {
+            let (line, home) = (lines[place], child.className?.text ?? "—")
+            if let named = line.content.childsClass, named != child.className {
+                bad[place] = line.refused(
+                    "The number %@ means %@, %@, but the row names %@. Correct the class, or add a column «Ребёнок» with the child's surname and name.",
+                    line.content.pupilNumber, child.name.full, home, named.text)
+            } else if !isTrusted, holdsAll || strange.contains(place) {
+                bad[place] = line.refused(Self.refusal, line.content.pupilNumber, child.name.full, home, line.content.person.name.full)
+            }
         }
-        let held = strange.count * 2 > new.count ? new : strange
-        understood.bad += held.map { place, child in
-            let line = lines[place]
-            return line.refused(
-                Self.refusal, line.content.pupilNumber, child.name.full, child.className?.text ?? "—", line.content.person.name.full)
-        }
-        let places = Set(held.map(\.place))
-        understood.lines = lines.indices.filter { !places.contains($0) }.map { lines[$0] }
+        understood.bad += lines.indices.compactMap { bad[$0] }
+        understood.lines = lines.indices.filter { bad[$0] == nil }.map { lines[$0] }
     }
 
     /// The parts of a surname without the endings that tell a woman from a man.
@@ -99,13 +107,13 @@ extension DoubtfulParents {
             return (try row["number"], child, name.map { RosterPerson(number: number, name: $0, gender: gender) })
         }
         for (number, child, parent) in rows { children[number, default: child].parents += [parent].compactMap(\.self) }
-        let unnumbered = try tx.records(
+        let hasUnnumbered = try tx.first(
             """
-            select p.surname, p.given_name, p.patronymic from school s join pupil u on u.school_id = s.id join person p on p.id = u.person_id
-            where s.code = \(school) and not u.ended and p.roster_number like '0-%'
-            """
-        ) { try $0.name() }
-        self.init(children: children, unnumbered: unnumbered)
+            select exists (
+                select from school s join pupil u on u.school_id = s.id join person p on p.id = u.person_id
+                where s.code = \(school) and not u.ended and p.roster_number like '0-%')
+            """, as: Bool.self)
+        self.init(children: children, hasUnnumbered: hasUnnumbered ?? false)
     }
 
     init(about newcomers: [ExpectedPupil]) {
@@ -115,6 +123,6 @@ extension DoubtfulParents {
             let parents = pupil.adults.map { RosterPerson(number: $0.number, name: $0.name, gender: $0.gender) }
             children[number] = Child(name: pupil.name, className: pupil.className, parents: parents)
         }
-        self.init(children: children, unnumbered: newcomers.filter { $0.number == nil }.map(\.name))
+        self.init(children: children, hasUnnumbered: newcomers.contains { $0.number == nil })
     }
 }
