@@ -24,8 +24,10 @@ import Testing
     }
 
     /// With the numbers in front, they are read as a count of the rows.
-    private func pupils(_ surnames: some Sequence<String>, counting: Bool = false) -> [String] {
-        let rows = [("Номер", "ФИО;Класс;Дата рождения")] + surnames.enumerated().map { ("\($0 + 1)", "\($1) Ян Ильич;7Б;02.02.2013") }
+    private func pupils(_ surnames: some Collection<String>, counting: Bool = false) -> [String] {
+        // With the same given name and birthday, another surname would be a correction.
+        let born = surnames.map { "\($0) Ян Ильич;7Б;\(10 + (Self.surnames.firstIndex(of: $0) ?? 0)).02.2013" }
+        let rows = [("Номер", "ФИО;Класс;Дата рождения")] + born.enumerated().map { ("\($0 + 1)", $1) }
         return rows.map { counting ? "\($0);\($1)" : "\($1);\($0)" }
     }
 
