@@ -156,7 +156,9 @@ let sharedModules: [Target] = [
 ]
 
 let executables: [Target] = [
-    .service("Identity", ["CArgon2", "COpenSSL", "Curl", "Lists", "Paper", "Spreadsheet", "Tables", .jwt, .crypto]),
+    .service(
+        "Identity", ["CArgon2", "COpenSSL", "Curl", "Lists", "Paper", "Spreadsheet", "Tables", .jwt, .crypto],
+        functions: ["AlphabeticalBook/enter_in_book"]),
     .service(
         "Ledger", ["Curl", "Lists", "Paper", "Spreadsheet", "Tables", .crypto],
         functions: [
