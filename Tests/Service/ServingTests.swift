@@ -8,6 +8,7 @@ import Postgres
 import RabbitMQ
 import ServiceLifecycle
 import Support
+import Synchronization
 import Testing
 
 @testable import Service
@@ -66,6 +67,37 @@ import Testing
         }
         try await channel.delete(queues: topology.queues.map(\.name), exchanges: topology.exchanges.map(\.name))
         await channel.close()
+    }
+
+    @Test("a service that starts before its database says that it waits, and frees its health port when the database is there")
+    func waitsForDatabase() async throws {
+        let ports = try freePorts(2)
+        let parts = try await parts(healthPort: ports[0])
+        var configuration = database.configuration
+        configuration.conninfo += " port=\(ports[1])"
+        let absent = Database(configuration, logger: parts.logger)
+        let isThere = Mutex(false)
+        let waiting = WaitForDatabase(reader: parts.configuration, logger: parts.logger, pause: .milliseconds(20))
+        async let answer = waiting.until { try await (isThere.withLock { $0 } ? database : absent).rows("select 7", as: Int.self) }
+        try await eventually { try await readiness(at: ports[0])?.checks.first?.detail.contains("waiting for it to start") == true }
+        #expect(try await readiness(at: ports[0])?.ready == false)
+        isThere.withLock { $0 = true }
+        let found = try await answer
+        #expect(found == [7])
+        #expect(try await readiness(at: ports[0]) == nil)
+        await absent.close()
+    }
+
+    @Test("a database that does not exist is not waited for") func wrongDatabase() async throws {
+        let parts = try await parts(healthPort: 0)
+        var configuration = database.configuration
+        configuration.conninfo += " dbname=none_such"
+        let wrong = Database(configuration, logger: parts.logger)
+        let error = await #expect(throws: PostgresError.self) {
+            try await WaitForDatabase(reader: parts.configuration, logger: parts.logger).until { try await wrong.execute("select 1") }
+        }
+        #expect(error?.sqlState == "3D000")
+        await wrong.close()
     }
 
     @Test("readiness names what is missing: an unknown schema, queues that nobody hears, messages that wait")

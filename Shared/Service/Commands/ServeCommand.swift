@@ -22,7 +22,7 @@ struct ServeCommand<S: SchoolService>: AsyncParsableCommand {
         let opened = try await Opened(S.self, options)
         TrapReport.install(opened.logger)
         for line in opened.configuration.printed { opened.logger.info("setting", metadata: ["value": "\(line)"]) }
-        let parts = try await opened.parts()
+        let parts = try await WaitForDatabase(reader: opened.configuration.reader, logger: opened.logger).until { try await opened.parts() }
         let group = try serviceGroup(S.self, parts, signals: [.sigterm, .sigint])
         opened.logger.info("\(S.name) serves at \(parts.publicAddress)/\(S.name)/")
         // Whoever asks the database waits on the thread on which he asks.
@@ -62,13 +62,7 @@ func serviceGroup<S: SchoolService>(
     let republishing = RepublishStates(
         republications: S.republications, copyID: watch.copyID, database: parts.database, outbox: parts.outbox, logger: parts.logger)
     let checks = readinessChecks(S.self, parts, relay: relay, loops: loops) + [watch.concern] + S.concerns(parts)
-    let health = Application(
-        router: HealthServer(checks: checks, metrics: ProcessWide.metrics).router(),
-        configuration: ApplicationConfiguration(
-            address: .hostname(
-                reader.string(forKey: "health.host", default: "127.0.0.1"),
-                port: reader.int(forKey: "health.port", default: 9080))),
-        logger: quiet(parts.logger))
+    let health = healthApplication(checks, reader, parts.logger)
     let pages = Application(
         router: try S.router(parts),
         configuration: ApplicationConfiguration(
@@ -92,6 +86,17 @@ func serviceGroup<S: SchoolService>(
         services: services, gracefulShutdownSignals: signals, logger: parts.logger)
     configuration.maximumGracefulShutdownDuration = .seconds(reader.int(forKey: "shutdown.seconds", default: 20))
     return ServiceGroup(configuration: configuration)
+}
+
+/// The server of the health port.
+func healthApplication(_ checks: [ReadinessCheck], _ reader: ConfigReader, _ logger: Logger) -> some ServiceLifecycle.Service {
+    Application(
+        router: HealthServer(checks: checks, metrics: ProcessWide.metrics).router(),
+        configuration: ApplicationConfiguration(
+            address: .hostname(
+                reader.string(forKey: "health.host", default: "127.0.0.1"),
+                port: reader.int(forKey: "health.port", default: 9080))),
+        logger: quiet(logger))
 }
 
 /// The server's own start messages say nothing that ours do not.
