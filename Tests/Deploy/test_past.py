@@ -60,6 +60,13 @@ def test_the_past_ends_yesterday_and_agrees_with_itself(tmp_path, today, is_whol
         assert (users[user], moment[:10], "") not in missing
 
 
+@pytest.mark.parametrize("today", [DAY(2026, 12, 31), DAY(2026, 12, 13)], ids=["the holidays' first day", "a Sunday"])
+def test_a_day_off_that_is_made_a_school_day_has_its_homework(tmp_path: Path, today: datetime.date) -> None:
+    lessons = lists(tmp_path, today, is_whole=False)["lessons"]
+    last = [line for line in lessons if (line["class"], line["subject"]) == ("4А", "Математика")][-1]
+    assert last["homework"] and last["due"] == str(today)
+
+
 def test_the_same_school_each_time(tmp_path):
     one, other = (lists(tmp_path / name, DAY(2026, 10, 9)) for name in "ab")
     assert one == other

@@ -107,8 +107,8 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
     known = topics.table(rows(LISTS / "topics.csv"))
     present = {grade: max(first for _, first, _ in results.periods(year, grade) if first <= today) for grade in range(1, 12)}
     written = [
-        keeping.as_kept(one, today) for school_class in year.classes for one in topics.of_class(year, school_class, known)
-        if one.lesson.day < today and (start.is_early(one.lesson) or one.lesson.day >= present[one.lesson.grade])]
+        keeping.as_kept(one, today) for school_class in year.classes for one in topics.until(today, year, school_class, known)
+        if start.is_early(one.lesson) or one.lesson.day >= present[one.lesson.grade]]
     everybody, family = pupils.listed(rows(LISTS / "pupils.csv"), real_pupils()), family_classes()
     held: dict[str, list[Lesson]] = defaultdict(list)
     for one in written:

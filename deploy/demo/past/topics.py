@@ -3,10 +3,11 @@
 import datetime
 import random
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from past.days import Lesson, Year
 
+FRIDAY = 5
 #: What a whole class writes at the end of a topic, and what it weighs.
 WORKS: dict[str, list[tuple[str, int]]] = {
     "Русский язык": [("Диктант", 2), ("Контрольная работа", 3), ("Изложение", 2)],
@@ -114,15 +115,30 @@ def of_course(course: list[Lesson], topics: list[str], busy: set[datetime.date],
         yield Written(lesson, title, "" if is_test else homework(lesson, index, page, exercise, due, chance), due, work)
 
 
+def sets_homework(lesson: Lesson, due: datetime.date | None) -> bool:
+    """Not in the first grade, over holidays, and over a weekend for those below the seventh."""
+    if lesson.subject not in HOMEWORK or lesson.grade == 1 or due is None or due - lesson.day > datetime.timedelta(days=7):
+        return False
+    return lesson.grade >= 7 or lesson.day.isocalendar().week == due.isocalendar().week
+
+
 def homework(lesson: Lesson, topic: int, page: int, exercise: int, due: datetime.date | None, chance: random.Random) -> str:
-    """None in the first grade, over holidays, and over a weekend for those below the seventh."""
-    kinds = HOMEWORK.get(lesson.subject)
-    if not kinds or lesson.grade == 1 or due is None or due - lesson.day > datetime.timedelta(days=7):
+    if not sets_homework(lesson, due):
         return ""
-    if lesson.grade < 7 and lesson.day.isocalendar().week != due.isocalendar().week:
-        return ""
-    return chance.choice(kinds).format(
+    return chance.choice(HOMEWORK[lesson.subject]).format(
         p=topic * 3 + 1 + page % 3, e=exercise, f=exercise + 2, k=chance.randint(2, 9), s=page, t=page + chance.randint(2, 5))
+
+
+def until(today: datetime.date, year: Year, school_class: str, known: dict[tuple[str, int], list[str]]) -> list[Written]:
+    """The lessons of a class before today. A day off has been made a school day with Friday's lessons, and those need their homework."""
+    past = [one for one in of_class(year, school_class, known) if one.lesson.day < today]
+    if today not in year.days:
+        last = {one.lesson.subject: place for place, one in enumerate(past)}
+        for place in {last[subject] for _, subject in year.week.get((school_class, FRIDAY), []) if subject in last}:
+            one = past[place]
+            if not one.homework and not (one.work and one.work[1] > 1) and sets_homework(one.lesson, today):
+                past[place] = replace(one, homework="Повторить пройденное", due=today)
+    return past
 
 
 def of_class(year: Year, school_class: str, known: dict[tuple[str, int], list[str]]) -> list[Written]:
