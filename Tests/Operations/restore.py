@@ -11,6 +11,7 @@ import pytest
 from site_of_tests import ROOT, SERVICES, Site, demo_layout
 
 # isort: split
+import gate_lists
 import pages
 from letters import inbox
 from stack import services, up
@@ -18,9 +19,27 @@ from stack import services, up
 #: Ends of an address and of a field's place that tell of the restore itself, or of the start that follows it.
 OF_THE_RESTORE = [
     # In the export of a person's rows: versions hold the owner's epoch, states are heard again, and every start counts the standings.
+    # Ledger answers a restored Journal's contracts again, so the versions inside the stored answers and certificates grow too.
     ("/kept", ("version", ".heard_at", ".counted_at")),
+    # A contact that is heard again has its reader looked at, and a new row says when he is next: today, where the demo's
+    # `send-digests --now` had left him until tomorrow. That no letter comes of it is counted.
+    ("/notifier/kept", (".digest_due[].id", ".digest_due[].quiet_until")),
     ("/canteen/sales/differences", (".compared",)),
 ]
+#: A restored Access sends the gates their whole lists, and hears them confirm.
+OF_THE_GATES = [("/devices", (".devices[].seen",))]
+
+
+def by_table(kept: dict[str, Any]) -> dict[str, Any]:
+    """The export of a person's rows with a place of its own for each table, and for each field of a message that a column holds."""
+    def unfolded(text: str) -> Any:
+        try:
+            return json.loads(text) if text.startswith("{") else text
+        except ValueError:
+            return text
+
+    return kept | {"parts": {
+        part["table"]: [{column: unfolded(text) for column, text in row.items()} for row in part["rows"]] for part in kept["parts"]}}
 
 
 def differences(before: Any, now: Any, place: str = "") -> Iterator[tuple[str, Any, Any]]:
@@ -48,7 +67,7 @@ class Pages:
         #: What differs between two readings with no restore between them: tokens of forms, sessions, the time.
         self.unsteady: set[tuple[str, str]] = set()
         time.sleep(60)
-        self.unsteady = {(page, place) for page, place, _, _ in self.changes()}
+        self.unsteady = {(page, place) for page, place, _, _ in self.changes(OF_THE_RESTORE)}
 
     def read(self) -> dict[str, Any]:
         # A sign-in counts as a wrong password until it is verified, so that page is read while nobody else signs in.
@@ -56,15 +75,20 @@ class Pages:
         answers = pages.asked(self.demo, set(self.addresses) - set(alone))
         for page in alone:
             answers |= pages.asked(self.demo, [page])
-        return answers
+        return answers | {page: by_table(kept) for page, kept in answers.items() if page.endswith("/kept") and isinstance(kept, dict)}
 
-    def changes(self) -> list[tuple[str, str, Any, Any]]:
-        """Since the last reading."""
+    def changes(self, expected: list[tuple[str, tuple[str, ...]]]) -> list[tuple[str, str, Any, Any]]:
+        """Since the last reading. Of those that are expected, one for each place is printed."""
         before, self.known = self.known, self.read()
-        return [
-            (page, place, old, new) for page in self.addresses for place, old, new in differences(before[page], self.known[page])
-            if (page, place) not in self.unsteady
-            and not any(page.endswith(address) and place.endswith(places) for address, places in OF_THE_RESTORE)]
+        found, excused = [], {}
+        for page in self.addresses:
+            for place, old, new in differences(before[page], self.known[page]):
+                if any(page.endswith(address) and place.endswith(places) for address, places in expected):
+                    excused[place] = f"  as expected: {page} {place}: {old} → {new}"
+                elif (page, place) not in self.unsteady:
+                    found.append((page, place, old, new))
+        print(*sorted(excused.values()), sep="\n")
+        return found
 
 
 @pytest.fixture(scope="module")
@@ -116,6 +140,13 @@ def test_a_restored_service_changes_nothing(site: Site, shown: Pages, service: s
     site.settle()
     size = site.newest_backup(service).stat().st_size / 1e6
     print(f"\n{service}: {size:.1f} MB, restored in {restored - began:.0f} s, all queues empty after {time.monotonic() - began:.0f} s")
-    changes = {f"{page} {place}": f"{str(old)[:150]} → {str(new)[:150]}" for page, place, old, new in shown.changes()}
+    expected = OF_THE_RESTORE
+    if service == "access":
+        # The demo's gates answer only while a day is played; after a minute without an answer the operator would be warned of them.
+        for name in (name for name, device in site.demo.facts["devices"].items() if device["keepsList"]):
+            print(gate_lists.confirm(site.demo, name))
+        site.settle()
+        expected = OF_THE_RESTORE + OF_THE_GATES
+    changes = {f"{page} {place}": f"{str(old)[:150]} → {str(new)[:150]}" for page, place, old, new in shown.changes(expected)}
     changes |= {place: f"{old} → {new}" for place, old, new in differences(before, state())}
     assert not changes, f"{len(changes)} changes:\n" + "\n".join(map(": ".join, list(changes.items())[:60]))
