@@ -71,6 +71,8 @@ class Meter:
     def __init__(self, demo: Demo, **planner: str) -> None:
         self.demo = demo
         self.log = Path(demo.facts["folders"]["logs"]) / "postgres.log"
+        #: Statements that no bill has: the services make them by themselves.
+        self.unasked: set[tuple[str, str]] = set()
         explained = {"min_duration": "0", "analyze": "on", "buffers": "on", "timing": "off", "format": "json"}
         self.settings = {f"auto_explain.log_{name}": value for name, value in explained.items()}
         self.settings |= {"session_preload_libraries": "auto_explain", "autovacuum": "off", **planner}
@@ -96,4 +98,4 @@ class Meter:
                 explained = json.loads(text)
                 key = (role, " ".join(explained["Query Text"].split()))
                 bill[key] = bill.get(key, Cost()) + cost_of(explained["Plan"])
-        return bill
+        return {key: cost for key, cost in bill.items() if key not in self.unasked}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import sys
 import tempfile
+import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -21,6 +22,8 @@ from meter import Bill, Meter, psql, total  # noqa: E402
 from other_schools import add_schools  # noqa: E402
 from restarts import restart  # noqa: E402
 from walk import Page, Walk, bills  # noqa: E402
+
+REST_SECONDS = 30
 
 
 @pytest.fixture(scope="module")
@@ -42,6 +45,10 @@ def meter(demo: Demo, pages: list[Page]) -> Meter:
     # The planner reads tables as small as these whole, though it has an index. With dear rows it plans as it would for a city.
     meter = Meter(demo, enable_seqscan="off", cpu_tuple_cost="10", cpu_index_tuple_cost="10")
     restart(demo)
+    # All openings of an export that takes seconds have these in common, the more of them the busier the machine is.
+    resting = meter.bill(lambda: time.sleep(REST_SECONDS), list(demo.facts["services"]))
+    meter.unasked = {key for key, cost in resting.items() if cost.statements > 1}
+    print("repeated while no page is open:", *(f"{service}: {text[:100]}" for service, text in sorted(meter.unasked)), sep="\n  ")
     return meter
 
 
