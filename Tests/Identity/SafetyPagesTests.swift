@@ -96,7 +96,7 @@ import Web
             let saved = try await administrator.post("/identity/schools/\(id.text)/rules", ["second_factor": "yes", "password_signs": "no"])
             #expect(saved.status == .seeOther)
             let led = try await signIn(browser, "cashier")
-            #expect(led.body.contains("Школа требует его от всех"))
+            #expect(led.body.contains("Он обязателен для всех"))
             #expect(await browser.cookies.isEmpty)
             #expect(try await browser.get("/identity/profile", accept: "application/json").status == .unauthorized)
             let ticket = String(try #require(led.body.firstMatch(of: /name="ticket" value="([^"]+)"/)).output.1)
