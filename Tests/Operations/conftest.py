@@ -12,6 +12,7 @@ LISTS = {
     "pupils.csv": (
         "school,class,pupil_number,surname,given_name,patronymic,gender,birth_date\n"
         "five,1А,P1,Беляев,Антон,Андреевич,m,2019-08-02\nfive,1А,P2,Беспалова,Марина,Петровна,f,2019-04-01\n"),
+    "staff.csv": "school,staff_number,surname,given_name,patronymic,gender,role\nfive,S001,Петрова,Вера,Ильинична,f,curator\n",
 }
 
 
@@ -26,6 +27,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         for name, text in LISTS.items():
             (lists / name).write_text(text)
         opened.demo.run("identity", "import-roster", lists, "--wait")
+        opened.demo.run("identity", "set-password", "--number", "S001", "--login", "petrova")
         for service in opened.demo.facts["services"]:
             pupils = f"select count(*) from {service}.directory_pupil"
             eventually(f"{service} knows the pupils", lambda pupils=pupils: int(opened.value(pupils)) >= 2)

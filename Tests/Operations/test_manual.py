@@ -24,6 +24,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def filled(line: str, folder: Path) -> str:
     """With this installation's values for the words in capitals."""
     line = re.sub(r"--url \S+", "", line).replace(" --config FILE", "").replace("/etc/zvonok", str(folder))
+    line = line.replace("--school s5", "--school five")
     line = line.replace("identity import-snils FILE", "GOSUSLUGI_SNILS_KEY=sixteen-signs-or-more identity import-snils snils.csv")
     return line.replace("import-register sber FILE", "import-register sber register.csv").replace("change NAME", "change sber")
 
@@ -50,7 +51,8 @@ def test_a_line_of_the_manual_runs(site: Site, folder: Path, line: str) -> None:
             shell("ledger partners add sber --title Сбербанк --dialect sber --from 194.186.207.0/24", site, folder)
         done = shell(command, site, folder)
         # A sentence may name a command without its arguments.
-        if done.returncode != 0 and re.fullmatch(r"[a-z -]+", command) and "--" not in command and "Missing expected" in done.stdout:
+        lacks_arguments = done.returncode != 0 and re.search("Missing expected|Error: Give --", done.stdout)
+        if lacks_arguments and re.fullmatch(r"[a-z -]+", command) and "--" not in command:
             done = shell(f"{command} --help", site, folder)
         assert done.returncode == 0, done.stdout
 
