@@ -22,8 +22,7 @@ struct LeaverView: Encodable, Sendable {
         // Whoever has had no class has not come yet.
         try family.filter { $0.hasLeft && $0.classID != nil }.map { child in
             let powers = try Directory.powers(of: visit.viewer, about: [child.id], at: visit.now, on: visit.today, in: tx)
-            let modules = try Directory.school(child.schoolID, in: tx)?.modules ?? []
-            let (id, hasWallet) = (child.id, modules.isEmpty || modules.contains("wallet"))
+            let (id, hasWallet) = (child.id, try Directory.school(child.schoolID, in: tx)?.has(module: "wallet") ?? true)
             let pages: [(isOpen: Bool, title: String, address: String)] = [
                 (powers.may(.seeMarks, id), visit.tr("Marks"), Routes.address("/journal/children/{child}/results", id)),
                 (
