@@ -72,6 +72,7 @@ import Web
         .of(DeviceChanged.self) { tx, after, limit in try Device.page(after: after, limit: limit, in: tx).map(\.changed) },
         .of(SilenceChanged.self) { tx, after, limit in try Silence.page(after: after, limit: limit, in: tx) },
         .of(LoanChanged.self) { tx, after, limit in try Loan.page(after: after, limit: limit, in: tx).map(\.changed) },
+        .of(PassageChanged.self) { tx, after, limit in try Passage.changed(after: after, limit: limit, in: tx) },
         .of(VisitChanged.self) { tx, after, limit in try Visitor.visits(after: after, limit: limit, in: tx) },
     ]
 

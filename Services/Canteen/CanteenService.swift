@@ -60,8 +60,8 @@ import Web
                         if let account = answer.event.account { try WhenLedgerAnswers.remember([(account, answer.epoch)], in: tx) }
                     },
                     .batch(AccountChanged.self) { changes, tx, _ in
-                        try WhenLedgerAnswers.remember(changes.map { ($0.event.account, $0.epoch) }, in: tx)
-                    }.kept(in: "account_hint"),
+                        try WhenLedgerAnswers.remember(changes.map { ($0.event.account, $0.epoch) }, rule: VersionRule(for: changes), in: tx)
+                    }.kept(in: "account_hint").needing(revision: 2),
                     .batch(RefundPosted.self) { refunds, tx, _ in
                         try WhenLedgerAnswers.remember(refunds.map { ($0.event.account, $0.epoch) }, in: tx)
                         try KnownCharges.remember(refunds, in: tx)
@@ -80,7 +80,7 @@ import Web
     static func routes(_ parts: Parts) -> RouteBook { CanteenRoutes(database: parts.database, outbox: parts.outbox, pages: parts.pages).book }
 
     static let republications: [Republication] = [
-        .of(MenuPublished.self) { tx, after, limit in try MenuOfDay.published(after: after, limit: limit, in: tx) },
+        .of(MenuPublished.self, revision: 2) { tx, after, limit in try MenuOfDay.published(after: after, limit: limit, in: tx) },
         .of(MenuDue.self) { tx, after, limit in try RemindOfMenu.told(after: after, limit: limit, in: tx) },
         .of(TillChanged.self) { tx, after, limit in try Till.told(after: after, limit: limit, in: tx) },
         .of(MealCategoryChanged.self) { try MealCategory.told(after: $1, limit: $2, in: $0) },

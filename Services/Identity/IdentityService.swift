@@ -75,6 +75,7 @@ import Web
         CertificateRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
         CertificateDeskRoutes(parts: parts).add(to: &book)
         ModuleRoutes(cabinet: cabinet).add(to: &book)
+        VersionsPage.add(to: &book, parts.database)
         FamilyRoutes(cabinet: cabinet).add(to: &book)
         LookRoutes(cabinet: cabinet).add(to: &book)
         MergingRoutes(cabinet: cabinet).add(to: &book)
@@ -83,12 +84,12 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(SchoolChanged.self) { try PeopleFacts.schools(.page(after: $1, limit: $2), in: $0) },
+        .of(SchoolChanged.self, revision: 2) { try PeopleFacts.schools(.page(after: $1, limit: $2), in: $0) },
         .of(ClassChanged.self) { try PeopleFacts.classes(.page(after: $1, limit: $2), in: $0) },
-        .of(PersonChanged.self) { try PeopleFacts.people(.page(after: $1, limit: $2), in: $0) },
-        .of(PupilChanged.self) { try PeopleFacts.pupils(.page(after: $1, limit: $2), in: $0) },
-        .of(RightsChanged.self) { try PeopleFacts.rights(.page(after: $1, limit: $2), in: $0) },
-        .of(ContactChanged.self) { try PeopleFacts.contacts(.page(after: $1, limit: $2), in: $0) },
+        .of(PersonChanged.self, revision: 2) { try PeopleFacts.people(.page(after: $1, limit: $2), in: $0) },
+        .of(PupilChanged.self, revision: 2) { try PeopleFacts.pupils(.page(after: $1, limit: $2), in: $0) },
+        .of(RightsChanged.self, revision: 2) { try PeopleFacts.rights(.page(after: $1, limit: $2), in: $0) },
+        .of(ContactChanged.self, revision: 2) { try PeopleFacts.contacts(.page(after: $1, limit: $2), in: $0) },
         .of(TransferChanged.self) { try TransferFacts.page(after: $1, limit: $2, in: $0) },
         .of(PupilOrderChanged.self) { try Orders.page(after: $1, limit: $2, in: $0) },
         .of(ConsentChanged.self) { try ConsentFacts.page(after: $1, limit: $2, in: $0) },

@@ -44,7 +44,7 @@ import Web
                 _ = try WaitingLines.apply(
                     school: pupil.schoolID, arrived: (number, listed), at: Date(), in: tx, outbox: outbox)
             },
-            .batch(PersonChanged.self) { received, tx, _ in try Birthdays.remember(received, in: tx) },
+            .batch(PersonChanged.self) { received, tx, _ in try Birthdays.remember(received, in: tx) }.needing(revision: 2),
         ])
 
     static func routes(_ parts: Parts) -> RouteBook {

@@ -16,7 +16,7 @@ enum JournalStates {
         .of(YearResultsChanged.self) { tx, after, limit in try TellYearResults.page(after: after, limit: limit, in: tx) },
         .of(CertificateTyped.self) { tx, after, limit in try TypedCertificates.page(after: after, limit: limit, in: tx) },
         .of(AveragesChanged.self) { tx, after, limit in try PublishAverages.page(after: after, limit: limit, in: tx) },
-        .of(ClassDayChanged.self) { tx, after, limit in
+        .of(ClassDayChanged.self, revision: 2) { tx, after, limit in
             try tx.records(
                 """
                 select id, class_id, school_id, day, version, lessons, term_name, moves from class_day
@@ -29,7 +29,7 @@ enum JournalStates {
                     moves: row["moves", as: JSON<[LessonMove]>?.self]?.value, ended: false)
             }
         },
-        .of(MarkChanged.self) { tx, after, limit in
+        .of(MarkChanged.self, revision: 2) { tx, after, limit in
             try tx.records(
                 """
                 select mark.id, mark.version, person_id, class_id, mark.lesson_id, day, number, subject, value,
@@ -50,7 +50,7 @@ enum JournalStates {
                 ).changed(mark)
             }
         },
-        .of(LessonRecorded.self) { tx, after, limit in
+        .of(LessonRecorded.self, revision: 2) { tx, after, limit in
             try tx.records(
                 """
                 select id, version, class_id, day, number, subject, topic, homework, due_on, group_id from lesson

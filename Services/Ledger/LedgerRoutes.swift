@@ -5,6 +5,7 @@ import Lists
 import Logging
 import Messaging
 import Postgres
+import Service
 import Web
 
 /// Every address of Ledger and who may use it. A pupil may use none (AC-06).
@@ -59,6 +60,8 @@ struct LedgerRoutes {
         addReceipts(to: &book)
         addLeaversAndExport(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)
+        // Older ones would neither log a changed account nor warn the director of it.
+        book.awaitUpgrade(of: ["identity", "notifier"], to: "0.4.0", at: "/ledger/schools/{school}/supplier/details", database)
         book.askAgain(before: .get, "/ledger/schools/{school}/export.zip")
         book.askAgain(
             before: .post, "/ledger/schools/{school}/supplier/details", "/ledger/schools/{school}/supplier/payments",

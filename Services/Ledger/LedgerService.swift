@@ -45,7 +45,7 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(AccountChanged.self) { tx, after, limit in
+        .of(AccountChanged.self, revision: 2) { tx, after, limit in
             try tx.accounts(.page(after: after, limit: limit), at: Date()).map { AccountChanged(account: $0.state) }
         },
         .of(SubscriptionChanged.self) { tx, after, limit in
@@ -64,7 +64,7 @@ import Web
         },
         .of(MealMonthChanged.self) { try TellMealMonths.told(after: $1, limit: $2, in: $0) },
         .of(FundingChanged.self) { try Funding.page(after: $1, limit: $2, in: $0).map(\.changed) },
-        .of(BankDetailsChanged.self) { try $0.bankDetails(after: $1, limit: $2) },
+        .of(BankDetailsChanged.self, revision: 2) { try $0.bankDetails(after: $1, limit: $2) },
         .of(DayBooked.self) { try TellBookedDays.told(after: $1, limit: $2, in: $0) },
         .facts(ChargesBooked.self) { try ListBookedCharges.told($1, after: $2, limit: $3, in: $0) },
     ]

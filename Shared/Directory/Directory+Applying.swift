@@ -1,6 +1,7 @@
 public import Events
 import Foundation
 import Kernel
+import Messaging
 public import Postgres
 
 /// A state as it was told: with the epoch of its owner, which grows when the owner is restored from a backup. The
@@ -10,11 +11,13 @@ public struct Told<E: VersionedEvent>: Sendable {
     public let epoch: Int64
     /// When it was said: what is older than a republication and not named in it has ended.
     public let at: Date
+    let isRepublished: Bool
 
-    public init(_ event: E, epoch: Int64 = 1, at: Date = Date()) {
+    public init(_ event: E, epoch: Int64 = 1, at: Date = Date(), isRepublished: Bool = false) {
         self.event = event
         self.epoch = epoch
         self.at = at
+        self.isRepublished = isRepublished
     }
 }
 
@@ -45,7 +48,7 @@ extension Directory {
                 is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id,
                 contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at
-            where (excluded.epoch, excluded.version) > (t.epoch, t.version)
+            where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             """)
     }
 
@@ -88,7 +91,7 @@ extension Directory {
                 school_id = excluded.school_id, class_id = excluded.class_id, is_pupil = excluded.is_pupil,
                 is_registered = excluded.is_registered, list_numbers = excluded.list_numbers,
                 ended = excluded.ended, epoch = excluded.epoch, version = excluded.version, told_at = excluded.told_at
-            where (excluded.epoch, excluded.version) > (t.epoch, t.version)
+            where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             """)
     }
 
@@ -112,7 +115,7 @@ extension Directory {
                 version = excluded.version, told_at = excluded.told_at,
                 placed_at = case when (t.class_id, t.ended) is distinct from (excluded.class_id, excluded.ended)
                     then excluded.told_at else t.placed_at end
-            where (excluded.epoch, excluded.version) > (t.epoch, t.version)
+            where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             returning id
             """, as: UUID.self)
         let changed = Set(written)
@@ -132,7 +135,7 @@ extension Directory {
             on conflict (id) do update set
                 roles = excluded.roles, children = excluded.children, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at
-            where (excluded.epoch, excluded.version) > (t.epoch, t.version)
+            where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             returning id
             """, as: UUID.self)
         try turnRound(guardians: changed, in: tx)
@@ -172,13 +175,17 @@ extension Directory {
         try tx.execute("delete from directory_ended_session where ended_at < now() - interval '1 day'")
     }
 
+    private static func comparison<E>(for states: [Told<E>]) -> SQL {
+        (states.contains(where: \.isRepublished) ? VersionRule.newerOrSame : .newer).comparison
+    }
+
     /// The newest of each id, in the order of the ids: one row twice in a statement is an error, and copies that
     /// write at the same time in different orders block each other.
     static func newest<E>(_ told: [Told<E>]) -> [Told<E>] {
         var newest: [UUID: Told<E>] = [:]
         for state in told {
             if let known = newest[state.event.aggregate],
-                (known.epoch, known.event.version) >= (state.epoch, state.event.version)
+                (known.epoch, known.event.version, 0) >= (state.epoch, state.event.version, state.isRepublished ? 1 : 0)
             {
                 continue
             }

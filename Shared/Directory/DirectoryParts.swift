@@ -31,7 +31,8 @@ public enum DirectoryParts {
         rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void = { _, _ in }
     ) -> Hearing {
         var subscriptions: [Subscription] = [
-            state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) },
+            state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) }
+                .needing(revision: 2),
             state(SchoolDaysChanged.self, table: "directory_school_days") { told, tx, outbox in
                 try daysChanged(try Directory.apply(told, in: tx), tx, outbox)
             },
@@ -42,8 +43,8 @@ public enum DirectoryParts {
             state(PupilChanged.self, table: "directory_pupil") { told, tx, outbox in
                 try Directory.apply(told, in: tx)
                 try placed(Placed(classes: [], pupils: told.map(\.event.personID)), tx, outbox)
-            },
-            rights(then: rightsChanged),
+            }.needing(revision: 2),
+            rights(then: rightsChanged).needing(revision: 2),
             state(SigningKeyChanged.self, table: "directory_signing_key") { told, tx, _ in try Directory.apply(told, in: tx) },
             .batch(SessionEnded.self, neverSkip: true) { received, tx, _ in
                 try Directory.apply(ended: received.map(\.event), in: tx)
@@ -51,7 +52,8 @@ public enum DirectoryParts {
         ]
         if names {
             subscriptions.append(
-                state(PersonChanged.self, table: "directory_person") { told, tx, _ in try Directory.apply(told, in: tx) })
+                state(PersonChanged.self, table: "directory_person") { told, tx, _ in try Directory.apply(told, in: tx) }
+                    .needing(revision: 2))
         }
         if groups {
             subscriptions.append(
@@ -66,7 +68,7 @@ public enum DirectoryParts {
             RightsChanged.self, neverSkip: true,
             endUnnamed: { run, tx in try endUnnamedRights(run, tx) },
             { received, tx, _ in
-                try Directory.apply(received.map { Told($0.event, epoch: $0.epoch, at: $0.time) }, in: tx)
+                try Directory.apply(received.map { Told($0.event, epoch: $0.epoch, at: $0.time, isRepublished: $0.isRepublished) }, in: tx)
                 try changed(received.map(\.event.personID), tx)
             })
     }
@@ -79,7 +81,7 @@ public enum DirectoryParts {
             type,
             endUnnamed: { run, tx in try end(table, unnamedIn: run, in: tx) },
             { received, tx, outbox in
-                try apply(received.map { Told($0.event, epoch: $0.epoch, at: $0.time) }, tx, outbox)
+                try apply(received.map { Told($0.event, epoch: $0.epoch, at: $0.time, isRepublished: $0.isRepublished) }, tx, outbox)
             })
     }
 

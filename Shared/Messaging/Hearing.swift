@@ -38,7 +38,24 @@ public struct Subscription: Sendable {
     /// Carries out what was read, each by `read`, for messages of a queue.
     let handle: @Sendable ([any Sendable], _ queue: String, borrowing Transaction, Outbox) throws -> Void
     let endUnnamed: (@Sendable (UUID, borrowing Transaction) throws -> Void)?
+    /// The revision at which ``CatchUp`` fetches these states; nil for what is not fetched, such as facts and commands.
+    var revision: Int?
     var table: String?
+
+    /// Fetches all these states once more, as soon as their owner sends them at this revision: for a consumer that begins to store a
+    /// further field. Its handler must let a republished state replace a copy of the same version (``VersionRule``).
+    public func needing(revision: Int) -> Subscription {
+        var revised = self
+        revised.revision = revision
+        return revised
+    }
+
+    /// For messages that carry a version, but that their owner does not keep and cannot send again.
+    public func withoutCatchingUp() -> Subscription {
+        var live = self
+        live.revision = nil
+        return live
+    }
 
     /// Names the table that holds nothing but these states, each with its `Received.version` in the column `version`. Once the owner has
     /// republished all of them, a row of an earlier epoch is one that the owner has lost, and is deleted.
@@ -99,7 +116,7 @@ public struct Subscription: Sendable {
                 let events = read.compactMap { $0 as? Received<E> }
                 try Republication.note(events, queue: queue, in: transaction)
                 try react(events, transaction, outbox)
-            }, endUnnamed: endUnnamed)
+            }, endUnnamed: endUnnamed, revision: E.self is any VersionedEvent.Type ? 1 : nil)
     }
 
     /// Reacts to messages of hardware by their routing key, where `*` stands for one word and `#` for any number.

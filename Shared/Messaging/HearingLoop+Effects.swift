@@ -112,7 +112,7 @@ extension HearingLoop {
         }
     }
 
-    /// Opens and closes a republication; true when the message was a marker.
+    /// Opens and closes a republication, or notes a page of one; true when the message was a marker.
     private func marker(_ taken: Taken, in transaction: borrowing Transaction) throws -> Bool {
         let decoder = EventCoding.decoder
         switch taken.type {
@@ -122,6 +122,8 @@ extension HearingLoop {
         case RepublicationClosed.name:
             let closed = try Envelope.decode(taken.delivery.body, as: RepublicationClosed.self, with: decoder)
             try Republication.close(closed, hearing: hearing, in: transaction)
+        case StatesSent.name:
+            try NeededState.note(try Envelope.decode(taken.delivery.body, as: StatesSent.self, with: decoder), in: transaction)
         default: return false
         }
         return true

@@ -82,6 +82,11 @@ public struct Outbox: Sendable {
         try write(events.map { ($0, cause) }, to: queue, key: state, isRepublished: true, in: transaction)
     }
 
+    /// Sends a message to the queue `peers` of one service, or of `all`.
+    func send(_ event: some Event, toPeer receiver: String, in transaction: borrowing Transaction) throws {
+        try write([(event, nil)], to: nil, key: "\(service).peers.\(receiver)", in: transaction)
+    }
+
     /// What fits into a property of AMQP: 255 bytes of whole characters. The envelope keeps all of it.
     private static func shortened(_ text: String) -> String {
         guard text.utf8.count > 255 else { return text }

@@ -39,10 +39,13 @@ public final class Relay: Service {
     private let age: Gauge
     private let putOffRows: Gauge
 
-    /// - Parameter database: where the outbox is; the relay opens a connection of its own, which holds the lock.
-    public init(_ outbox: Outbox, database: DatabaseConfiguration, broker: BrokerConfiguration, logger: Logger) {
+    /// - Parameters:
+    ///   - database: where the outbox is; the relay opens a connection of its own, which holds the lock.
+    ///   - version: the program's; it ends the name of that connection, where other copies read it.
+    public init(_ outbox: Outbox, database: DatabaseConfiguration, broker: BrokerConfiguration, logger: Logger, version: String? = nil) {
         self.outbox = outbox
         var own = database.byKey("relay", poolSize: 1)
+        if let version { own.sessionName = "\(own.applicationName) \(version)" }
         // What is lost of its deletions when the server dies is published once more under the same identifiers.
         own.settings["synchronous_commit"] = "off"
         // A copy that hangs keeps its session, for its kernel answers. One that works asks every second.

@@ -10,16 +10,31 @@ public import Postgres
 public struct Republication: Sendable {
     /// The name of the event that is said again.
     public let name: String
+    /// Grows when the state gets a field, or a field gets a new meaning.
+    var revision: Int = 1
+    /// Sends one page of states to a queue that catches up; nil for facts.
+    var sendPage: SendPage?
     let say: @Sendable (Outbox, Database, _ queue: String?, DateInterval?) async throws -> Int
+
+    typealias SendPage =
+        @Sendable (borrowing Transaction, Outbox, _ queue: String, _ run: UUID, _ after: UUID?) throws -> (count: Int, continuesAfter: UUID?)
 
     /// How many states are read and said in one transaction.
     private static let page = 500
 
     /// States, read in pages after an aggregate's identifier, in its order.
     public static func of<E: VersionedEvent>(
-        _ type: E.Type, _ page: @escaping @Sendable (borrowing Transaction, _ after: UUID?, _ limit: Int) throws -> [E]
+        _ type: E.Type, revision: Int = 1, _ page: @escaping @Sendable (borrowing Transaction, _ after: UUID?, _ limit: Int) throws -> [E]
     ) -> Republication {
-        Republication(name: E.name) { outbox, database, queue, _ in
+        let sendPage: SendPage = { transaction, outbox, queue, run, after in
+            let events = try page(transaction, after, Self.page)
+            try outbox.republish(events, to: queue, run: run, in: transaction)
+            guard let last = events.last?.aggregate else { return (0, nil) }
+            // A page that leaves rows out is short without being the last.
+            let isLast = try events.count < Self.page && page(transaction, last, Self.page).isEmpty
+            return (Set(events.map(\.aggregate)).count, isLast ? nil : last)
+        }
+        return Republication(name: E.name, revision: revision, sendPage: sendPage) { outbox, database, queue, _ in
             let run = UUID.v7()
             try await database.transaction { transaction in
                 try outbox.republish([RepublicationOpened(run: run, event: E.name)], to: queue, about: E.name, run: run, in: transaction)
@@ -52,7 +67,7 @@ public struct Republication: Sendable {
         _ type: E.Type,
         _ page: @escaping @Sendable (borrowing Transaction, _ period: DateInterval, _ after: UUID?, _ limit: Int) throws -> [E]
     ) -> Republication {
-        Republication(name: E.name) { outbox, database, queue, period in
+        Republication(name: E.name, sendPage: nil) { outbox, database, queue, period in
             guard let period else { return 0 }
             let run = UUID.v7()
             var after: UUID?

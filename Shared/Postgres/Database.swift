@@ -15,6 +15,8 @@ public struct DatabaseConfiguration: Sendable {
     public var schema: String?
     /// Shown in the server's list of sessions.
     public var applicationName: String
+    /// Shown there instead, even where the connection string has a name of its own.
+    public var sessionName: String?
     /// Further settings of the server for these sessions, by name.
     public var settings: [String: String] = [:]
 

@@ -97,6 +97,7 @@ enum Opening {
         ]
         let given = try parsed(configuration.conninfo)
         all.merge(given) { $1 }
+        if let name = configuration.sessionName { all["application_name"] = name }
         // Texts are read and written as UTF-8, whatever the operator's terminal speaks.
         all["client_encoding"] = "UTF8"
         let settings = settings(of: configuration).map { "-c \($0.0)=\($0.1)" }

@@ -65,6 +65,9 @@ extension SchoolService {
     public static func concerns(_ parts: Parts) -> [ReadinessCheck] { [] }
     public static var commands: [any AsyncParsableCommand.Type] { [] }
 
+    /// The service's own hearings, and the one for what the services tell each other about versions and catching up.
+    static func allHearings(_ parts: Parts) -> [Hearing] { hearings(parts) + [.peers(of: name, republications: republications)] }
+
     /// All keys the service understands.
     static var allSettings: [Setting] { Setting.common + settings }
 }

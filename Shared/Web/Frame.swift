@@ -44,6 +44,8 @@ struct Frame: Sendable {
     let pocket: String?
     /// The number of the forms on this page, for those that are done once.
     let form: String
+    /// Why the page's form does not work yet.
+    let holdNotice: String?
 
     init(for visit: Visit, title: String, section: String) {
         let entries = Navigation.entries(for: visit)
@@ -73,6 +75,7 @@ struct Frame: Sendable {
             return Kiosk(code: guest.code, keys: keys)
         }
         form = UUID.v7(at: visit.now).text
+        holdNotice = visit.holdNotice
         let format = visit.format
         now = visit.tr("Data as of %@.", "\(format.date(visit.today)), \(format.time(visit.now))")
     }

@@ -46,6 +46,8 @@ public struct RouteBook: Sendable {
         var isStart = false
         /// Whether it needs a fresh proof of who the reader is, where his school requires the second step.
         var asksAgain = false
+        /// Returns the services that must be upgraded before the form at this path works.
+        var awaitedServices: (@Sendable () async throws -> [String])? = nil
         /// Whether it waits for its reader's turn.
         var isHeavy = false
         var file: FileRoute? = nil

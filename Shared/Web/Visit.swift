@@ -39,6 +39,8 @@ public struct Visit: Sendable {
     var starts: [String]? = nil
     /// As the token names it.
     var provedUntil: Date? = nil
+    /// Why the page's form does not work yet.
+    var holdNotice: String? = nil
     /// The request was larger than what is read of one: `body` is its beginning.
     var oversize: Oversize? = nil
     /// The form was refused, and is read only to be shown once more.

@@ -232,6 +232,7 @@ public struct WebHost: Sendable {
                     looked = nil
                 }
             }
+            visit.holdNotice = try await route.holdNotice(for: visit)
             if route.asksAgain, let question = try await visit.questionAboutProof(at: request.uri.description) {
                 return try await deliver(question, to: visit, route)
             }

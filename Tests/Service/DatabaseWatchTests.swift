@@ -184,7 +184,7 @@ private struct Copy {
         #expect(try await copy.look() == .unchanged)
         #expect(isRaisedByOperator ? copy.outbox.epoch == 7 : copy.outbox.epoch > 16_000)
         #expect(try await copy.reactions() == [copy.outbox.epoch])
-        #expect(try await copy.republish() == (isRaisedByOperator ? 0 : 1))
+        #expect(try await copy.republish() == 1)
     }
 
     @Test("Republishing starts again when a copy adopts the epoch late, or when the copy that does it dies", .database(.messaging))

@@ -1,5 +1,6 @@
 import Directory
 import Lists
+import Service
 import Web
 
 extension CanteenRoutes {
@@ -48,6 +49,8 @@ extension CanteenRoutes {
         book.post("/canteen/schools/{school}/categories/{category}/documents/{document}/deletion", .giveMealCategories, about: school) {
             try await documents.delete($0)
         }
+        // A Ledger of format 2 would charge the family in full, and such a Notifier would say so.
+        book.awaitUpgrade(of: ["ledger", "notifier"], to: "0.4.0", at: "/canteen/schools/{school}/categories", database)
         ListDoor.categories.add(to: &book, database, outbox, pages)
     }
 }

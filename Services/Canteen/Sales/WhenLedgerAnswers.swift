@@ -145,7 +145,9 @@ enum WhenLedgerAnswers {
     /// What the till may show beside a name: the account as last heard.
     ///
     /// - Parameter accounts: each with the epoch under which Ledger told it.
-    static func remember(_ accounts: [(state: AccountState, epoch: Int64)], in transaction: borrowing Transaction) throws {
+    static func remember(
+        _ accounts: [(state: AccountState, epoch: Int64)], rule: VersionRule = .newer, in transaction: borrowing Transaction
+    ) throws {
         // The newest state of each account; a batch may bring several.
         var newest: [UUID: (state: AccountState, version: Int64)] = [:]
         for (state, epoch) in accounts {
@@ -165,7 +167,7 @@ enum WhenLedgerAnswers {
             on conflict (person_id) do update set balance_kopecks = excluded.balance_kopecks, held_kopecks = excluded.held_kopecks,
                 daily_limit_kopecks = excluded.daily_limit_kopecks, spent_kopecks = excluded.spent_kopecks,
                 day = excluded.day, is_open = excluded.is_open, version = excluded.version, heard_at = now()
-            where excluded.version > known.version
+            where excluded.version \(rule.comparison) known.version
             """)
     }
 }

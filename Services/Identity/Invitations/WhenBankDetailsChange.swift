@@ -12,8 +12,9 @@ struct WhenBankDetailsChange {
             [
                 .each(BankDetailsChanged.self) { received, transaction, _ in
                     try BankDetailsChange(received.event, version: received.version, now: Date(), in: transaction)?.tell(letters, in: transaction)
-                    try WhenBankDetailsChange(details: received.event, version: received.version).react(in: transaction)
-                },
+                    try WhenBankDetailsChange(details: received.event, version: received.version, rule: VersionRule(for: [received]))
+                        .react(in: transaction)
+                }.needing(revision: 2),
                 .each(SupplyAccountChanged.self) { received, transaction, _ in
                     try BankDetailsChange(received.event).tell(letters, in: transaction)
                 },
@@ -23,6 +24,7 @@ struct WhenBankDetailsChange {
     let details: BankDetailsChanged
     /// With its owner's epoch.
     let version: Int64
+    var rule: VersionRule = .newer
 
     func react(in transaction: borrowing Transaction) throws {
         try transaction.execute(
@@ -35,7 +37,7 @@ struct WhenBankDetailsChange {
             set version = excluded.version, payee = excluded.payee, account = excluded.account, bank = excluded.bank,
                 bic = excluded.bic, correspondent = excluded.correspondent, inn = excluded.inn, kpp = excluded.kpp,
                 encoding = excluded.encoding, ended = excluded.ended
-            where excluded.version > known.version
+            where excluded.version \(rule.comparison) known.version
             """)
     }
 }

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Service
 import Web
 
 /// The pages of the change of year, and their forms.
@@ -61,5 +62,7 @@ struct YearChangeRoutes: Sendable {
             root + "/preview", .changeYear, about: school, inputs: Self.papers,
             again: { try await YearPreviewPage(for: $0, database, errors: $1) }
         ) { try await forms.confirm($0) }
+        // A service of format 2 never follows the change.
+        book.awaitUpgrade(of: ["ledger", "canteen", "access", "journal", "notifier"], to: "0.4.0", at: root + "/preview", database)
     }
 }

@@ -77,8 +77,14 @@ struct Notice: Sendable, Equatable {
                 audience = excluded.audience, topic = excluded.topic, facts = excluded.facts, version = excluded.version,
                 ended = excluded.ended,
                 changed_at = case when excluded.changed_at = \(beforeAllLetters) then known.changed_at else excluded.changed_at end
-            where excluded.version > known.version and excluded.child_id = known.child_id
+            where excluded.child_id = known.child_id
+                and (excluded.version > known.version or excluded.version = known.version and \(isRevisedMark))
             """)
+    }
+
+    /// A republished mark says more than its notice, which an older version stored: «4+» where the notice has «4».
+    private static var isRevisedMark: SQL {
+        "excluded.kind = 'mark' and excluded.changed_at = \(beforeAllLetters) and excluded.facts <> known.facts"
     }
 
     private static let columns: SQL = """

@@ -47,8 +47,8 @@ enum NotifierHearings {
             .batch(VisitChanged.self) { received, tx, _ in try WhenVisitorComes.remember(received, in: tx) },
             told(SaleUndone.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .each(SalesForgotten.self) { received, tx, _ in try WhenSalesAreForgotten.react(to: received, in: tx) },
-            told(MealsCancelled.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
-            told(MarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            told(MealsCancelled.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.withoutCatchingUp(),
+            told(MarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.needing(revision: 2),
             told(ResultChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(AttendanceChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(DiscrepancyChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
@@ -89,13 +89,13 @@ enum NotifierHearings {
                 try remember(accounts: received.compactMap { one in one.event.account.map { ($0, one.epoch) } }, in: tx)
             },
             .batch(AccountChanged.self) { received, tx, _ in
-                try remember(accounts: received.map { ($0.event.account, $0.epoch) }, in: tx)
-            },
-            .batch(ClassDayChanged.self) { received, tx, _ in try remember(days: received, in: tx) },
-            .batch(LessonRecorded.self) { received, tx, _ in try remember(lessons: received, in: tx) },
+                try remember(accounts: received.map { ($0.event.account, $0.epoch) }, rule: VersionRule(for: received), in: tx)
+            }.needing(revision: 2),
+            .batch(ClassDayChanged.self) { received, tx, _ in try remember(days: received, in: tx) }.needing(revision: 2),
+            .batch(LessonRecorded.self) { received, tx, _ in try remember(lessons: received, in: tx) }.needing(revision: 2),
             .batch(AveragesChanged.self) { received, tx, _ in try remember(averages: received, in: tx) },
             .batch(HomeworkChanged.self) { received, tx, _ in try remember(tasks: received, in: tx) },
-            .batch(ContactChanged.self) { received, tx, _ in try remember(contacts: received, in: tx) },
+            .batch(ContactChanged.self) { received, tx, _ in try remember(contacts: received, in: tx) }.needing(revision: 2),
             .batch(MenuPublished.self) { received, tx, _ in try WhatSchoolsTell.remember(menus: received, at: Date(), in: tx) },
             .batch(SchoolHoursChanged.self) { received, tx, _ in try WhatSchoolsTell.remember(hours: received, in: tx) },
         ])
@@ -131,7 +131,7 @@ enum NotifierHearings {
         }
     }
 
-    static func remember(accounts: [(state: AccountState, epoch: Int64)], in tx: borrowing Transaction) throws {
+    static func remember(accounts: [(state: AccountState, epoch: Int64)], rule: VersionRule = .newer, in tx: borrowing Transaction) throws {
         let newest = newest(accounts.map { ($0.state.personID, $0.epoch << 40 | $0.state.version, $0.state) })
         guard !newest.isEmpty else { return }
         let states = newest.map(\.value)
@@ -143,7 +143,7 @@ enum NotifierHearings {
             on conflict (child_id) do update set balance_kopecks = excluded.balance_kopecks, held_kopecks = excluded.held_kopecks,
                 daily_limit_kopecks = excluded.daily_limit_kopecks, spent_kopecks = excluded.spent_kopecks,
                 day = excluded.day, version = excluded.version
-            where excluded.version > known.version
+            where excluded.version \(rule.comparison) known.version
             """)
         LiveFeed.touch(states.map(\.personID))
     }
@@ -164,7 +164,7 @@ enum NotifierHearings {
                 term_starts = case when excluded.term_name = known.term_name
                     then coalesce(excluded.term_starts, known.term_starts) else excluded.term_starts end,
                 version = excluded.version, school_id = excluded.school_id
-            where excluded.version > known.version
+            where excluded.version \(VersionRule(for: days).comparison) known.version
             """)
         try NewsOfLessons.tell(changes, at: now, in: tx)
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)
@@ -189,7 +189,7 @@ enum NotifierHearings {
                 number = excluded.number, subject = excluded.subject, topic = excluded.topic,
                 homework = excluded.homework, version = excluded.version, group_id = excluded.group_id, due_on = excluded.due_on,
                 changed_at = clock_timestamp()
-            where excluded.version > known.version
+            where excluded.version \(VersionRule(for: lessons).comparison) known.version
             """)
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)
     }
@@ -251,7 +251,7 @@ enum NotifierHearings {
             on conflict (person_id) do update set email = excluded.email, email_confirmed = excluded.email_confirmed,
                 email_from_school = excluded.email_from_school, new_email = excluded.new_email, phone = excluded.phone,
                 language = excluded.language, signature = excluded.signature, version = excluded.version
-            where excluded.version > known.version
+            where excluded.version \(VersionRule(for: contacts).comparison) known.version
             """)
     }
 

@@ -20,7 +20,7 @@ struct DeadLettersCommand<S: SchoolService>: AsyncParsableCommand {
             let opened = try await Opened(S.self, options)
             let parts = try opened.unconnectedParts()
             await opened.database.close()
-            let queues = S.hearings(parts).map(\.queue)
+            let queues = S.allHearings(parts).map(\.queue)
             if let queue, !queues.contains(queue) {
                 throw ValidationError("\(S.name) has no queue \(queue); it has \(queues.joined(separator: ", "))")
             }

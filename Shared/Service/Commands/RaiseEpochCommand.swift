@@ -9,7 +9,7 @@ struct RaiseEpochCommand<S: SchoolService>: AsyncParsableCommand {
         CommandConfiguration(
             commandName: "raise-epoch",
             abstract: "After restoring a backup: let new messages win over those that were forgotten.",
-            discussion: "Stop every copy of the service first; republish to every reader afterwards.")
+            discussion: "Stop every copy of the service first. At its next start it republishes its states and catches up.")
     }
 
     @OptionGroup var options: ServiceOptions

@@ -5,6 +5,7 @@ import Foundation
 import Hummingbird
 import Logging
 import Messaging
+import Metrics
 import Postgres
 import RabbitMQ
 import ServiceLifecycle
@@ -21,8 +22,13 @@ struct ServeCommand<S: SchoolService>: AsyncParsableCommand {
     func run() async throws {
         let opened = try await Opened(S.self, options)
         TrapReport.install(opened.logger)
+        Gauge(label: "zvonok_build_info", dimensions: [("version", Release.version)]).record(1)
         for line in opened.configuration.printed { opened.logger.info("setting", metadata: ["value": "\(line)"]) }
-        let parts = try await WaitForDatabase(reader: opened.configuration.reader, logger: opened.logger).until { try await opened.parts() }
+        let parts = try await WaitForDatabase(reader: opened.configuration.reader, logger: opened.logger).until {
+            let parts = try await opened.parts()
+            try await parts.database.read { try RunningCopy.refuseIncompatible(of: S.name, in: $0) }
+            return parts
+        }
         let group = try serviceGroup(S.self, parts, signals: [.sigterm, .sigint])
         opened.logger.info("\(S.name) serves at \(parts.publicAddress)/\(S.name)/")
         // Whoever asks the database waits on the thread on which he asks.
@@ -48,8 +54,9 @@ func serviceGroup<S: SchoolService>(
     _ service: S.Type, _ parts: Parts, signals: [UnixSignal] = []
 ) throws -> ServiceGroup {
     let reader = parts.configuration
-    let relay = Relay(parts.outbox, database: parts.database.configuration, broker: parts.broker, logger: parts.logger)
-    let hearings = S.hearings(parts)
+    let relay = Relay(
+        parts.outbox, database: parts.database.configuration, broker: parts.broker, logger: parts.logger, version: Release.version)
+    let hearings = S.allHearings(parts)
     // What is heard and what is looked at do not wait for each other's connections.
     let heard = Database(
         parts.database.configuration.byKey("hearing", poolSize: min(hearings.count, mostHearingConnections)), logger: parts.logger)
@@ -61,7 +68,10 @@ func serviceGroup<S: SchoolService>(
     }
     let republishing = RepublishStates(
         republications: S.republications, copyID: watch.copyID, database: parts.database, outbox: parts.outbox, logger: parts.logger)
-    let checks = readinessChecks(S.self, parts, relay: relay, loops: loops) + [watch.concern] + S.concerns(parts)
+    let catchingUp = CatchUpRound(parts, hearings: hearings, republications: S.republications) {
+        loops.allSatisfy(\.loop.status.isConnected)
+    }
+    let checks = readinessChecks(S.self, parts, relay: relay, loops: loops) + [watch.concern, catchingUp.concern] + S.concerns(parts)
     let health = healthApplication(checks, reader, parts.logger)
     let pages = Application(
         router: try S.router(parts),
@@ -77,7 +87,7 @@ func serviceGroup<S: SchoolService>(
         health, ClosingDatabase(database: parts.database), ClosingDatabase(database: heard), relay, looks,
         SweepInbox(database: parts.database, logger: parts.logger), MeasureReadiness(checks: checks, logger: parts.logger),
     ]
-    services += [watch, republishing]
+    services += [watch, republishing, catchingUp]
     services += loops.map(\.loop)
     services += S.work(parts)
     services.append(BackupMetrics(database: parts.database, logger: parts.logger))

@@ -134,7 +134,7 @@ final class DatabaseWatch: RepeatedWork {
             }
         }
         // Readers ignore what this copy has published under the old epoch, so republishing starts again even if it is done.
-        if epoch > ownEpoch {
+        if epoch > ownEpoch || verdict == .raisedByOperator {
             try transaction.execute(
                 "update database_history set republish_after = clock_timestamp() + make_interval(secs => \(republishDelay))")
         }

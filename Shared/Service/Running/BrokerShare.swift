@@ -5,7 +5,7 @@ import RabbitMQ
 extension SchoolService {
     /// What the service needs in the broker: its queues, its user and what that user may say.
     static func topology(_ parts: Parts) throws -> Topology {
-        let hearings = hearings(parts)
+        let hearings = allHearings(parts)
         var topology = try Topology.shared.merging(furtherTopology)
         for hearing in hearings { topology = try topology.merging(hearing.topology) }
         for queue in expiringQueues { topology = try topology.merging(queue.topology) }

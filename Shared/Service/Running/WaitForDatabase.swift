@@ -14,25 +14,30 @@ struct WaitForDatabase: Sendable {
     /// A wrong user, password, database or pooler does not heal by waiting.
     private static let misconfigurations: Set<String> = ["28P01", "28000", "3D000", "08P01"]
 
-    /// Repeats `open` for as long as the database does not answer.
+    /// Repeats `open` for as long as the database does not answer, or is used by a copy that this one must not run beside.
     ///
     /// - Throws: every other error of `open`.
     func until<T: Sendable>(_ open: () async throws -> T) async throws -> T {
         let obstacle = Mutex<String>("")
+        func note(_ reason: String) {
+            let isNews = obstacle.withLock { known in
+                defer { known = reason }
+                return known != reason
+            }
+            if isNews { logger.warning("waiting for the database", metadata: ["error": "\(reason)"]) }
+        }
         func attempt() async throws -> T? {
             do {
                 return try await open()
             } catch let error as PostgresError where error.isConnectionLost && !Self.misconfigurations.contains(error.sqlState) {
-                let isNews = obstacle.withLock { known in
-                    defer { known = error.description }
-                    return known != error.description
-                }
-                if isNews { logger.warning("waiting for the database", metadata: ["error": "\(error)"]) }
-                return nil
+                note("waiting for it to start: \(error)")
+            } catch let error as RunningCopy.Incompatible {
+                note(error.description)
             }
+            return nil
         }
         if let opened = try await attempt() { return opened }
-        let check = ReadinessCheck("database") { throw NotReady("waiting for it to start: \(obstacle.withLock { $0 })") }
+        let check = ReadinessCheck("database") { throw NotReady(obstacle.withLock { $0 }) }
         let health = ServiceGroup(services: [healthApplication([check], reader, logger)], logger: logger)
         return try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await health.run() }

@@ -14,7 +14,8 @@ struct NoteMeals: Sendable {
     /// How many days ahead the hours at which ordering closes are read.
     private static let ahead = 14
 
-    static let hearing = Hearing(queue: "journal.meals", [.each(MealsCancelled.self) { heard, tx, _ in try remember(heard, in: tx) }])
+    static let hearing = Hearing(
+        queue: "journal.meals", [.each(MealsCancelled.self) { heard, tx, _ in try remember(heard, in: tx) }.withoutCatchingUp()])
 
     /// The same version comes again when the note takes over the days of another one.
     static func remember(_ heard: Received<MealsCancelled>, in transaction: borrowing Transaction) throws {

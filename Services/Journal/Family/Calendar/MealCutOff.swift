@@ -10,7 +10,8 @@ struct MealCutOff: Sendable, Equatable {
     let day: Day
     let until: Date
 
-    static let hearing = Hearing(queue: "journal.menus", [.each(MenuPublished.self) { heard, tx, _ in try remember(heard, in: tx) }])
+    static let hearing = Hearing(
+        queue: "journal.menus", [.each(MenuPublished.self) { heard, tx, _ in try remember(heard, in: tx) }.needing(revision: 2)])
 
     static func remember(_ heard: Received<MenuPublished>, in transaction: borrowing Transaction) throws {
         let menu = heard.event
@@ -20,7 +21,7 @@ struct MealCutOff: Sendable, Equatable {
             values (\(menu.menuID), \(menu.schoolID), \(menu.day), \(menu.orderUntil), \(heard.version), \(menu.ended))
             on conflict (menu_id) do update set day = excluded.day, order_until = excluded.order_until, version = excluded.version,
                 ended = excluded.ended
-            where excluded.version > known.version
+            where excluded.version \(VersionRule(for: [heard]).comparison) known.version
             """)
     }
 

@@ -1,0 +1,107 @@
+public import Logging
+public import Postgres
+
+/// Fetches from their owners the states that a service's queues lack, and announces the service to the others.
+///
+/// A queue lacks a kind of state when it has never fetched it, needs a later revision, or the service's database has gone back since. It
+/// asks each owner for one page at a time, so live messages wait behind one page at most. All progress is in the database: any copy of the
+/// service goes on where another stopped.
+public struct CatchUp: Sendable {
+    let needs: [NeededState]
+    private let version: String
+    private let revisions: [String: Int]
+    private let database: Database
+    private let outbox: Outbox
+    private let logger: Logger
+
+    public init(hearings: [Hearing], republications: [Republication], version: String, database: Database, outbox: Outbox, logger: Logger) {
+        needs = hearings.flatMap { hearing in
+            hearing.subscriptions.compactMap { subscription in
+                subscription.revision.map { NeededState(queue: hearing.queue, subscription: subscription, revision: $0) }
+            }
+        }
+        self.version = version
+        revisions = Dictionary(republications.filter { $0.sendPage != nil }.map { ($0.name, $0.revision) }, uniquingKeysWith: max)
+        self.database = database
+        self.outbox = outbox
+        self.logger = logger
+    }
+
+    /// Makes the running service fetch all its states again.
+    public static func startAnew(in transaction: borrowing Transaction) throws {
+        try lock(in: transaction)
+        try NeededState.forgetAll(but: [], in: transaction)
+    }
+
+    /// Lets one copy at a time ask and announce.
+    static func lock(in transaction: borrowing Transaction) throws {
+        try transaction.execute("select pg_advisory_xact_lock(hashtextextended('zvonok catching up ' || current_schema(), 0))")
+    }
+
+    /// The services whose states this one keeps copies of.
+    public var owners: Set<String> { Set(needs.map(\.owner)) }
+
+    /// Returns by owner how many kinds of states are lacking; empty when the service has caught up.
+    public func lacking(in transaction: borrowing Transaction) throws -> [String: Int] {
+        Dictionary(try NeededState.lacking(needs, in: transaction).map { ($0.need.owner, 1) }, uniquingKeysWith: +)
+    }
+
+    /// Sends the requests that are due and finishes what has arrived; returns how many of both.
+    ///
+    /// Call it only while no copy of another version runs: that one would take pages from the shared queues and skip what it does not know.
+    ///
+    /// - Parameter hasJustStarted: whether to ask the other services for their announcements.
+    public func advance(hasJustStarted: Bool) async throws -> Int {
+        let step = try await database.transaction { try ask(hasJustStarted: hasJustStarted, in: $0) }
+        var count = step.asked
+        for need in step.arrived where try await finish(need) { count += 1 }
+        return count
+    }
+
+    /// Returns how many requests were sent, and the needs whose last page has arrived.
+    private func ask(hasJustStarted: Bool, in transaction: borrowing Transaction) throws -> (asked: Int, arrived: [NeededState]) {
+        try Self.lock(in: transaction)
+        let lacking = try NeededState.lacking(needs, in: transaction)
+        let unknown = lacking.filter { $0.progress == .unknown }
+        for one in unknown { try one.need.begin(in: transaction) }
+        if hasJustStarted { try NeededState.forgetAll(but: needs, in: transaction) }
+        if hasJustStarted || !unknown.isEmpty { try announce(wantsAnswer: true, in: transaction) }
+
+        let peers = try Peer.all(in: transaction)
+        let first = lacking.filter(\.need.comesFirst)
+        var busy: Set<[String]> = []
+        var asked = 0
+        for (need, progress) in first.isEmpty ? lacking : first where progress != .sent {
+            let offered = peers.first { $0.service == need.owner }?.revisions[need.state] ?? 0
+            guard offered >= need.revision, busy.insert([need.queue, need.owner]).inserted, progress != .asked else { continue }
+            try need.ask(in: transaction, outbox)
+            asked += 1
+        }
+        return (asked, lacking.filter { $0.progress == .sent }.map(\.need))
+    }
+
+    /// Returns whether the need is done now.
+    private func finish(_ need: NeededState) async throws -> Bool {
+        let outcome = try await database.transaction { transaction -> (sent: Int, missing: Int)? in
+            try Self.lock(in: transaction)
+            guard let outcome = try need.finish(in: transaction) else { return nil }
+            try announce(wantsAnswer: false, in: transaction)
+            return outcome
+        }
+        guard let outcome else { return false }
+        let metadata: Logger.Metadata = ["queue": "\(need.queue)", "state": "\(need.state)", "states": "\(outcome.sent)"]
+        if outcome.missing > 0 {
+            logger.error("caught up but for \(outcome.missing) states; see dead-letters list", metadata: metadata)
+        } else if outcome.sent > 0 {
+            logger.info("caught up", metadata: metadata)
+        }
+        return true
+    }
+
+    private func announce(wantsAnswer: Bool, in transaction: borrowing Transaction) throws {
+        let owners = try lacking(in: transaction).keys.sorted()
+        let own = Peer(service: outbox.service, version: version, revisions: revisions, waitsFor: owners)
+        guard try own.store(in: transaction) || wantsAnswer else { return }
+        try outbox.send(PeerAnnounced(peer: own, wantsAnswer: wantsAnswer), toPeer: "all", in: transaction)
+    }
+}

@@ -1,0 +1,114 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// One kind of state that one queue keeps copies of, and the statements on its row of `needed_state`.
+struct NeededState: Sendable {
+    enum Progress: String {
+        /// There is no row for this revision and epoch.
+        case unknown
+        /// The next page is to be asked for, or the last request has waited too long.
+        case due
+        case asked
+        /// The last page has arrived; some of the states may still wait to be applied.
+        case sent
+        case done
+    }
+
+    /// A state that is not applied after so long has been through all retry levels, and is parked.
+    private static let longestWait: SQL = "interval '15 minutes'"
+
+    let queue: String
+    let subscription: Subscription
+    let revision: Int
+
+    var state: String { subscription.name }
+    var owner: String { String(state.prefix { $0 != "." }) }
+    /// Schools, classes and people, which the handlers of other states look up.
+    var comesFirst: Bool { queue.hasSuffix(".directory") && owner == "identity" }
+
+    private var key: String { "\(queue)/\(state)" }
+    private var isThis: SQL { "queue = \(queue) and state = \(state)" }
+
+    /// Returns those of the needs that are not done, in the same order.
+    static func lacking(_ needs: [NeededState], in transaction: borrowing Transaction) throws -> [(need: NeededState, progress: Progress)] {
+        let rows = try transaction.rows(
+            """
+            select queue || '/' || state || '/' || revision,
+                case when done_at is not null then 'done' when all_sent_at is not null then 'sent'
+                    when ask_again_at > now() then 'asked' else 'due' end
+            from needed_state where own_epoch = (select epoch from owner_epoch)
+            """, as: String.self, String.self)
+        let stored: [String: String] = Dictionary(uniqueKeysWithValues: rows)
+        return needs.compactMap { need in
+            let progress = stored["\(need.key)/\(need.revision)"].flatMap(Progress.init) ?? .unknown
+            return progress == .done ? nil : (need, progress)
+        }
+    }
+
+    /// Deletes the rows of states that are not needed, so that a version which needs them again fetches them again.
+    static func forgetAll(but needs: [NeededState], in transaction: borrowing Transaction) throws {
+        try transaction.execute("delete from needed_state where queue || '/' || state <> all(\(needs.map(\.key)))")
+    }
+
+    /// Notes the answer to a request. A second answer to a repeated request changes nothing.
+    static func note(_ marker: Received<StatesSent>, in transaction: borrowing Transaction) throws {
+        let page = marker.event
+        try transaction.execute(
+            """
+            update needed_state
+            set request_id = null, asked_at = null, ask_again_at = null, run_id = \(page.run), last_id = \(page.continuesAfter),
+                owner_epoch = least(owner_epoch, \(marker.epoch)), sent = sent + \(page.count),
+                all_sent_at = case when \(page.continuesAfter == nil) then now() end
+            where request_id = \(page.requestID)
+            """)
+    }
+
+    /// Starts from the first page.
+    func begin(in transaction: borrowing Transaction) throws {
+        try transaction.pipeline([
+            "delete from needed_state where \(isThis)",
+            "insert into needed_state (queue, state, revision, own_epoch) select \(queue), \(state), \(revision), epoch from owner_epoch",
+        ])
+    }
+
+    /// Asks for the next page. Without an answer it is due again after a minute, then after twice as long each time, up to an hour.
+    func ask(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+        let request = try transaction.record(
+            """
+            update needed_state
+            set request_id = coalesce(request_id, \(UUID.v7())), asked_at = coalesce(asked_at, now()),
+                ask_again_at = now() + least(interval '1 hour', greatest(interval '1 minute', now() - asked_at))
+            where \(isThis) and all_sent_at is null
+            returning request_id, run_id, last_id
+            """
+        ) { try StatesRequested(requestID: $0["request_id"], queue: queue, state: state, run: $0["run_id"], after: $0["last_id"]) }
+        if let request { try outbox.send(request, toPeer: owner, in: transaction) }
+    }
+
+    /// Marks the need as done once all that was sent is applied or parked, and ends the copies that the owner does not have.
+    ///
+    /// - Returns: how many states were sent and how many of them were not applied; nil while some are under way.
+    func finish(in transaction: borrowing Transaction) throws -> (sent: Int, missing: Int)? {
+        let row = try transaction.record(
+            """
+            select run_id, owner_epoch, sent, all_sent_at < now() - \(Self.longestWait) as is_overdue from needed_state
+            where \(isThis) and all_sent_at is not null and done_at is null for update
+            """
+        ) { row -> (run: UUID, epoch: Int64, sent: Int, isOverdue: Bool) in
+            try (row["run_id"], row["owner_epoch"], row["sent"], row["is_overdue"])
+        }
+        guard let row else { return nil }
+        let applied: SQL = "from republished where run_id = \(row.run) and queue = \(key)"
+        let missing = max(0, row.sent - (try transaction.first("select count(*) \(applied)", as: Int.self) ?? 0))
+        guard missing == 0 || row.isOverdue else { return nil }
+        // An owner that sends nothing at all may have lost its tables and be waiting for its restore.
+        if missing == 0, row.sent > 0 {
+            try subscription.endUnnamed?(row.run, transaction)
+            try subscription.dropForgotten(before: row.epoch, in: transaction)
+        }
+        try transaction.pipeline(["delete \(applied)", "update needed_state set done_at = now() where \(isThis)"])
+        return (row.sent, missing)
+    }
+}

@@ -1,0 +1,17 @@
+public import Events
+public import Postgres
+
+/// Which versions of a state replace its stored copy.
+public enum VersionRule: Sendable {
+    case newer
+    /// A republished state may have fields that its copy of the same version was stored without.
+    case newerOrSame
+
+    /// The rule for a batch of a subscription that needs a revision above 1.
+    public init(for batch: [Received<some Event>]) {
+        self = batch.contains(where: \.isRepublished) ? .newerOrSame : .newer
+    }
+
+    /// The operator between the arriving version and the stored one.
+    public var comparison: SQL { self == .newer ? ">" : ">=" }
+}
