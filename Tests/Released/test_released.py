@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import gzip
 import json
 import os
@@ -15,6 +16,7 @@ import interface
 import pages
 import pytest
 from installation import ROOT, SERVICES, Installation
+from stack import copies, servers, services
 
 HERE = Path(__file__).resolve().parent
 VERSIONS = sorted(folder.parent for folder in HERE.glob("*/school.sql.xz"))
@@ -80,3 +82,34 @@ def test_pages_hold_what_their_description_promises(documents: dict[str, Any], a
 
 def test_the_books_are_right(installation: Installation) -> None:
     assert "The books are right" in installation.demo.run("ledger", "verify")
+
+
+def assert_copies_equal_their_owners(installation: Installation) -> None:
+    """The services' own rounds publish now and then, so a copy may be behind for a moment."""
+    with contextlib.suppress(servers.Failed):
+        servers.wait_until("the copies are equal", 60, lambda: not copies.compare(installation.demo.ask)[1])
+    compared, differences = copies.compare(installation.demo.ask)
+    assert compared and not differences, "\n".join(differences)
+
+
+def test_every_copy_equals_its_owner_without_a_command(installation: Installation) -> None:
+    assert_copies_equal_their_owners(installation)
+
+
+def test_emptied_copies_come_back_without_news_or_money(installation: Installation, released: Path, answers: dict[str, Any]) -> None:
+    """Each release empties other services. It comes after `answers`, which are those of the data as it was stored."""
+    emptied = SERVICES[VERSIONS.index(released) :: len(VERSIONS)]
+    effects = """select (select count(*) from ledger.transfer), (select count(*) from notifier.alert),
+        (select count(*) from notifier.notice where changed_at > '{}')""".format(installation.demo.ask("select now()")[0][0])
+    before = installation.demo.ask(effects)
+    for copy in copies.COPIES:
+        if (service := copy.table.partition(".")[0]) in emptied:
+            installation.demo.ask(
+                f"set search_path = {service}; set session_replication_role = replica; delete from {copy.table} where {copy.condition}")
+    assert copies.compare(installation.demo.ask)[1]
+    for service in emptied:
+        installation.demo.run(service, "catch-up")
+    services.wait_until_caught_up(installation.layout)
+    assert_copies_equal_their_owners(installation)
+    assert installation.demo.ask(effects) == before
+    assert installation.demo.queued()[1] == 0

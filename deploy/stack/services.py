@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import time
 import urllib.error
 import urllib.request
 
@@ -154,9 +155,9 @@ def command(layout: Layout, service: str) -> dict:
     return {"command": [str(layout.binary(service)), "serve", "--config", str(layout.config_file(service))]}
 
 
-def readiness(layout: Layout, service: str) -> dict | None:
+def readiness(layout: Layout, service: str, host: str = "127.0.0.1") -> dict | None:
     """What the service says of itself; `None` while it says nothing."""
-    address = f"http://127.0.0.1:{layout.ports.health[service]}/ready"
+    address = f"http://{host}:{layout.ports.health[service]}/ready"
     try:
         with urllib.request.urlopen(address, timeout=5) as answer:
             return json.load(answer)
@@ -174,3 +175,19 @@ def wait_until_ready(layout: Layout, seconds: float = 60):
                 layout.logs / f"{service}.log")
         except servers.Failed as failure:
             raise servers.Failed(f"{failure}\nit says: {readiness(layout, service)}") from None
+
+
+def lag(said: dict | None) -> str | None:
+    """What a service is still catching up with, by its answer to `/ready`; `None` when it lacks nothing."""
+    if not said or not said["ready"]:
+        return "is not ready"
+    return next((check["detail"] for check in said["checks"] if check["name"] == "catching up" and not check["ok"]), None)
+
+
+def wait_until_caught_up(layout: Layout, seconds: float = 500) -> None:
+    end = time.monotonic() + seconds
+    for service in SERVICES:
+        while detail := lag(readiness(layout, service)):
+            if time.monotonic() > end:
+                raise servers.Failed(f"{service} has not caught up within {seconds:.0f} s: it {detail}")
+            time.sleep(1)

@@ -200,6 +200,8 @@ def bring_up(layout: Layout, supervisor: Supervisor, progress):
         supervisor.start(name, services.command(layout, name))
     supervisor.start("proxy", proxy.command(layout))
     services.wait_until_ready(layout)
+    progress("the services catch up with each other")
+    services.wait_until_caught_up(layout)
 
 
 def mail_command(layout: Layout) -> dict:
