@@ -28,8 +28,8 @@ groups:
           manual: watching.md#a-check-fails
 
       - alert: CheckFailing
-        # `history` and `standby` have alerts of their own.
-        expr: min by (service, check) (zvonok_check_ok{check!~"database|broker|outbox|history|standby"}) == 0
+        # `history`, `standby` and `catching up` have alerts of their own.
+        expr: min by (service, check) (zvonok_check_ok{check!~"database|broker|outbox|history|standby|catching up"}) == 0
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -115,6 +115,14 @@ groups:
         annotations:
           summary: "The database of {{ $labels.service }} went back in time: writes may be lost."
           manual: failover.md#the-database-went-back-in-time
+
+      - alert: CatchingUpStuck
+        expr: min by (service, owner) (zvonok_catching_up_states) > 0
+        for: 2h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }} has waited for states of {{ $labels.owner }} for two hours."
+          manual: upgrading.md#catching-up
 
       - alert: RepublishingStuck
         expr: max by (service) (zvonok_republishing_due) == 1
