@@ -49,6 +49,13 @@ def test_a_trial_still_loads(trial):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_the_cluster_is_upgraded_from_the_last_release():
+def test_the_cluster_is_upgraded_from_the_last_two_releases():
     notes = (ROOT / "deploy" / "manual" / "upgrading.md").read_text()
-    assert re.findall(r"(?m)^### To .*\(`(\w+)`\)", notes)[-1] == release.COMMIT
+    assert re.findall(r"(?m)^### To .*\(`(\w+)`\)", notes)[-2:] == release.COMMITS
+
+
+def test_a_release_has_at_most_ten_notes_and_none_republishes():
+    notes = (ROOT / "deploy" / "manual" / "upgrading.md").read_text().partition("## Notes on versions")[2]
+    assert "republish" not in notes
+    for section in notes.split("\n### ")[1:]:
+        assert section.count("\n| ") - 1 <= 10, section.partition("\n")[0]

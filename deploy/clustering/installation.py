@@ -1,11 +1,10 @@
 """Broker, database, two copies of each service and the proxy, put together."""
 
 import json
-import urllib.request
 from pathlib import Path
 from typing import Any
 
-from stack import proxy, secrets_file, tls
+from stack import proxy, secrets_file, services, tls
 from stack.layout import SERVICES, Layout
 from stack.servers import wait_until
 
@@ -44,7 +43,7 @@ class Installation:
                 self.wait_for_copy(machine, service)
 
     def configure(self, service: str) -> None:
-        """One file for both copies, with no key that the last release does not know."""
+        """One file for both copies, with no key that an earlier release does not know."""
         ports = self.layout.ports
         values: dict[str, Any] = {
             "postgres": {"url": self.database.url(service)},
@@ -69,12 +68,11 @@ class Installation:
     def start_copy(self, machine: str, service: str) -> None:
         self.machines.start(machine, service, self.program(service), "serve", "--config", self.layout.config_file(service))
 
+    def readiness(self, machine: str, service: str) -> dict[str, Any] | None:
+        return services.readiness(self.layout, service, machine)
+
     def is_ready(self, machine: str, service: str) -> bool:
-        try:
-            with urllib.request.urlopen(f"http://{machine}:{self.layout.ports.health[service]}/ready", timeout=5):
-                return True
-        except OSError:
-            return False
+        return bool((self.readiness(machine, service) or {}).get("ready"))
 
     def wait_for_copy(self, machine: str, service: str) -> None:
         log = self.layout.logs / f"{machine}-{service}.log"
@@ -88,7 +86,7 @@ class Installation:
         """Where the copy runs whose relay holds the lock."""
         address = self.database.ask(
             "select host(client_addr) from pg_locks join pg_stat_activity using (pid)"
-            f" where locktype = 'advisory' and granted and application_name = 'zvonok {service} relay'")
+            f" where locktype = 'advisory' and granted and application_name like 'zvonok {service} relay%'")
         return next((machine for machine in APPLICATIONS if ADDRESSES[machine] == address), APPLICATIONS[0])
 
     def start_proxy(self) -> None:

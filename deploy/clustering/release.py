@@ -1,4 +1,4 @@
-"""The programs of the last release."""
+"""The programs of the releases from which the cluster is upgraded."""
 
 import gzip
 import json
@@ -8,32 +8,38 @@ from pathlib import Path
 from stack.layout import ROOT, SERVICES
 from stack.servers import Failed
 
-COMMIT = "840b9156"
+#: Oldest first.
+COMMITS = ["3a52811", "840b9156"]
 
 
 def verify(folder: Path) -> None:
-    """Refuses a folder whose programs have other commands than the release had."""
+    """Refuses a folder whose programs have other commands than one of the releases had."""
+    fitting = COMMITS
     for service in SERVICES:
         program = folder.resolve() / service.capitalize()
         if not program.is_file():
             raise Failed(f"{folder} has no program {program.name}")
-        kept = json.loads(gzip.decompress((ROOT / "Tests" / "Released" / COMMIT / f"help-{service}.json.gz").read_bytes()))
         said = subprocess.run([program, "--experimental-dump-help"], capture_output=True, text=True)
-        if said.returncode != 0 or json.loads(said.stdout) != kept:
-            raise Failed(f"{program} is not of {COMMIT}: its commands are not those that Tests/Released keeps")
+        fitting = [commit for commit in fitting if said.returncode == 0 and json.loads(said.stdout) == kept_help(commit, service)]
+        if not fitting:
+            raise Failed(f"{program} is not of {' or '.join(COMMITS)}: its commands are not those that Tests/Released keeps")
 
 
-def build() -> Path:
+def kept_help(commit: str, service: str) -> object:
+    return json.loads(gzip.decompress((ROOT / "Tests" / "Released" / commit / f"help-{service}.json.gz").read_bytes()))
+
+
+def build(commit: str) -> Path:
     """Builds its six programs beside the checkout's own; gives their folder."""
-    source = ROOT / f".build-{COMMIT}"
+    source = ROOT / f".build-{commit}"
     if not (source / "Package.swift").exists():
-        archive = subprocess.run(["git", "archive", COMMIT], cwd=ROOT, capture_output=True)
+        archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True)
         if archive.returncode != 0:
-            raise Failed(f"this clone does not have {COMMIT}: git fetch --unshallow, or name its programs with --old")
+            raise Failed(f"this clone does not have {commit}: git fetch --unshallow, or name its programs with --old")
         source.mkdir(exist_ok=True)
         subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
-    print(f"building {COMMIT} (the first time takes minutes)", flush=True)
+    print(f"building {commit} (the first time takes minutes)", flush=True)
     for service in SERVICES:
         if subprocess.run(["swift", "build", "--product", service.capitalize()], cwd=source).returncode != 0:
-            raise Failed(f"the build of {COMMIT} failed")
+            raise Failed(f"the build of {commit} failed")
     return source / ".build" / "debug"

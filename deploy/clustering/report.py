@@ -4,6 +4,7 @@ import time
 
 import gates
 from school import Demo
+from stack import copies
 from stack.layout import SERVICES
 from stack.servers import Failed
 
@@ -91,6 +92,9 @@ def show(installation: Installation, demo: Demo, traffic: Traffic) -> bool:
         print("books:", installation.run("ledger", "verify").strip().splitlines()[-1])
     except Failed as failure:
         errors.append(str(failure))
+    compared, differences = copies.compare(demo.ask)
+    print(f"copies: {compared} rows compared with their owners', {len(differences)} tables differ")
+    errors += differences
     if parked := demo.queued()[1]:
         errors.append(f"{parked} messages are parked (dead-letters list)")
     for error in list(dict.fromkeys(errors))[:20]:

@@ -52,6 +52,7 @@ def load(installation: Installation) -> Demo:
         wait_for_rows(demo, table, len(pupils))
     demo.run("access", "import-cards", folder / "cards.csv", "--wait", "--school", SCHOOL)
     demo.run("canteen", "import-products", LISTS / "products.csv", "--school", SCHOOL)
+    load_journal(installation, demo, lists["staff"][0]["staff_number"])
     terminal = demo.run("ledger", "partners", "add", "terminal", "--title", "Терминал", "--dialect", "osmp", "--from", "127.0.0.0/8")
     demo.save(
         cards={line["person_number"]: line["number"] for line in lists["cards"]},
@@ -62,6 +63,40 @@ def load(installation: Installation) -> Demo:
         signIns=[
             sign_in(demo, "teacher", lists["staff"][0]["staff_number"]), sign_in(demo, "parent", lists["guardians"][0]["guardian_number"])])
     return demo
+
+
+def bring(installation: Installation, demo: Demo, service: str, command: str, lines: list[dict[str, str]]) -> None:
+    """Imports a list by a service's command."""
+    file = installation.layout.folder / "lists" / f"{command}.csv"
+    write(file, list(lines[0]), [list(line.values()) for line in lines])
+    demo.run(service, command, file, *(["--school", SCHOOL] if service != "identity" else []))
+
+
+def day(demo: Demo, ahead: int) -> str:
+    return str(demo.today + datetime.timedelta(days=ahead))
+
+
+def load_journal(installation: Installation, demo: Demo, teacher: str) -> None:
+    """A term around today, which is a school day, and one lesson on each weekday."""
+    week = [
+        {"class": CLASS, "day": weekday, "number": "1", "subject": "Математика", "teacher": teacher, "room": "101"}
+        for weekday in ("mon", "tue", "wed", "thu", "fri")]
+    bring(installation, demo, "journal", "import-bells", rows(LISTS / "bells.csv"))
+    bring(installation, demo, "journal", "import-terms", [{"name": "Четверть", "starts": day(demo, -20), "ends": day(demo, 20)}])
+    bring(installation, demo, "journal", "import-calendar", [{"date": day(demo, 0), "works_as": "mon", "name": "Учебный день"}])
+    bring(installation, demo, "journal", "import-timetable", week)
+
+
+def change(installation: Installation, demo: Demo, step: int) -> None:
+    """What the school enters between two steps of an upgrade: a newcomer, a holiday, a mark and an absence."""
+    pupils = rows(LISTS / "pupils.csv")
+    newcomer = [line for line in pupils if line["class"] == "5Б"][step] | {"class": CLASS}
+    numbers = [line["pupil_number"] for line in pupils if line["class"] == CLASS]
+    lesson = {"date": day(demo, 0), "number": "1"}
+    bring(installation, demo, "identity", "import-roster", [newcomer])
+    bring(installation, demo, "journal", "import-calendar", [{"date": day(demo, step + 2), "works_as": "holiday", "name": "Карантин"}])
+    bring(installation, demo, "journal", "import-marks", [lesson | {"pupil_number": numbers[step], "subject": "Математика", "value": "5"}])
+    bring(installation, demo, "journal", "import-absences", [lesson | {"pupil_number": numbers[-1 - step], "state": "absent"}])
 
 
 def wait_for_rows(demo: Demo, table: str, count: int) -> None:
