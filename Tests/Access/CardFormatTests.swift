@@ -79,6 +79,26 @@ import Testing
         }
     }
 
+    @Test("a card known by its ten printed digits tells a reader's width and order", arguments: DeviceMake.allCases)
+    func learning(make: DeviceMake) throws {
+        let chip = try CardNumber("7F11BC614E")
+        let cards = [try CardNumber("11BC614E"), try CardNumber("22AA0002")]
+        for bits in [24, 32, 40] {
+            for isReversed in [false, true] {
+                let real = CardFormat(notation: make.usualCards.notation, bits: bits, isReversed: isReversed)
+                let text = try #require(real.write(chip))
+                #expect(try LearnReader.format(reading: text, asOneOf: cards, at: DeviceSettings(make: make)) == real)
+            }
+        }
+    }
+
+    @Test("leading zeros leave a wider setting alone, and a card that fits both orders sets nothing") func learningInDoubt() throws {
+        let settings = DeviceSettings(make: .ironLogic, cards: CardFormat(notation: .hex12, bits: 40))
+        let cards = [try CardNumber("11BC614E"), try CardNumber("AB1212AB")]
+        #expect(try LearnReader.format(reading: "000011BC614E", asOneOf: cards, at: settings) == settings.cards)
+        #expect(throws: LearnReader.Refused.ambiguous) { try LearnReader.format(reading: "0000AB1212AB", asOneOf: cards, at: settings) }
+    }
+
     @Test("thirteen digits that a spreadsheet has shortened get their zeros back") func lostZeros() {
         #expect(CardList.lostLength(of: ["545461372833", "73588229205", "1099511627775"]) == 13)
         #expect(CardList.lostLength(of: ["1234567", "12345678", "73588229205"]) == nil)

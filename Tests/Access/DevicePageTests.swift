@@ -106,6 +106,42 @@ import Testing
         }
     }
 
+    @Test("a card of the school that is held to a reader sets its width and order, and nothing else does") func heldCard() async throws {
+        try await story { [self] installer in
+            _ = try await installer.post(devices, ["name": "gate-1", "place": "Двор", "list": "yes"])
+            let path = "/access/devices/\(try await device("gate-1").id.text)/reader"
+            let early = try await installer.post(path)
+            #expect(early.status == .unprocessableContent && early.body.contains("Номера карты пока нет"))
+            #expect(early.body.contains(#"name="list" value="yes" checked"#))
+            try await send(#"{"key":"a","card":"B16B00B5"}"#, as: "gate-1")
+            #expect(try await installer.post(path).body.contains("ни при каком порядке"))
+            try await send(#"{"key":"b","card":"87D612007F"}"#, as: "gate-1")
+            #expect(try await installer.post(path).status == .seeOther)
+            #expect(try await device("gate-1").settings == DeviceSettings(cards: CardFormat(bits: 40, isReversed: true), keepsList: true))
+
+            _ = try await installer.post(devices, ["make": "zkteco", "name": "door", "place": "Двор", "serial": "A1"])
+            let door = "/access/devices/\(try await device("door").id.text)/reader"
+            for wrong in ["", "0", "карта", String(repeating: "9", count: 40)] {
+                #expect(try await installer.post(door, ["shown": wrong]).body.contains("shown-wrong"))
+            }
+            #expect(try await installer.post(door, ["shown": String(0x87D6_1200)]).status == .seeOther)
+            #expect(try await device("door").settings.cards == CardFormat(notation: .decimal, bits: 32, isReversed: true))
+        }
+    }
+
+    @Test("a clock that was reset brings no old reading of a batch to today") func oldBatch() async throws {
+        try await story { [self] installer in
+            _ = try await installer.post(devices, ["name": "gate-1", "place": "Двор"])
+            func reading(_ time: String) -> String { #"{"card":"\#(SchoolWithLibrary.card)","at":"\#(time)"}"# }
+            let old = [2.0, 3].map { reading((Date() - $0 * 86_400).iso8601) }
+            try await send(#"{"readings":[\#(reading("2000-01-01T00:00:09Z")),\#(old[0])]}"#, as: "gate-1")
+            try await send(#"{"sentAt":"2000-01-01T00:10:00Z","readings":[\#(old[1])]}"#, as: "gate-1")
+            let times = try await school.database.rows("select occurred_at from reading", as: Date.self)
+            #expect(times.count == 2 && times.allSatisfy { $0 < Date() - 86_400 })
+            #expect(try await installer.get("/access/devices/\(device("gate-1").id.text)").body.contains("со сброшенными часами"))
+        }
+    }
+
     @Test("each make is asked for its own settings, and none can be taken for another device") func makes() async throws {
         try await story { [self] installer in
             for make in DeviceMake.allCases {

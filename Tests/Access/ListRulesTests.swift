@@ -52,6 +52,41 @@ import Testing
         #expect(contents.opening.isEmpty && contents.tooShort == [short.id])
     }
 
+    @Test("whatever IronLogic is given opens for the chip, and a card that it is not given is named") func shortCodes() throws {
+        let chip = try CardNumber("0412345678ABCD", as: .hex)
+        for digits in [6, 8, 10, 14] {
+            let known = try card(String(chip.text.suffix(digits)), of: masha)
+            for bits in CardFormat.widths {
+                for isReversed in [false, true] {
+                    let format = CardFormat(notation: .hex12, bits: bits, isReversed: isReversed)
+                    let contents = ListContents(of: [known], as: format, withShortCodes: true, on: today)
+                    var list = ReceivedList(format: format)
+                    list.take(GateList(version: 1, add: contents.opening.keys.map { GateList.Entry(card: $0, user: 1) }))
+                    let opens = IronLogicAnswer.opens(try #require(format.write(chip)), by: list, on: today)
+                    #expect(opens == (!isReversed || digits * 4 >= min(bits, 48)), "\(digits) \(format)")
+                    #expect(contents.tooShort.isEmpty == opens && contents.doubtful.isEmpty)
+                }
+            }
+        }
+    }
+
+    @Test("a short code that would open for a blocked card is left out, and named", arguments: ["11BC614E", "0000BC614E"])
+    func shortLookAlike(number: String) throws {
+        let cards = [try card(number, of: masha), try card("7F22BC614E", of: egor, .blocked)]
+        for bits in [nil, 40] {
+            let contents = ListContents(of: cards, as: CardFormat(notation: .hex12, bits: bits), withShortCodes: true, on: today)
+            #expect(contents.opening.isEmpty && contents.alike == [cards[0].id])
+        }
+        // Its neighbours in a batch of cards differ only in the byte that a short code would leave out.
+        #expect(!CardFormat(notation: .hex12, bits: 32, isReversed: true).isShortCode(0x61BC11))
+    }
+
+    @Test("a card that a terminal is given with guessed zeros is named") func doubtful() throws {
+        let cards = [try card("BC614E", of: masha), try card("00AA0002", of: egor)]
+        let contents = ListContents(of: cards, as: DeviceMake.zkTeco.usualCards, on: today)
+        #expect(contents.opening.count == 2 && contents.doubtful == [cards[0].id])
+    }
+
     @Test("a gate that is away gets its list at doubling pauses, no changes, and all at once when it is back") func away() {
         var gate = ListDelivery(dueAt: start)
         var sentAt: [Int] = []

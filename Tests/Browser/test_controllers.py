@@ -11,7 +11,8 @@ from school import SCHOOL
 sys.path.append(str(ROOT / "Tests" / "Gates"))
 from entrance import Entrance  # noqa: E402
 from lone_bridge import LoneBridge  # noqa: E402
-from simulators.gate import each  # noqa: E402
+from simulators.calls import Caller  # noqa: E402
+from simulators.gate import Away, each  # noqa: E402
 
 #: Nobody's.
 STRANGER = 0xB16B00B5
@@ -26,7 +27,8 @@ def gates(demo):
     beside = bridge.entrance
     kinds = [
         entrance.mqtt, lambda: entrance.amqp(asks_online=True), lambda: entrance.ironlogic(asks_online=True), entrance.sigur,
-        entrance.zkteco, lambda: beside.ironlogic(bits=32, has_sensor=False), beside.sigur, lambda: beside.zkteco("legacy")]
+        entrance.zkteco, lambda: beside.ironlogic(bits=32, has_sensor=False, has_password_field=False), beside.sigur,
+        lambda: beside.zkteco("legacy")]
     try:
         with ThreadPoolExecutor(2) as pool:
             list(pool.map(lambda make: make(), kinds))
@@ -74,6 +76,26 @@ def test_each_kind_of_gate_gets_its_list_lets_a_pupil_through_and_refuses_a_stra
 
     each(gates, play)
     assert sorted(gate.kind for gate in gates if gate.asks_online) == ["AMQP", "IronLogic", "Sigur", "Sigur"]
+
+
+def test_the_installer_is_told_of_a_wrong_mode_and_password_behind_a_bridge_that_runs_alone(visitor, gates) -> None:
+    beside = {gate.kind: gate for gate in gates}
+    terminal = beside["ZKTeco"]
+    controller = beside["IronLogic"]
+    terminal.tell_all()
+    terminal.call_in_access_control_mode()
+    with pytest.raises(Away, match="401"):
+        Caller(f"http://{controller.caller.host}").post_json(f"/ironlogic?key={controller.name}.wrong", {})
+    page = visitor("operator", PHONE).go("/access/devices")
+
+    def row(name: str) -> str:
+        page.reload()
+        return page.get_by_role("row").filter(has_text=name).inner_text()
+
+    wait_for(lambda: "не может войти" in row(controller.name), "the refused call")
+    wait_for(lambda: "A&C PUSH" in row(terminal.name), "the terminal's mode")
+    fits(page)
+    terminal.until(lambda: "A&C PUSH" not in row(terminal.name), "the warning goes when the terminal is switched")
 
 
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])

@@ -78,13 +78,13 @@ enum FuzzTargets {
     static func controller(_ input: Data) async {
         let (now, body) = (Date(timeIntervalSince1970: 1_795_000_000), Array(input))
         let device = BridgedDevice(name: "gate", passwordHash: "", settings: DeviceSettings(), direction: nil, zone: .moscow)
-        var translations = [ZKTecoPush.attendance(body, from: device, now: now).translation]
+        var translations = [ZKTecoPush.attendance(body, from: device).translation]
         _ = (ZKTecoPush.returns(body), ZKTecoPush.userCount(in: String(decoding: body, as: UTF8.self)))
         if let wire = Lenient<IronLogicCall.Wire>.read(body) {
             translations.append(IronLogicCall(wire, from: device, now: now).translation)
         }
         if let passages = Lenient<SigurServer.Passages>.read(body) {
-            translations += SigurServer(device: device, points: []).translate(passages, now: now).translations.values
+            translations += SigurServer(device: device, points: []).translate(passages).translations.values
         }
         for sent in translations.map(\.readings) where !sent.isEmpty {
             let read = try? ReadingMessage(["readings": sent].edgeJSON(), from: device.name)

@@ -76,6 +76,9 @@ class Crowd:
                 found[touch.pupil.id].append(touch)
         return found
 
+    def has_stored_today(self, gate: Gate) -> bool:
+        return any(touch.gate is gate and touch.at and touch.at.date() == self.today for touch in reversed(self.stored))
+
     def inside(self) -> set[str]:
         return self._inside(self.touches)
 

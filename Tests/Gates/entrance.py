@@ -43,10 +43,18 @@ class Entrance:
         line = AMQPLine(self.demo.facts["amqp"], name, password)
         return self._add(OwnGate(name, self.zone, line, "{:010d}".format, keeps_list, asks_online))
 
-    def ironlogic(self, keeps_list: bool = True, asks_online: bool = False, bits: int = 24, has_sensor: bool = True) -> IronLogic:
+    def ironlogic(
+        self, keeps_list: bool = True, asks_online: bool = False, bits: int = 24, has_sensor: bool = True, has_password_field: bool = True,
+    ) -> IronLogic:
+        """The Wiegand mode is left for the controller to tell."""
+        width = {} if bits == 24 else {"bits": bits}
         name, password = self._register(
-            "ironlogic", make="ironlogic", list=keeps_list, online=asks_online, bits=bits, passageSensor=has_sensor, poll=POLL_SECONDS)
-        return self._add(IronLogic(name, self.zone, bits, Caller(self.bridge, name, password), has_sensor))
+            "ironlogic", make="ironlogic", list=keeps_list, online=asks_online, passageSensor=has_sensor, poll=POLL_SECONDS, **width)
+        caller = Caller(self.bridge, name, password) if has_password_field else Caller(self.bridge)
+        gate = IronLogic(name, self.zone, bits, caller, has_sensor)
+        if not has_password_field:
+            gate.path += f"?key={name}.{password}"
+        return self._add(gate)
 
     def sigur(self, points: int = 1) -> list[SigurPoint]:
         """The access points of one server, which signs in as the first of them."""

@@ -60,7 +60,8 @@ def install(entrance: Entrance, beside: Entrance, chance: random.Random) -> list
             gate.disorder = random.Random(chance.random())
     for place in (entrance, beside):
         for number, firmware in enumerate(("legacy", "push2", "biodata", "push2")):
-            place.ironlogic(asks_online=number % 2 == 1, bits=24 if number < 2 else 32, has_sensor=number != 2)
+            place.ironlogic(
+                asks_online=number % 2 == 1, bits=(24, 24, 40, 32)[number], has_sensor=number != 2, has_password_field=number != 1)
             place.zkteco(firmware)
         place.sigur(POINTS)
     return entrance.gates + beside.gates
@@ -120,7 +121,9 @@ class Storm:
         rounds = 1.1 * gate.untold / (gate.server.batch * POINTS if isinstance(gate, SigurPoint) else gate.batch)
         live = sorted(((chance.uniform(back_at, 1), touch) for touch in self.crowd.live if touch.gate is gate), key=lambda one: one[0])
         # Half of the controllers lose their power once, and let somebody through before they know the time again.
-        in_the_dark = chance.choice(live)[1] if live and isinstance(gate, IronLogic | ZKTeco) and chance.random() < 0.5 else None
+        # Such a record counts as today's only behind another of today.
+        may_restart = isinstance(gate, IronLogic | ZKTeco) and self.crowd.has_stored_today(gate)
+        in_the_dark = chance.choice(live)[1] if live and may_restart and chance.random() < 0.5 else None
         done, last_round = 0, time.monotonic()
         while not self.has_failed.is_set():
             while live and live[0][0] <= self.progress:

@@ -1,23 +1,27 @@
 import Foundation
 import HTTPTypes
 import Kernel
+import Logging
 import RabbitMQ
 
 extension Bridge {
     /// From where a terminal without a list of addresses may call: the bridge's own network, or a tunnel into it.
     private static let privateNetworks = ["127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1", "fc00::/7"]
 
-    /// Signs a device in by HTTP Basic.
+    /// Signs a device in by HTTP Basic, or IronLogic by the key in its address.
     ///
     /// - Returns: it, and the access points that sign in through it.
     /// - Throws: ``BridgeReply`` for whoever is not let in.
     func signIn(_ call: BridgeCall, as make: DeviceMake) async throws -> (device: BridgedDevice, points: [BridgedDevice]) {
-        guard let (user, password) = call.credentials else { throw BridgeReply(.unauthorized) }
+        let key = make == .ironLogic ? call.credentialsInAddress : nil
+        guard let (user, password) = key ?? call.credentials, !user.isEmpty else { throw await challenge(call, as: make) }
+        strangers.signedIn(FailedSignIns.Caller(address: call.address, name: ""))
         // The device's user at the broker ends with its name, and is taken too.
         let name = user.split(separator: ".").last.map(String.init) ?? ""
         let caller = FailedSignIns.Caller(address: call.address, name: Self.isName(name) ? name : "")
         let found = try await devices(.name(caller.name), for: caller, at: call.now)
         let device = found.first { $0.name == name && $0.settings.make == make && $0.settings.server == nil }
+        if device == nil { await tell(.unknownCaller, of: caller, as: make, at: call.now) }
         guard let device, device.hasPassword(password) else { throw await refusal(.wrongPassword, of: device, caller) }
         let addresses = device.settings.addresses
         guard addresses.isEmpty || call.comes(from: addresses) else { throw await refusal(.wrongAddress, of: device, caller) }
@@ -33,6 +37,7 @@ extension Bridge {
         let addresses = device?.settings.addresses ?? []
         // Behind a proxy that nobody has named, the whole world seems to be in the private network.
         let isAllowed = addresses.isEmpty ? !call.isFromUnknownProxy && call.comes(from: Self.privateNetworks) : call.comes(from: addresses)
+        if device == nil { await tell(.unknownCaller, of: caller, as: .zkTeco, at: call.now) }
         guard let device, isAllowed else { throw await refusal(.wrongAddress, of: device, caller) }
         failedSignIns.succeeded(caller)
         return device
@@ -43,10 +48,35 @@ extension Bridge {
         return caller.name.isEmpty ? [] : try await link.devices(lookup)
     }
 
-    private func refusal(_ fault: DeviceMessage.Fault, of device: BridgedDevice?, _ caller: FailedSignIns.Caller) async -> BridgeReply {
+    private func refusal(_ reason: RefusedCall.Reason, of device: BridgedDevice?, _ caller: FailedSignIns.Caller) async -> BridgeReply {
         failedSignIns.failed(caller)
-        if let device { try? await withDeadline(.seconds(1)) { try await link.noteRefusal(fault, of: device, from: caller.address) } }
-        return BridgeReply(fault == .wrongPassword ? .unauthorized : .forbidden)
+        if let device { await note(RefusedCall(reason: reason, address: caller.address), as: device.settings.make, of: device) }
+        return BridgeReply(reason == .wrongPassword ? .unauthorized : .forbidden)
+    }
+
+    /// Asks for a password. Controllers behind one address are told apart by their serial numbers.
+    private func challenge(_ call: BridgeCall, as make: DeviceMake) async -> BridgeReply {
+        let body = make == .ironLogic ? try? await call.body(upTo: 16 << 10) : nil
+        let serial = body.flatMap(Lenient<IronLogicCall.Wire>.read)?.sn?.text ?? ""
+        let caller = FailedSignIns.Caller(address: call.address, name: Self.isName(serial) ? serial : "")
+        if strangers.challenge(caller) { await tell(.noPassword, of: caller, as: make, at: call.now) }
+        return BridgeReply(.unauthorized)
+    }
+
+    /// Tells of a call that names no device.
+    private func tell(_ reason: RefusedCall.Reason, of caller: FailedSignIns.Caller, as make: DeviceMake, at now: Date) async {
+        guard strangers.claim(caller, at: now) else { return }
+        await note(RefusedCall(reason: reason, address: caller.address, nameEnding: String(caller.name.suffix(3))), as: make, of: nil)
+    }
+
+    /// The call waits for it only a moment.
+    private func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) async {
+        let name = device?.name ?? "…" + refused.nameEnding
+        logger.warning(
+            "a call was turned away",
+            metadata: ["make": "\(make.rawValue)", "device": "\(name)", "fault": "\(refused.reason)", "from": "\(refused.address)"])
+        let noting = Task { try await withDeadline(Self.patience) { try await link.note(refused, as: make, of: device) } }
+        try? await withDeadline(.seconds(1)) { try await noting.value }
     }
 
     /// Whether a text can be a device's name or serial number.

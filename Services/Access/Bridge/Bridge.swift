@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
+import Kernel
 import Logging
 import Metrics
 import Service
@@ -19,6 +20,7 @@ struct Bridge: Sendable {
     let logger: Logger
     var clock: @Sendable () -> Date = { Date() }
     let failedSignIns = FailedSignIns()
+    let strangers = Strangers()
 
     func listener(listening: @escaping @Sendable (Int) -> Void = { _ in }) -> HardwareListener {
         // Prometheus sees no increase in the first value of a series.
@@ -65,15 +67,35 @@ struct Bridge: Sendable {
     func publish(_ translation: Translation, with others: [EdgeMessage] = [], from device: BridgedDevice, by deadline: CallDeadline)
         async throws
     {
-        let problems = translation.problems.map { EdgeMessage.status(GateStatus(problem: $0.text)) }
-        let messages = others + EdgeMessage.batches(of: translation.readings) + problems
+        // A fire input does not wait for the memory.
+        if !others.isEmpty { try await deadline.wait { try await link.publish(others, from: device) } }
+        let followsOld = try await continuesOldLog(translation, of: device, by: deadline)
+        let sifted = translation.sifted(today: device.zone.day(of: clock()), followsOld: followsOld)
+        let messages = EdgeMessage.batches(of: sifted.readings) + sifted.problems.map { EdgeMessage.status(GateStatus(problem: $0.text)) }
         guard !messages.isEmpty else { return }
         try await deadline.wait { try await link.publish(messages, from: device) }
     }
 
+    /// Whether the record before a call's first one was old. Outside a backlog, today's records need no memory.
+    private func continuesOldLog(_ call: Translation, of device: BridgedDevice, by deadline: CallDeadline) async throws -> Bool {
+        let now = clock()
+        let today = device.zone.day(of: now)
+        let isInBacklog = link.lastMemory(of: device)?.state.backlog?.isAmongOld(at: now) == true
+        guard call.days.contains(where: { isInBacklog || LogAges.age(of: $0, today: today) != 0 }) else { return false }
+        return try await deadline.wait {
+            try await link.change(memoryOf: device) { memory in
+                let backlog = Backlog(call, after: memory.state.backlog, at: now, today: today)
+                memory.state.backlog = backlog
+                return backlog.followsOld
+            }
+        }
+    }
+
     /// Sends a status unless it was just sent. The call does not depend on it, and waits only a moment.
-    func report(_ problem: BridgeProblem?, list: Int64? = nil, of device: BridgedDevice, at now: Date) async {
-        let status = GateStatus(list: list, problem: problem?.text)
+    func report(_ problem: BridgeProblem?, list: Int64? = nil, readerProtocol: String? = nil, of device: BridgedDevice, at now: Date) async
+    {
+        let deviceType = problem == .accessControlMode ? ZKTecoPush.accessControlType : nil
+        let status = GateStatus(list: list, problem: problem?.text, readerProtocol: readerProtocol, deviceType: deviceType)
         guard link.statuses.claim(status, of: device.name, at: now) else { return }
         let sending = Task {
             do {

@@ -44,6 +44,12 @@ struct BridgeCall: Sendable {
         return parts.count == 2 ? (String(decoding: parts[0], as: UTF8.self), String(decoding: parts[1], as: UTF8.self)) : nil
     }
 
+    /// Of `?key=NAME.PASSWORD`, for a controller that has no fields for them.
+    var credentialsInAddress: (user: String, password: String)? {
+        guard let key = query("key"), let dot = key.lastIndex(of: ".") else { return nil }
+        return (String(key[..<dot]), String(key[dot...].dropFirst()))
+    }
+
     func comes(from networks: [String]) -> Bool { networks.contains { AddressRange($0)?.contains(address) == true } }
 
     /// Nil if it is longer than `limit` bytes.

@@ -23,6 +23,6 @@ protocol BridgeLink: Sendable {
     /// The memory as this process last saw it, without waiting for anything.
     func lastMemory(of device: BridgedDevice) -> ControllerMemory?
 
-    /// Tells the installer that a call in a device's name was turned away.
-    func noteRefusal(_ fault: DeviceMessage.Fault, of device: BridgedDevice, from address: String) async throws
+    /// Tells the installer that a call was turned away. Without a device it may be any of that make.
+    func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) async throws
 }

@@ -3,6 +3,8 @@ enum BridgeProblem: Sendable, Equatable {
     case unreadableCall, callTooLarge
     case unreadableRecords(Int)
     case outdatedRecords(Int)
+    case oldRecordsWithoutTime(Int)
+    case accessControlMode, unknownTable
     case unknownAccessPoint(Int64?)
     case full, additionsRefused, removalsRefused, commandRefused, noConfirmation
 
@@ -13,6 +15,9 @@ enum BridgeProblem: Sendable, Equatable {
         case .callTooLarge: "A call of the device was too large for the bridge."
         case .unreadableRecords: "Unreadable records were left out: %@."
         case .outdatedRecords: "Records older than 45 days were left out: %@."
+        case .oldRecordsWithoutTime: "Records with a reset clock among those of earlier days were left out: %@."
+        case .accessControlMode: "The terminal is in the mode A&C PUSH instead of T&A PUSH."
+        case .unknownTable: "The terminal sends records of an unknown kind. They are not acknowledged."
         case .unknownAccessPoint: "No device is registered for access point %@."
         case .full: "The terminal is full: some cards do not open."
         case .additionsRefused: "The device does not take some cards, so they do not open. Its memory may be full."

@@ -33,7 +33,8 @@ extension BridgeProblem {
     var text: String {
         let text = GateVerdict.catalogue.text(english, .russian)
         switch self {
-        case .unreadableRecords(let count), .outdatedRecords(let count): return text.replacing("%@", with: String(count))
+        case .unreadableRecords(let count), .outdatedRecords(let count), .oldRecordsWithoutTime(let count):
+            return text.replacing("%@", with: String(count))
         case .unknownAccessPoint(let point): return text.replacing("%@", with: point.map(String.init) ?? "?")
         default: return text
         }

@@ -22,26 +22,26 @@ struct BridgedReading: Encodable, Sendable, Equatable {
 struct Translation: Sendable, Equatable {
     private(set) var readings: [BridgedReading] = []
     var unreadable = 0
-    private var outdated = 0
+    /// Of each reading, by the device's clock.
+    private(set) var days: [Day?] = []
 
-    /// Further back than this, a date comes from a clock that has started anew, and the passage is a recent one.
-    private static let oldestRealDate = 10 * 365
-
-    /// Leaves out an old log, which a terminal sends whole when it is first connected: Access would move its passages to the present.
-    ///
-    /// - Parameters:
-    ///   - reading: what to publish.
-    ///   - day: by the device's clock.
-    ///   - today: the school's.
-    mutating func add(_ reading: BridgedReading, of day: Day?, today: Day) {
-        if let age = day?.days(until: today), (Int(DeviceClock.oldestStored / 86_400)...Self.oldestRealDate).contains(age) {
-            outdated += 1
-        } else {
-            readings.append(reading)
-        }
+    mutating func add(_ reading: BridgedReading, of day: Day?) {
+        readings.append(reading)
+        days.append(day)
     }
 
-    var problems: [BridgeProblem] {
-        (unreadable > 0 ? [.unreadableRecords(unreadable)] : []) + (outdated > 0 ? [.outdatedRecords(outdated)] : [])
+    /// Leaves out the old records that Access would move to the present. A terminal sends its whole log when it is first connected.
+    ///
+    /// - Parameters:
+    ///   - today: the school's.
+    ///   - followsOld: whether the call before has ended with an old record.
+    func sifted(today: Day, followsOld: Bool) -> (readings: [BridgedReading], problems: [BridgeProblem]) {
+        let withoutTime = LogAges(of: days, today: today, followsOld: followsOld).oldWithoutTime
+        let outdated = Set(days.indices.filter { LogAges.age(of: days[$0], today: today) ?? 0 >= Int(DeviceClock.oldestStored / 86_400) })
+        var problems: [BridgeProblem] = []
+        if unreadable > 0 { problems.append(.unreadableRecords(unreadable)) }
+        if !outdated.isEmpty { problems.append(.outdatedRecords(outdated.count)) }
+        if !withoutTime.isEmpty { problems.append(.oldRecordsWithoutTime(withoutTime.count)) }
+        return (readings.indices.filter { !withoutTime.contains($0) && !outdated.contains($0) }.map { readings[$0] }, problems)
     }
 }

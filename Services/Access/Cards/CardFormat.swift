@@ -51,6 +51,27 @@ struct CardFormat: Codable, Sendable, Equatable {
         return Self.text(of: number.value, width: width, as: form)
     }
 
+    /// Whether ``write(_:)`` puts zeros where the reader sees bits that are not known.
+    func guessesZeros(of card: CardNumber) -> Bool {
+        guard let bits, notation == .hex12 || notation == .decimal else { return false }
+        return card.width < min(bits, notation == .hex12 ? 48 : 56)
+    }
+
+    /// The format in which an IronLogic controller is given a card. It compares all that its reader sees, up to six bytes, or the low
+    /// three bytes of a short code. So a card that is not known whole becomes a short code.
+    func wholeOrShort(for card: CardNumber) -> CardFormat {
+        // With the lowest byte first, a short code would be the bytes that are not known.
+        guard !isReversed else { return CardFormat(notation: notation, bits: min(bits ?? 32, 48), isReversed: true) }
+        // Where nobody has told the reader's width, four known bytes may be those printed on an EM-Marine card, which has five.
+        let width = min(bits ?? max(40, card.width), 48)
+        let seen = Self.mask(of: width)
+        let isWhole = card.mask & seen == seen && notation?.pair == nil && notation?.width ?? width >= width
+        return CardFormat(notation: notation, bits: isWhole && !isShortCode(card.value & seen) ? width : 24)
+    }
+
+    /// Whether IronLogic is told to compare only three bytes of a number in its list.
+    func isShortCode(_ number: UInt64) -> Bool { number <= 0xFF_FFFF && (!isReversed || bits == 24) }
+
     private static func text(of value: UInt64, width: Int, as form: CardNumber.Notation) -> String {
         switch form {
         case .hex: return digits(value, width / 4, radix: 16)

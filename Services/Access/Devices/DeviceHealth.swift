@@ -14,11 +14,13 @@ struct DeviceHealth: Sendable, Equatable {
     /// Whether it was sent changes of its list again and again, and has confirmed none.
     var isListBehind = false
 
+    private static let refusals: [String] = RefusedCall.Reason.allCases.map(\.rawValue)
+
     /// When the row `device` was last heard. A call that was not let in may be anybody's.
     static let heard: SQL = """
         greatest(device.last_seen_at, (
             select max(received_at) from device_message m
-            where m.device_id = device.id and coalesce(m.fault, '') not in ('wrongPassword', 'wrongAddress')))
+            where m.device_id = device.id and coalesce(m.fault, '') <> all(\(refusals))))
         """
 
     /// Of each device of a school that is in service.
@@ -35,7 +37,7 @@ struct DeviceHealth: Sendable, Equatable {
                     select distinct on (kind) fault, received_at from device_message m
                     where m.device_id = device.id and m.received_at > \(now - 86_400) order by kind, received_at desc, id desc
                 ) newest where fault not in ('unknownCard', 'unknownUser')
-                    and (fault not in ('wrongPassword', 'wrongAddress') or received_at >= coalesce(heard.at, received_at))
+                    and (fault <> all(\(refusals)) or received_at >= coalesce(heard.at, received_at))
                 order by received_at desc limit 1) as fault
             from device, lateral (select \(heard) as at) heard where school_id = \(school) and not ended
             """

@@ -20,7 +20,12 @@ struct DeviceMessage: Sendable, Equatable {
         case noRepeatKey
         /// The device itself reports a problem.
         case reportsProblem
-        case wrongPassword, wrongAddress
+        /// A ZKTeco terminal speaks a dialect that the bridge does not.
+        case accessControlMode
+        /// The reasons of a `RefusedCall`.
+        case wrongPassword, wrongAddress, noPassword, unknownCaller
+        /// A reading whose time is lost stands among those of earlier days.
+        case oldWithoutTime
     }
 
     /// The device's name. A message of an unknown device is not kept.

@@ -19,6 +19,9 @@ enum DeviceMake: String, Codable, Sendable, CaseIterable {
         }
     }
 
+    /// Whether it can be told to compare only the low three bytes of a card in its list.
+    var takesShortCodes: Bool { self == .ironLogic }
+
     /// Whether the make has a setting.
     func has(_ setting: DeviceSettings.Key) -> Bool {
         switch setting {

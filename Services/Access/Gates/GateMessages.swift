@@ -18,6 +18,26 @@ struct GateStatus: Codable, Sendable, Equatable {
     var fire: Bool?
     /// What it wants the installer to know.
     var problem: String?
+    /// From the bridge: how an IronLogic controller hears its readers, as it said when it started.
+    var readerProtocol: String?
+    /// From the bridge: the mode of a ZKTeco terminal that is not served.
+    var deviceType: String?
+    /// From a bridge that runs alone. A status with it is no sign of life.
+    var refusedCall: RefusedCall?
+}
+
+/// A call that the bridge has not let in.
+struct RefusedCall: Codable, Sendable, Equatable {
+    enum Reason: String, Codable, Sendable, CaseIterable {
+        case wrongPassword, wrongAddress
+        /// These two do not tell which device has called.
+        case noPassword, unknownCaller
+    }
+
+    let reason: Reason
+    let address: String
+    /// The last signs of the name or serial number that it gave. The whole may be a secret, or another school's.
+    var nameEnding = ""
 }
 
 /// `device.<name>.question`: may this card pass here now?

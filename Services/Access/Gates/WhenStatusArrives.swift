@@ -14,15 +14,20 @@ enum WhenStatusArrives {
     static func react(to messages: [RawMessage], replies: ModeReplies.Owed, in tx: borrowing Transaction) throws {
         let names = messages.map { Device.name(inKey: $0.routingKey) }
         let devices = try Device.named(Set(names), in: tx)
-        let heard = zip(names, messages).compactMap { name, message in
+        let all = zip(names, messages).compactMap { name, message in
             devices[name].flatMap {
                 $0.isEnded ? nil : (device: $0, at: message.receivedAt, body: message.body, read: ReadStatus(message.body))
             }
         }
+        for one in all where one.device.settings.make != .own {
+            try one.read.status.refusedCall?.note(for: [one.device], at: one.at, in: tx)
+        }
+        let heard = all.filter { $0.device.settings.make == .own || $0.read.status.refusedCall == nil }
         guard let last = heard.last else { return }
         try DueLists.hear(heard.map { ($0.device, $0.read.status.list) }, at: last.at, in: tx)
         for one in heard {
             if let fire = one.read.status.fire { try FireMode.heard(fire, from: one.device, at: one.at, in: tx) }
+            if one.read.status.readerProtocol == "wiegand" { try narrowToWiegand(one.device, in: tx) }
         }
         try DeviceMessage.note(
             heard.map { DeviceMessage(device: $0.device.name, kind: .status, receivedAt: $0.at, body: $0.body, fault: $0.read.fault) },
@@ -30,6 +35,20 @@ enum WhenStatusArrives {
         try Device.noteSeen(heard.map { ($0.device.id, $0.at, nil) }, withClocks: false, in: tx)
         let gates = heard.map(\.device)
         tx.afterCommit { replies.add(gates) }
+    }
+
+    /// In Wiegand mode IronLogic compares three bytes. A reversed number cannot be cut, so a width that was chosen for it stays.
+    ///
+    /// A row that somebody holds is passed over: the next status says the same.
+    private static func narrowToWiegand(_ device: Device, in tx: borrowing Transaction) throws {
+        let cards = device.settings.cards
+        guard device.settings.make == .ironLogic, cards.bits != 24, !cards.isReversed || cards.bits == nil else { return }
+        try tx.execute(
+            """
+            update device set settings = jsonb_set(settings, '{cards,bits}', '24')
+            where id = (select id from device where id = \(device.id) and version = \(device.version) for no key update skip locked)
+            """)
+        SendLists.wake(after: tx)
     }
 }
 
@@ -44,7 +63,7 @@ struct ReadStatus: Sendable, Equatable {
 }
 
 extension ReadStatus: Decodable {
-    private enum Field: String, CodingKey { case list, fire, problem }
+    private enum Field: String, CodingKey { case list, fire, problem, readerProtocol, deviceType, refusedCall }
 
     init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: Field.self)
@@ -57,5 +76,10 @@ extension ReadStatus: Decodable {
         }
         status = GateStatus(list: value(of: .list), fire: value(of: .fire), problem: value(of: .problem))
         fault = isWrong ? .wrongFields : status.problem?.isEmpty == false ? .reportsProblem : nil
+        // These are the bridge's. Another device may have fields of the same names for itself, so a wrong one is no fault.
+        status.readerProtocol = value(of: .readerProtocol)
+        status.deviceType = value(of: .deviceType)
+        status.refusedCall = value(of: .refusedCall)
+        if fault == .reportsProblem, status.deviceType == ZKTecoPush.accessControlType { fault = .accessControlMode }
     }
 }

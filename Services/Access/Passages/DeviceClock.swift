@@ -33,8 +33,9 @@ enum DeviceClock {
             if abs(ahead) > tolerance {
                 let set = deviceTime.addingTimeInterval(-ahead)
                 let possible = set <= receivedAt && set > receivedAt.addingTimeInterval(-oldestStored)
+                let isBefore = isStored && precedesReset(deviceTime, sentAt: sentAt, receivedAt: receivedAt)
                 return Verdict(
-                    occurredAt: possible ? set : receivedAt, isRepaired: true, aheadSeconds: seconds(ahead))
+                    occurredAt: possible ? set : isBefore ? deviceTime : receivedAt, isRepaired: true, aheadSeconds: seconds(ahead))
             }
         }
         let ahead = deviceTime.timeIntervalSince(receivedAt)
@@ -43,6 +44,11 @@ enum DeviceClock {
             return Verdict(occurredAt: receivedAt, isRepaired: true, aheadSeconds: seconds(ahead))
         }
         return Verdict(occurredAt: min(deviceTime, receivedAt), isRepaired: false, aheadSeconds: nil)
+    }
+
+    /// Whether a reading was stored while the clock was still right, which has started anew since.
+    static func precedesReset(_ deviceTime: Date, sentAt: Date, receivedAt: Date) -> Bool {
+        sentAt < receivedAt - oldestStored && (receivedAt - oldestStored...receivedAt).contains(deviceTime)
     }
 
     /// Reads a time as devices write it: ISO 8601, with or without fractions of a second, and with `T` or a space before the hour.

@@ -169,6 +169,20 @@ struct ReadingMessage: Sendable, Equatable {
         isStored = wire.isBatch
     }
 
+    /// The places of its readings whose time is lost, and that stand among those of earlier days.
+    func oldWithoutTime(receivedAt: Date, in zone: SchoolZone) -> Set<Int> {
+        guard readings.count > 1 else { return [] }
+        let days = readings.map { reading -> Day? in
+            guard var time = reading.deviceTime else { return nil }
+            if let sentAt, !DeviceClock.precedesReset(time, sentAt: sentAt, receivedAt: receivedAt) {
+                time += receivedAt.timeIntervalSince(sentAt)
+            }
+            // A calendar is asked only about the centuries around ours.
+            return abs(time.timeIntervalSince(receivedAt)) < 100 * 365 * 86_400 ? zone.day(of: time) : nil
+        }
+        return LogAges(of: days, today: zone.day(of: receivedAt), oldest: Int(DeviceClock.oldestStored / 86_400)).oldWithoutTime
+    }
+
     private static func key(of one: Sent, _ card: String, boot: Int64?, _ result: Reading.Result) -> String {
         if let boot, let sequence = one.seq { return "\(boot)/\(sequence)" }
         if let key = one.key?.text { return key }

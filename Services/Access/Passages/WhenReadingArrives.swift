@@ -12,13 +12,18 @@ enum WhenReadingArrives {
         var arrivals: [RecordReadings.Arrival] = []
         // Of each message.
         var understood: [Result<Range<Int>, ReadingMessage.Refused>] = []
+        // The messages of which old readings were left out.
+        var shortened: Set<Int> = []
         for (message, name) in zip(messages, names) {
             let device = senders.devices[name]
             do throws(ReadingMessage.Refused) {
                 let read = try ReadingMessage(
                     message.body, from: name, zone: senders.zone(of: device), cards: (device?.settings.cards ?? CardFormat()).read)
-                understood.append(.success(arrivals.count..<arrivals.count + read.readings.count))
-                arrivals += read.readings.map {
+                let old = read.oldWithoutTime(receivedAt: message.receivedAt, in: senders.zone(of: device))
+                if !old.isEmpty { shortened.insert(understood.count) }
+                let readings = read.readings.indices.filter { !old.contains($0) }.map { read.readings[$0] }
+                understood.append(.success(arrivals.count..<arrivals.count + readings.count))
+                arrivals += readings.map {
                     RecordReadings.Arrival(
                         reading: $0, receivedAt: message.receivedAt, sentAt: read.sentAt, isStored: read.isStored)
                 }
@@ -35,7 +40,8 @@ enum WhenReadingArrives {
             select * from unnest(\(names), \(messages.map(\.receivedAt)), \(messages.map { Bytes($0.body) }), \(outcomes))
             """)
         let result = try RecordReadings(arrivals: arrivals).run(from: senders, in: transaction, outbox: outbox)
-        let findings = understood.map { outcome -> Finding in
+        let findings = understood.enumerated().map { index, outcome -> Finding in
+            if shortened.contains(index) { return Finding(fault: .oldWithoutTime) }
             switch outcome {
             case .failure(let refused): return Finding(fault: fault(refused))
             case .success(let indices):

@@ -19,7 +19,7 @@ final class LinkOfTests: BridgeLink {
         var memories: [String: ControllerMemory] = [:]
         var published: [(device: String, message: EdgeMessage)] = []
         var questions: [GateQuestion] = []
-        var refusals: [DeviceMessage.Fault] = []
+        var refusals: [RefusedCall.Reason] = []
         var isBrokerAway = false
         var isMemoryAway = false
         /// What Access says to a question; nil: it never answers.
@@ -64,7 +64,7 @@ final class LinkOfTests: BridgeLink {
 
     func lastMemory(of device: BridgedDevice) -> ControllerMemory? { with { $0.memories[device.name] } }
 
-    func noteRefusal(_ fault: DeviceMessage.Fault, of device: BridgedDevice, from address: String) { with { $0.refusals.append(fault) } }
+    func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) { with { $0.refusals.append(refused.reason) } }
 }
 
 /// Calls a bridge as a controller does, without a socket.

@@ -31,7 +31,7 @@ import Web
         ] {
             #expect(try await caller.say().status == status)
         }
-        #expect(site.link.with { $0.refusals } == [.wrongPassword, .wrongPassword, .wrongAddress])
+        #expect(site.link.with { $0.refusals } == [.wrongPassword, .wrongPassword, .unknownCaller, .unknownCaller, .wrongAddress])
         #expect(try await site.client.get("/ironlogic").status == 404)
     }
 
@@ -46,6 +46,29 @@ import Web
     func addresses(serial: String, peer: String, forwarded: String?, status: Int) async throws {
         let caller = BridgeClient(bridge: site.client.bridge, peer: peer, forwardedFor: forwarded)
         #expect(try await caller.get("/iclock/ping?SN=\(serial)").status == status)
+    }
+
+    @Test(
+        "a controller without fields for name and password has them in its address",
+        arguments: [
+            ("gate-1.secret", 200), ("device.gate-1.secret", 200), ("gate-1.wrong", 401), ("gate-1.", 401), ("gate-1", 401), (".", 401),
+            ("%", 401), ("hall.secret", 401), ("gate-2.secret", 403),
+        ])
+    func keyInAddress(key: String, status: Int) async throws {
+        #expect(try await client(nil).post("/ironlogic?key=\(key)", #"{"sn":1,"messages":[]}"#).status == status)
+    }
+
+    @Test("the first step of Basic is no refusal; a caller that never gives a password is told once a minute, and a flood is bounded")
+    func withoutPassword() async throws {
+        for _ in 0..<5 {
+            try await client(nil).say(sn: 1)
+            try await client("gate-1").say(sn: 1)
+            try await client(nil).say(sn: 2)
+        }
+        try await eventually("one is told") { site.link.with { $0.refusals } == [.noPassword] }
+        site.pass(seconds: 60)
+        for number in 0..<100 { try await client(nil).say(sn: number / 2) }
+        try await eventually("few are told") { site.link.with { $0.refusals.count } == 1 + Strangers.mostToldInMinute }
     }
 
     @Test("guessing is bounded by name and by address, for a minute, and shuts out no neighbour")
@@ -64,7 +87,7 @@ import Web
     @Test("every problem has its Russian") func russian() {
         let all: [BridgeProblem] = [
             .unreadableCall, .callTooLarge, .unreadableRecords(1), .outdatedRecords(1), .unknownAccessPoint(nil), .full, .additionsRefused,
-            .removalsRefused, .commandRefused, .noConfirmation,
+            .removalsRefused, .commandRefused, .noConfirmation, .oldRecordsWithoutTime(1), .accessControlMode, .unknownTable,
         ]
         #expect(all.filter { !GateVerdict.catalogue.hasText($0.english) }.isEmpty)
     }

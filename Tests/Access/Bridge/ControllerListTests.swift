@@ -38,6 +38,16 @@ import Testing
         #expect(!site.statuses.contains { $0.list == 1 || $0.problem != nil })
     }
 
+    @Test("while all cards are written in another form, the controller asks online")
+    func rewriting() async throws {
+        var controller = try await loaded(1...100)
+        try site.send(version: 2, add: 101...200)
+        try await controller.call(site.client)
+        #expect(controller.isOnline)
+        try await controller.settle(site.client)
+        #expect(!controller.isOnline && controller.cards == Set(101...200))
+    }
+
     @Test("a three-byte card has flag 32, and a command has no other fields than its own")
     func fields() async throws {
         var controller = try await loaded(1...1)

@@ -74,6 +74,53 @@ import Testing
         #expect(try await TendBridge(database: site.database, link: nil, logger: NotedLog().logger).round() == 1)
     }
 
+    @Test("a printed number is a short code, the Wiegand mode makes all of them short, and an older version's list is made anew")
+    func shortCodes() async throws {
+        let site = SchoolWithLists()
+        let masha = UUID.v7()
+        let settings = DeviceSettings(make: .ironLogic, cards: CardFormat(notation: .hex12, bits: 40), keepsList: true)
+        let made = try await register("gate-1", settings, at: site)
+        try await site.place([masha], at: site.school)
+        try await site.issue("11BC614E", to: masha)
+        try await site.issue("7F22AA0002", to: masha)
+        _ = try await site.sent()
+        try await site.database.execute("update allow_list set format = 'hex12 40 plain'")
+        try await site.say("{}", from: "gate-1")
+        _ = try await site.sent()
+        let client = BridgeClient(bridge: copy(of: site).bridge, user: "gate-1", password: made.password)
+        var controller = ModelController()
+        try await controller.settle(client)
+        #expect(controller.cards == [0xBC614E, 0x7F_22AA_0002])
+        try await eventually("the list is confirmed") { try await site.state(of: "gate-1")?.isConfirmed == true }
+
+        try await client.say(#"{"id":1,"operation":"power_on","active":1,"mode":0,"reader_protocol":"wiegand"}"#)
+        try await eventually("it sees 24 bits") { try await site.count("device where settings #>> '{cards,bits}' = '24'") == 1 }
+        _ = try await site.sent()
+        try await controller.settle(client)
+        #expect(controller.cards == [0xBC614E, 0xAA0002])
+    }
+
+    @Test("a call without a password is shown at the devices that may have made it, by either bridge, and is no sign of life")
+    func refusedCalls() async throws {
+        let site = SchoolWithLists()
+        site.now = Date()
+        for (name, addresses) in ["new": [], "listed": ["192.168.1.0/24"], "elsewhere": ["203.0.113.7"], "working": []] {
+            _ = try await register(name, DeviceSettings(make: .ironLogic, addresses: addresses), at: site)
+        }
+        _ = try await register("hall", DeviceSettings(make: .sigur), at: site)
+        try await site.say("{}", from: "working")
+        let client = BridgeClient(bridge: copy(of: site).bridge)
+        for _ in 0..<2 { try await client.say() }
+        try await eventually("it is noted") { try await site.count("device_message where fault = 'noPassword'") > 0 }
+        try await site.say(#"{"refusedCall":{"reason":"wrongPassword","address":"10.0.0.7","nameEnding":""}}"#, from: "hall")
+        let shown = try await site.database.rows(
+            "select name || ' ' || body from device_message join device d on d.id = device_id where kind = 'call' order by name",
+            as: String.self)
+        #expect(shown == ["hall 10.0.0.7", "listed 192.168.1.40 …123", "new …123"])
+        let health = try await site.database.read { [school = site.school] in try DeviceHealth.all(of: school, at: Date(), in: $0) }
+        #expect(health.values.count { $0.heardAt != nil } == 1 && health.values.count { $0.fault != nil } == 3)
+    }
+
     @Test("AX-01: a terminal's own user 1 is not the list's user 1")
     func terminalUsers() async throws {
         let site = SchoolWithLists()

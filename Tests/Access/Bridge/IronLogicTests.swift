@@ -83,8 +83,8 @@ import Testing
         let site = site()
         let bad = ["17", #"{"event":[]}"#, event(4, "yesterday"), event(4, card: "BC614G")]
         let reset = [event(4, "2000-01-01 00:00:09"), event(4, "2000-00-00 00:00:09")]
-        #expect(taken(try await site.client.say(events(bad + [event(4, "2026-05-20 08:00:00")] + reset))) == 7)
-        #expect(site.readings().map(\.at) == ["2000-01-01T00:00:09", nil])
+        #expect(taken(try await site.client.say(events(bad + [event(4, "2026-05-20 08:00:00"), event(4)] + reset))) == 8)
+        #expect(site.readings().map(\.at) == ["2026-12-01T08:05:11", "2000-01-01T00:00:09", nil])
         try await site.reports(.unreadableRecords(4))
         try await site.reports(.outdatedRecords(1))
         #expect(BridgeProblem.unreadableRecords(4).text == "Пропущено нечитаемых записей: 4.")

@@ -1,4 +1,5 @@
 import Foundation
+import HTTPTypes
 import Kernel
 import Support
 import Testing
@@ -60,6 +61,52 @@ import Testing
             #expect(try await site.client.post("/iclock/\(path)?SN=ABC123&table=\(table)", body).text == "OK")
         }
         #expect(site.link.with { $0.published.isEmpty && $0.memories.isEmpty && $0.refusals.isEmpty })
+    }
+
+    @Test(
+        "a terminal in access-control mode is refused, gets no commands, and is reported until it is switched",
+        arguments: ["cdata?options=all&DeviceType=acc", "registry?", "push?", "cdata?table=rtlog", "cdata.aspx?table=rtstate"])
+    func accessControl(path: String) async throws {
+        try site.send(version: 1, add: [1])
+        #expect(try await site.client.send(path.contains("options") ? .get : .post, "/iclock/\(path)&SN=ABC123", []).status == 501)
+        site.pass(seconds: 60)
+        #expect(try await poll(users: 0).isEmpty)
+        try await eventually("both calls are reported") { site.statuses.count == 2 }
+        #expect(try site.statuses.allSatisfy { ReadStatus(try $0.edgeJSON()).fault == .accessControlMode })
+        #expect(try await site.client.get("/iclock/cdata?SN=ABC123&options=all&DeviceType=att").status == 200)
+        #expect(try await poll(users: 0).count == 1 && site.memory.state.problem == nil)
+    }
+
+    @Test("a table that may hold passages is not acknowledged", arguments: ["&table=tabledata&tablename=transaction", ""])
+    func unknownTable(query: String) async throws {
+        #expect(try await site.client.post("/iclock/cdata?SN=ABC123" + query, "pin=1").status == 501)
+        try await site.reports(.unknownTable)
+    }
+
+    @Test("a record with a reset clock among old ones is left out, however the log is cut into calls and repeated", arguments: 1...9)
+    func oldLog(size: Int) async throws {
+        let days = [
+            "2026-03-02", "2000-01-01", "2000-01-01", "2026-11-30", "2000-01-01", "2026-12-01", "2000-01-01", "2026-12-01", "2000-01-01",
+        ]
+        let lines = days.enumerated().map { "\($0 + 1)\t\($1) 07:00:0\($0)\t0\n" }
+        for start in stride(from: 0, to: lines.count, by: size) {
+            for _ in 0..<2 { try await site.client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", lines[start...].prefix(size).joined()) }
+        }
+        #expect(Set(site.readings().map(\.user)) == [4, 6, 7, 8, 9])
+        #expect(site.statuses.contains { $0.problem?.contains("со сброшенными часами") == true })
+    }
+
+    @Test("a reset clock is old before an old record or when it has run for days, and new long after an old log")
+    func resetClock() async throws {
+        let cases: [(days: [String], kept: [Int?])] = [
+            (["2000-01-01", "2026-11-30"], [2]), (["2000-01-01", "2000-01-05"], []), (["2000-01-01"], [1]),
+        ]
+        for (days, kept) in cases {
+            let lines = days.enumerated().map { "\($0 + 1)\t\($1) 07:00:0\(kept.count + days.count)\t0\n" }
+            try await site.client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", lines.joined())
+            #expect(site.readings().map(\.user) == kept)
+            site.pass(seconds: 3600)
+        }
     }
 
     @Test("AX-02: users get a card and no name, apart from the terminal's own; a removal goes first; the version is confirmed last")

@@ -14,6 +14,8 @@ UNKNOWN_CARD, OPENED, REFUSED, PASSED, NOBODY_PASSED = 2, 4, 6, 16, 40
 RESTART = 20
 NORMAL, LOCKED, FREE = 0, 1, 2
 THREE_BYTES, ALWAYS = 32, 255
+#: Of every EM-Marine chip here. It is not printed on the card.
+FIFTH_BYTE = 0x7F << 32
 #: The fields of each command, beside `id` and `operation`. A controller ignores a command that has others.
 COMMANDS = {
     "set_active": {"active", "online"}, "add_cards": {"cards"}, "del_cards": {"cards"}, "clear_cards": set(), "set_mode": {"mode"},
@@ -23,7 +25,10 @@ TIME = "%Y-%m-%d %H:%M:%S"
 
 
 class IronLogic(Gate):
-    """It gets its commands in the answers to its own calls, and confirms each in the next call."""
+    """It gets its commands in the answers to its own calls, and confirms each in the next call.
+
+    With 24 bits it is in Wiegand mode. With 32 or 40 its reader speaks iButton, and sends the whole code of MIFARE or EM-Marine.
+    """
 
     kind = "IronLogic"
     batch = 40
@@ -34,12 +39,17 @@ class IronLogic(Gate):
         self.serial = random.randrange(40_000, 60_000)
         self.is_active = self.asks_online = False
         self.mode, self.poll_seconds = NORMAL, 10
-        self.cards: set[int] = set()
+        self.path = "/ironlogic"
+        #: The flags of each stored code.
+        self.cards: dict[int, int] = {}
         self.events: list[dict] = []
         self.confirmations: list[dict] = []
 
     def knows(self, card: int) -> bool:
-        return self.seen(card) in self.cards
+        return self.seen(card) in self.cards or self.cards.get(card & 0xFFFFFF) == THREE_BYTES
+
+    def seen(self, card: int) -> int:
+        return super().seen(card | FIFTH_BYTE)
 
     @property
     def cards_kept(self) -> int:
@@ -69,7 +79,9 @@ class IronLogic(Gate):
     def exchange(self) -> bool:
         state = {"active": int(self.is_active), "mode": self.mode}
         if not self.is_active:
-            self._call({"operation": "power_on", "fw": "3.28", "conn_fw": "1.0.128", "controller_ip": "192.168.0.79", **state})
+            # No published body shows the word for iButton.
+            about = {"fw": "3.28", "conn_fw": "1.0.128", "reader_protocol": "wiegand" if self.bits == 24 else "ibutton"}
+            self._call({"operation": "power_on", "controller_ip": "192.168.0.79", **about, **state})
             return self.is_active
         if self.events:
             told = self.events[:self.batch]
@@ -98,7 +110,7 @@ class IronLogic(Gate):
     def _call(self, message: dict | None, seconds: float = 30) -> dict:
         """Sends a message with the confirmations that are due, obeys the commands of the answer, and gives the reply to the message."""
         own = [{"id": random.randrange(1, 2**31), **message}] if message else []
-        reply = self.caller.post_json("/ironlogic", {"type": "Z5RWEB", "sn": self.serial, "messages": self.confirmations + own}, seconds)
+        reply = self.caller.post_json(self.path, {"type": "Z5RWEB", "sn": self.serial, "messages": self.confirmations + own}, seconds)
         self.confirmations = []
         require(len(reply.content) <= LONGEST_ANSWER, "an answer of more than 2 kB", len(reply.content))
         answer = reply.object()
@@ -125,14 +137,14 @@ class IronLogic(Gate):
                 require(all(type(command[field]) is int for field in ("active", "online")), "active and online are numbers", command)
                 self.is_active, self.asks_online = command["active"] == 1, command["online"] == 1
             case "add_cards":
-                flags = THREE_BYTES if self.bits == 24 else 0
                 for card in command["cards"]:
-                    # A short code matches on three bytes, whatever the reader sees.
-                    is_right = set(card) == {"card", "flags", "tz"} and card["flags"] in (flags, THREE_BYTES) and card["tz"] == ALWAYS
-                    require(is_right, f"a card for a reader of {self.bits} bits that opens always", card)
-                    self.cards.add(self._number(card))
+                    is_right = set(card) == {"card", "flags", "tz"} and card["flags"] in (0, THREE_BYTES) and card["tz"] == ALWAYS
+                    require(is_right, "a card that opens always", card)
+                    require(card["flags"] == 0 or self._number(card) < 1 << 24, "a short code has three bytes", card)
+                    self.cards[self._number(card)] = card["flags"]
             case "del_cards":
-                self.cards -= {self._number(card) for card in command["cards"]}
+                for card in command["cards"]:
+                    self.cards.pop(self._number(card), None)
             case "clear_cards":
                 self.cards.clear()
             case "set_mode":

@@ -3,6 +3,7 @@
 That simulator speaks the protocol. Added here are HTTP, the cards of its users, its clock, and the checks of our answers.
 """
 
+import contextlib
 import datetime
 import email.utils
 import re
@@ -12,7 +13,7 @@ from zoneinfo import ZoneInfo
 from fingerprint_attendance.testing import ADMSDeviceSimulator
 
 from .calls import Caller, Reply
-from .gate import Gate, require
+from .gate import Away, Breach, Gate, require
 
 STATUS = {"in": 0, "out": 1}
 BY_CARD = 4
@@ -111,6 +112,18 @@ class ZKTeco(Gate):
             if len(self.terminal.executed) > done:
                 self.users = {user["card"]: number for number, user in self.terminal.users.items()}
         return bool(commands or self.untold)
+
+    def call_in_access_control_mode(self) -> None:
+        """As a terminal that was never switched to attendance, by what integrators publish. It forgets a passage that is acknowledged."""
+        passage = f"time={self.clock():%Y-%m-%d %H:%M:%S}\tpin=1\tcardno=9262882\teventaddr=1\tevent=0\tinoutstatus=0\tindex=1\n"
+        caller = self.client.caller
+        self.has_options = False
+        with contextlib.suppress(Away):
+            caller.call("GET", f"/iclock/cdata?SN={self.terminal.serial}&options=all&pushver=3.1.2&DeviceType=acc")
+        with contextlib.suppress(Away):
+            reply = caller.call("POST", f"/iclock/cdata?SN={self.terminal.serial}&table=rtlog", passage.encode())
+            raise Breach(f"a passage that nobody keeps is acknowledged: {reply.content!r}")
+        caller.call("GET", f"/iclock/getrequest?SN={self.terminal.serial}")
 
     def _shake_hands(self) -> None:
         options = self.terminal.handshake()

@@ -106,9 +106,13 @@ final class HostedLink: BridgeLink {
         (try? record(of: device).id).flatMap { id in memories.withLock { $0[id]?.memory } }
     }
 
-    func noteRefusal(_ fault: DeviceMessage.Fault, of device: BridgedDevice, from address: String) async throws {
-        let message = DeviceMessage(device: device.name, kind: .call, receivedAt: Date(), body: address.utf8, fault: fault)
-        try await database.transaction { try DeviceMessage.note([message], in: $0) }
+    func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) async throws {
+        let named = try device.map { [try record(of: $0)] }
+        try await database.transaction { tx in
+            var devices = named ?? []
+            if named == nil { devices = try Device.all(in: tx).filter { $0.settings.make == make } }
+            try refused.note(for: devices, at: Date(), in: tx)
+        }
     }
 
     private func record(of device: BridgedDevice) throws -> Device {

@@ -12,11 +12,13 @@ struct IronLogicAnswer: Sendable {
     private static let shortCode = "32"
     static let freeMode: Int64 = 2
 
-    static let dialect = CommandPlanner.Dialect(
-        slot: { _, number in card(number).map { ($0, number <= 0xFF_FFFF ? shortCode : "0") } }, isController: true, commandSize: 66,
-        additionSize: 44, removalSize: 24)
-
     private var messages: [String] = []
+
+    static func dialect(for format: CardFormat) -> CommandPlanner.Dialect {
+        CommandPlanner.Dialect(
+            slot: { _, number in card(number).map { ($0, format.isShortCode(number) ? shortCode : "0") } }, isController: true,
+            commandSize: 66, additionSize: 44, removalSize: 24)
+    }
 
     /// Twelve hexadecimal digits; nil for a number that needs more.
     static func card(_ number: UInt64) -> String? {
@@ -26,9 +28,9 @@ struct IronLogicAnswer: Sendable {
 
     /// Whether the controller would open for a card if it held a list.
     static func opens(_ card: String, by list: ReceivedList, on day: Day) -> Bool {
-        guard let seen = UInt64(card, radix: 16) else { return false }
-        let mask = list.format?.bits.map { ~(UInt64.max << $0) } ?? .max
-        return list.cards(on: day).contains { $0.number == seen & ($0.number <= 0xFF_FFFF ? 0xFF_FFFF : mask) }
+        guard let seen = UInt64(card, radix: 16), let format = list.format else { return false }
+        let mask = format.bits.map { ~(UInt64.max << $0) } ?? .max
+        return list.cards(on: day).contains { $0.number == seen & (format.isShortCode($0.number) ? 0xFF_FFFF : mask) }
     }
 
     /// The bytes that are left for commands.

@@ -38,6 +38,9 @@ struct IronLogicCall: Sendable, Equatable {
     private(set) var activation: Int64?
     /// It has started without being active, so it may have been reset.
     private(set) var hasStartedInactive = false
+    private(set) var hasStarted = false
+    /// What it says of its readers when it starts, in lower case. Older firmware says nothing.
+    private(set) var readerProtocol: String?
     /// A ping says that no events are waiting.
     private(set) var hasPinged = false
     private(set) var mode: Int64?
@@ -63,11 +66,12 @@ struct IronLogicCall: Sendable, Equatable {
     }
 
     struct Message: Decodable, Sendable {
-        let id, operation, active, mode, card, reader, success, spacedSuccess: LooseScalar?
+        let id, operation, active, mode, card, reader, success, spacedSuccess, readerProtocol: LooseScalar?
         let events: Lenient<[Lenient<Event>]>?
 
         private enum CodingKeys: String, CodingKey {
             case id, operation, active, mode, card, reader, success, events
+            case readerProtocol = "reader_protocol"
             /// As the maker's document prints it.
             case spacedSuccess = "success "
         }
@@ -85,6 +89,8 @@ struct IronLogicCall: Sendable, Equatable {
             switch message.operation?.text {
             case "power_on":
                 (activation, mode, hasStartedInactive) = (id, message.mode?.number, message.active?.number != 1)
+                hasStarted = true
+                readerProtocol = message.readerProtocol?.text?.lowercased()
             case "ping":
                 (hasPinged, mode) = (true, message.mode?.number)
                 if message.active?.number == 0 { activation = id }
@@ -122,7 +128,7 @@ struct IronLogicCall: Sendable, Equatable {
         let reading = BridgedReading(
             key: "\(time.text)/\(code)/\(card)", at: time.iso, card: card, form: CardNumber.Notation.hex12.rawValue,
             direction: device.settings.way(code % 2 == 0 ? .entered : .left), result: result)
-        translation.add(reading, of: time.day, today: device.zone.day(of: now))
+        translation.add(reading, of: time.day)
     }
 
     /// Twelve digits in upper case.

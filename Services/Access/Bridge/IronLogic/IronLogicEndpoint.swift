@@ -21,12 +21,14 @@ struct IronLogicEndpoint {
         let isBusy: Bool
         let version: Int64?
         let problem: BridgeProblem?
+        let readerProtocol: String?
     }
 
     func reply() async throws -> BridgeReply {
         let device = try await bridge.signIn(call, as: .ironLogic).device
         let wire = try await bridge.json(IronLogicCall.Wire.self, of: call, from: device, upTo: Self.mostBytes)
         let said = IronLogicCall(wire, from: device, now: call.now)
+        bridge.strangers.signedIn(FailedSignIns.Caller(address: call.address, name: said.serial ?? ""))
         let deadline = said.questions.isEmpty ? CallDeadline(in: Bridge.patience) : call.answerDeadline
         var answer = IronLogicAnswer()
         for question in said.questions { answer.grant(try await grants(question, at: device), to: question.id) }
@@ -45,7 +47,7 @@ struct IronLogicEndpoint {
         if let turn {
             for command in turn.commands { answer.add(command) }
             if turn.tellsFire { await tellFire(of: device, by: deadline) }
-            await bridge.report(turn.problem, list: turn.version, of: device, at: call.now)
+            await bridge.report(turn.problem, list: turn.version, readerProtocol: turn.readerProtocol, of: device, at: call.now)
         }
         let interval = turn?.isBusy == true ? 1 : device.settings.pollSeconds
         return BridgeReply(json: answer.json(clock: WallClock(bridge.clock(), in: device.zone), interval: interval))
@@ -85,17 +87,20 @@ struct IronLogicEndpoint {
     {
         for confirmation in said.confirmations { memory.state.confirm(confirmation.id, confirmation.isDone ? .done : .failed, at: now) }
         memory.state.called(by: said.serial, at: now)
+        if said.hasStarted { memory.state.readerProtocol = said.readerProtocol }
         if said.hasStartedInactive, !memory.state.held.isEmpty { memory.state.doubtCards() }
         if memory.state.isFree == true, let mode = said.mode, mode != IronLogicAnswer.freeMode { memory.state.isFree = nil }
         if let fire = said.fire { memory.state.hasUntoldFire = fire == .wasOn }
         let isOnline = CommandPlanner.wantsOnline(device, memory)
         // A controller that does not get this `set_active` asks for it again.
         if said.activation != nil { memory.state.isOnline = isOnline }
-        let commands = CommandPlanner(IronLogicAnswer.dialect, for: device, room: room, now: now).commands(for: &memory)
+        let dialect = IronLogicAnswer.dialect(for: device.settings.cards)
+        let commands = CommandPlanner(dialect, for: device, room: room, now: now).commands(for: &memory)
         let problem = memory.state.problem
         return Turn(
             commands: commands, isOnline: isOnline, tellsFire: said.hasPinged && memory.state.hasUntoldFire,
-            isBusy: !commands.isEmpty && problem != .noConfirmation, version: memory.confirmedVersion(of: device), problem: problem)
+            isBusy: !commands.isEmpty && problem != .noConfirmation, version: memory.confirmedVersion(of: device), problem: problem,
+            readerProtocol: memory.state.readerProtocol)
     }
 
     /// Tells of a fire input that is still on at the end of a backlog.

@@ -19,6 +19,8 @@ struct CommandPlanner {
 
     /// When a controller has refused so often to remove a card, it is cleared and filled anew.
     private static let mostRemovalFailures = 5
+    /// So many cards can be removed and written in another form within one answer.
+    private static let mostReplacedAtOnce = 20
 
     let dialect: Dialect
     let device: BridgedDevice
@@ -65,6 +67,8 @@ struct CommandPlanner {
             let wanted = Dictionary(slots.map { ($0.slot, $0.content) }, uniquingKeysWith: min)
             guard memory.state.isKnown, memory.state.held == wanted else {
                 memory.state.settled = nil
+                let kept = wanted.keys.count { memory.state.held[$0] != nil }
+                if min(wanted.count, memory.state.held.count) - kept > Self.mostReplacedAtOnce { memory.state.isRefilling = true }
                 return wanted
             }
             (memory.state.settled, memory.state.isRefilling) = (settled, false)

@@ -94,6 +94,12 @@ struct ControllerState: Codable, Sendable, Equatable {
     var hasUntoldFire = false
     /// When a terminal last had fewer users than it had confirmed.
     var miscountedAt: Date?
+    /// What an IronLogic controller said of its readers when it last started.
+    var readerProtocol: String?
+    /// True from a ZKTeco terminal's call in the access-control dialect until one in that of attendance.
+    var isInAccessControlMode: Bool?
+    /// The last call that brought records of earlier days, or without a time.
+    var backlog: Backlog?
     private var serial: String?
     /// To the hour, so that an idle call changes nothing.
     private var calledAt: Date?
@@ -170,6 +176,7 @@ struct ControllerState: Codable, Sendable, Equatable {
 
     /// The worst that is wrong at present.
     var problem: BridgeProblem? {
+        if isInAccessControlMode == true { return .accessControlMode }
         if unanswered >= Self.mostUnanswered { return .noConfirmation }
         if failures.values.contains(where: \.isRemoval) { return .removalsRefused }
         if ControllerCommand.subjects.contains(where: { failures[$0] != nil }) { return .commandRefused }

@@ -38,7 +38,7 @@ struct SigurEndpoint {
     func passages() async throws -> BridgeReply {
         let server = try await signIn()
         let passages = try await bridge.json(SigurServer.Passages.self, of: call, from: server.device, upTo: 4 << 20)
-        let batch = server.translate(passages, now: call.now)
+        let batch = server.translate(passages)
         let deadline = CallDeadline(in: Bridge.patience)
         let unknown = batch.unknownPoints.prefix(5).map {
             EdgeMessage.status(GateStatus(problem: BridgeProblem.unknownAccessPoint($0).text))

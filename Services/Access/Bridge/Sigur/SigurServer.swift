@@ -44,7 +44,7 @@ struct SigurServer: Sendable {
         device.settings.way([1: .left, 2: .entered][sent?.number])
     }
 
-    func translate(_ passages: Passages, now: Date) -> Batch {
+    func translate(_ passages: Passages) -> Batch {
         var batch = Batch()
         let numbered = passages.logs.compactMap { entry in entry.value.flatMap { log in log.logId?.number.map { (id: $0, log: log) } } }
         batch.translations[device.name, default: Translation()].unreadable = passages.logs.count - numbered.count
@@ -54,12 +54,12 @@ struct SigurServer: Sendable {
                 batch.unknownPoints.insert(log.accessPoint?.number)
                 continue
             }
-            Self.take(log, id: id, at: point, now: now, into: &batch.translations[point.name, default: Translation()])
+            Self.take(log, id: id, at: point, into: &batch.translations[point.name, default: Translation()])
         }
         return batch
     }
 
-    private static func take(_ log: Passages.Log, id: Int64, at point: BridgedDevice, now: Date, into translation: inout Translation) {
+    private static func take(_ log: Passages.Log, id: Int64, at point: BridgedDevice, into translation: inout Translation) {
         guard let seconds = log.time?.number, (0..<7_000_000_000).contains(seconds) else { return translation.unreadable += 1 }
         let card = log.keyHex?.text.flatMap { $0.contains { $0 != "0" } ? $0 : nil }
         // Without a card, as after a face or a button, the employee's number counts if there is one.
@@ -71,6 +71,6 @@ struct SigurServer: Sendable {
         let reading = BridgedReading(
             key: "\(id)/\(seconds)", at: point.settings.sendsLocalTime ? String(utc.dropLast()) : utc, card: card, user: user,
             direction: direction(log.direction, at: point))
-        translation.add(reading, of: point.zone.day(of: time), today: point.zone.day(of: now))
+        translation.add(reading, of: point.settings.sendsLocalTime ? Day(daysSince1970: Int(seconds / 86_400)) : point.zone.day(of: time))
     }
 }

@@ -13,7 +13,6 @@ struct StandaloneLink: BridgeLink, ServiceLifecycle.Service {
 
     let statuses: SentStatuses
     private let connections: [String: GateConnection]
-    private let logger: Logger
 
     /// - Throws: `ConfigurationRefused` if the folder cannot be written.
     init(_ file: BridgeFile, logger: Logger) throws {
@@ -23,7 +22,6 @@ struct StandaloneLink: BridgeLink, ServiceLifecycle.Service {
         }
         let statuses = SentStatuses()
         self.statuses = statuses
-        self.logger = logger
         connections = Dictionary(
             uniqueKeysWithValues: file.devices.map { ($0.device.name, GateConnection($0, of: file, statuses: statuses, logger: logger)) })
     }
@@ -64,10 +62,14 @@ struct StandaloneLink: BridgeLink, ServiceLifecycle.Service {
 
     func lastMemory(of device: BridgedDevice) -> ControllerMemory? { connections[device.name]?.file.memory }
 
-    /// Only the log is told: a status would count as a sign of the device's life.
-    func noteRefusal(_ fault: DeviceMessage.Fault, of device: BridgedDevice, from address: String) {
-        logger.warning(
-            "a call was turned away", metadata: ["device": "\(device.name)", "fault": "\(fault.rawValue)", "from": "\(address)"])
+    /// Each connection tells it by itself: the broker may refuse one of them.
+    func note(_ refused: RefusedCall, as make: DeviceMake, of device: BridgedDevice?) async {
+        await withDiscardingTaskGroup { group in
+            for connection in connections.values where connection.device.settings.make == make {
+                guard device == nil || device == connection.device else { continue }
+                group.addTask { try? await connection.publish([.status(GateStatus(refusedCall: refused))]) }
+            }
+        }
     }
 
     private func connection(of device: BridgedDevice) throws -> GateConnection {

@@ -15,21 +15,30 @@ struct ZKTecoEndpoint {
 
     func reply() async throws -> BridgeReply {
         let device = try await bridge.signInTerminal(call)
-        // Some firmware adds `.aspx`.
-        switch (call.request.method, call.path.dropFirst(Self.prefix.count).prefix { $0 != "." }) {
+        if isOfAccessControl {
+            await noteMode(of: device, isAccessControl: true)
+            return try await refusal(.accessControlMode, of: device)
+        }
+        switch (call.request.method, action) {
         case (.get, "cdata") where call.query("options") != nil:
+            await noteMode(of: device, isAccessControl: false)
             return BridgeReply(text: ZKTecoPush.options(for: device, now: call.now))
-        case (.post, "cdata") where call.query("table") == "ATTLOG":
+        case (.post, "cdata") where table == "ATTLOG":
+            if bridge.link.lastMemory(of: device)?.state.isInAccessControlMode == true {
+                await noteMode(of: device, isAccessControl: false)
+            }
             let body = try await bridge.body(of: call, from: device, upTo: Self.mostLogBytes)
-            let (translation, count) = ZKTecoPush.attendance(body, from: device, now: call.now)
+            let (translation, count) = ZKTecoPush.attendance(body, from: device)
             try await bridge.publish(translation, from: device, by: CallDeadline(in: Bridge.patience))
             return BridgeReply(text: "OK: \(count)")
         case (.get, "getrequest"):
             return BridgeReply(text: ZKTecoPush.text(of: try await commands(for: device)))
         case (.post, "devicecmd"):
             try await confirm(ZKTecoPush.returns(try await bridge.body(of: call, from: device, upTo: 256 << 10)), of: device)
+        case (.post, "cdata") where !ZKTecoPush.unwantedTables.contains(table):
+            return try await refusal(.unknownTable, of: device)
         case (.get, "ping"), (.get, "cdata"), (.post, "cdata"), (.post, "fdata"):
-            // Other tables hold names, photographs and biometrics. They are acknowledged, or they would come again, and never read.
+            // Names, photographs and biometrics are acknowledged, or they would come again, and never read.
             try await call.discardBody()
         default:
             throw BridgeReply(.notFound)
@@ -37,10 +46,41 @@ struct ZKTecoEndpoint {
         return BridgeReply(text: "OK")
     }
 
+    /// Without the `.aspx` that some firmware adds.
+    private var action: Substring { call.path.dropFirst(Self.prefix.count).prefix { $0 != "." } }
+
+    private var table: String { call.query("table")?.uppercased() ?? "" }
+
+    /// Whether only a terminal in access-control mode makes this call.
+    private var isOfAccessControl: Bool {
+        call.query("DeviceType")?.lowercased() == ZKTecoPush.accessControlType || action == "registry" || action == "push"
+            || table == "RTLOG" || table == "RTSTATE"
+    }
+
+    /// An error leaves the records in the terminal.
+    private func refusal(_ problem: BridgeProblem, of device: BridgedDevice) async throws -> BridgeReply {
+        try await call.discardBody()
+        await bridge.report(problem, of: device, at: call.now)
+        return BridgeReply(.notImplemented)
+    }
+
+    /// Remembers the mode, for a terminal polls alike in both. The call does not depend on it.
+    private func noteMode(of device: BridgedDevice, isAccessControl: Bool) async {
+        let link = bridge.link
+        try? await withDeadline(.seconds(2)) {
+            try await link.change(memoryOf: device) { memory in
+                // Switching may have erased its users.
+                if memory.state.isInAccessControlMode == true, !isAccessControl { memory.state.doubtCards() }
+                memory.state.isInAccessControlMode = isAccessControl
+            }
+        }
+    }
+
     private func commands(for device: BridgedDevice) async throws -> [NumberedCommand] {
         let (now, users) = (call.now, ZKTecoPush.userCount(in: call.query("INFO")))
-        let (commands, version, problem) = try await change(memoryOf: device) { memory in
+        let (commands, version, problem) = try await change(memoryOf: device) { memory -> ([NumberedCommand], Int64?, BridgeProblem?) in
             memory.state.called(by: device.settings.serial, at: now)
+            guard memory.state.isInAccessControlMode != true else { return ([], nil, .accessControlMode) }
             Self.reconsider(&memory, users: users, now: now)
             let planner = CommandPlanner(ZKTecoPush.dialect, for: device, room: ZKTecoPush.commandsInAnswer, now: now)
             return (planner.commands(for: &memory), memory.confirmedVersion(of: device), memory.state.problem)

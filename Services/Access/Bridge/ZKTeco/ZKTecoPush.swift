@@ -7,6 +7,12 @@ enum ZKTecoPush {
     /// of the same number would replace.
     static let firstListUser = 900_000_000
     static let commandsInAnswer = 50
+    /// The `DeviceType` of a terminal that speaks the other dialect.
+    static let accessControlType = "acc"
+    /// They hold settings, names, photographs and biometrics, and no passages.
+    static let unwantedTables: Set<String> = [
+        "OPTIONS", "OPERLOG", "ERRORLOG", "ATTPHOTO", "BIODATA", "BIOPHOTO", "IDCARD", "USERINFO", "USERPIC", "FINGERTMP", "FACE",
+    ]
 
     static let dialect = CommandPlanner.Dialect(
         slot: { user, number in pin(ofListUser: user).map { ($0, String(number)) } }, isController: false, commandSize: 0, additionSize: 1,
@@ -46,9 +52,9 @@ enum ZKTecoPush {
     /// Reads ATTLOG. Only user, time and status are taken: later fields tell of fingers, faces and temperature.
     ///
     /// - Returns: also how many records there are.
-    static func attendance(_ body: [UInt8], from device: BridgedDevice, now: Date) -> (translation: Translation, count: Int) {
+    static func attendance(_ body: [UInt8], from device: BridgedDevice) -> (translation: Translation, count: Int) {
         var translation = Translation()
-        let (records, today) = (lines(of: body), device.zone.day(of: now))
+        let records = lines(of: body)
         for record in records {
             let fields = record.prefix(100).split(separator: UInt8(ascii: "\t"), omittingEmptySubsequences: false).prefix(3)
                 .map { String(decoding: $0, as: UTF8.self) }
@@ -60,8 +66,7 @@ enum ZKTecoPush {
             // The others are the beginning and end of a break, and of overtime.
             let direction: Direction? = [0: .entered, 1: .left, 2: .left, 3: .entered, 4: .entered, 5: .left][status]
             let key = "\(time.text)/\(status.map(String.init) ?? "")/\(user)"
-            translation.add(
-                BridgedReading(key: key, at: time.iso, user: user, direction: device.settings.way(direction)), of: time.day, today: today)
+            translation.add(BridgedReading(key: key, at: time.iso, user: user, direction: device.settings.way(direction)), of: time.day)
         }
         return (translation, records.count)
     }

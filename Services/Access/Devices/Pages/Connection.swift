@@ -92,6 +92,9 @@ struct Connection: Encodable, Sendable, Equatable {
             add(visit.tr("Address of the server"), base + "/ironlogic")
             add(visit.tr("User name"), device.name)
             add(visit.tr("Password"), password)
+            add(
+                visit.tr("Address, if it has no fields for name and password"),
+                "\(base)/ironlogic?key=\(device.name).\(password ?? visit.tr("PASSWORD"))")
         case .sigur:
             add(visit.tr("Address for decisions"), settings.asksOnline ? base + "/sigur/decision" : nil)
             add(visit.tr("Address for passages"), base + "/sigur/passages")
@@ -102,6 +105,7 @@ struct Connection: Encodable, Sendable, Equatable {
         case .zkTeco:
             let parts = bridge.flatMap(URLComponents.init(string:))
             add(visit.tr("Mode of the controller"), "ADMS (Cloud Server)")
+            add(visit.tr("Device type"), "T&A PUSH")
             add(visit.tr("Address of the server"), parts?.host ?? base)
             add(visit.tr("Port"), parts.map { "\($0.port ?? ($0.scheme == "https" ? 443 : 80))" })
             add("HTTPS", parts.map { $0.scheme == "https" ? visit.tr("switched on") : visit.tr("switched off") })

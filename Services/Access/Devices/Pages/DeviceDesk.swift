@@ -36,6 +36,9 @@ struct DeviceDesk {
         book.form("/access/devices/{device}", .manageDevices, about: device, inputs: Self.inputs, again: again) {
             try await desk.change($0)
         }
+        book.form("/access/devices/{device}/reader", .manageDevices, about: device, inputs: ReaderForm.number, again: again) {
+            try await ReaderForm(desk: desk).answer($0)
+        }
         book.post("/access/devices/{device}/password", .manageDevices, about: device) { try await desk.renewPassword($0) }
         book.post("/access/devices/{device}/end", .manageDevices, about: device) { try await desk.end($0) }
     }

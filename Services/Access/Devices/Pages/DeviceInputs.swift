@@ -105,9 +105,10 @@ struct DeviceInputs: Inputs {
         if make.has(.addresses) { fields.append(form.field(addresses, settings.addresses.joined(separator: ", "))) }
         let notations: [(CardNumber.Notation?, String)] = CardNumber.Notation.allCases.map { ($0, visit.tr($0.english)) }
         let widths: [(Int?, String)] = CardFormat.widths.map { ($0, "\($0)") }
+        let wiegand = make == .ironLogic ? visit.tr("A controller that reports the Wiegand mode sets 24 by itself.") : nil
         var rare = [
             form.field(notation, settings.cards.notation, among: notations, blank: visit.tr("tell by each number")),
-            form.field(bits, settings.cards.bits, among: widths, blank: visit.tr("tell by each number")),
+            form.field(bits, settings.cards.bits, among: widths, blank: visit.tr("tell by each number"), hint: wiegand),
         ]
         if make.has(.pollSeconds) { rare.append(form.field(poll, settings.pollSeconds)) }
         func tick(_ input: Input<Bool>, _ setting: DeviceSettings.Key, _ isOn: Bool, _ label: String) -> [Shown.Tick] {

@@ -28,6 +28,7 @@ struct DevicePage: Page {
     let connection: Connection
     /// How far it has got with the cards that open; empty for a device without a list.
     let list: [String]
+    let reader: ReaderForm.Shown
     let messages: [Message]
     let earlier: [Message]
     let settings: DeviceInputs.Shown
@@ -45,7 +46,9 @@ extension DevicePage {
         for visit: Visit, _ desk: DeviceDesk, errors: FieldErrors = FieldErrors(), password: String? = nil, notice: String? = nil
     ) async throws {
         let (id, now) = (try visit.uuid("device"), visit.now)
-        let form = try await FormRenderer(for: visit, errors: errors)
+        let sent = try await FormRenderer(for: visit, errors: errors)
+        // When the reader's form comes back, the settings show what is stored.
+        let form = errors[ReaderForm.number] == nil ? sent : FormRenderer(for: visit, typed: nil)
         let read = try await desk.database.read { tx in
             guard let device = try Device.device(id, in: tx), !device.isEnded else { throw Problem.notFound }
             return (
@@ -68,6 +71,7 @@ extension DevicePage {
         isPasswordNew = password != nil
         connection = Connection(of: device, password: password, desk.addresses, desk.broker, visit)
         list = device.settings.keepsList ? visit.sentences(about: read.list) : []
+        reader = ReaderForm.shown(for: device, in: sent)
         let all = read.messages.map { message in
             Message(
                 time: visit.format.moment(message.receivedAt, now: now), kind: visit.title(of: message.kind), body: message.body,

@@ -33,7 +33,7 @@ extension Visit {
         case .unreadableCard: tr("The number of the card cannot be read. Check in the settings how the device writes cards.")
         case .unknownNotation: tr("The field «form» names no known notation.")
         case .unknownCard:
-            tr("Nobody at this school has this card. If somebody does, check its notation and the order of its bytes in the settings.")
+            tr("Nobody at this school has this card. If somebody does, press «Set by this card».")
         case .unknownUser: tr("Nobody has this user number. Load the list of the terminal's users.")
         case .unreadableTime: tr("The time cannot be read, so that of its arrival counts. Write it as 2026-12-01T08:05:11+03:00.")
         case .wrongClock: tr("The device's clock is wrong; the time was put right.")
@@ -43,6 +43,13 @@ extension Visit {
         case .reportsProblem: tr("The device reports a problem.")
         case .wrongPassword: tr("The password is wrong.")
         case .wrongAddress: tr("The call came from an address that is not allowed.")
+        case .noPassword:
+            tr("A device of this make calls without name and password. If it is this one, set it up as «How to connect it» says.")
+        case .unknownCaller: tr("A device of this make calls under an unknown name or serial number. If it is this one, correct that.")
+        case .accessControlMode:
+            tr("The terminal is in access-control mode (A&C PUSH), so its passages are not taken. Set its «Device Type» to T&A PUSH.")
+                + " " + tr("Save its log and users first: switching may erase them.")
+        case .oldWithoutTime: tr("Readings with a reset clock among those of earlier days were left out.")
         }
     }
 
@@ -84,6 +91,10 @@ extension Visit {
             said.append(
                 tr("Left out, because only a part of their number is known: %@. Give them anew by the whole one.", numbers(list.tooShort)))
         }
+        if !list.doubtful.isEmpty {
+            said.append(
+                tr("May not open, as only a part of their number is known: %@. Give them anew by the whole one.", numbers(list.doubtful)))
+        }
         return said
     }
 
@@ -101,6 +112,8 @@ extension Visit {
         case nil, .wrongClock: break
         case .reportsProblem: tags.append(.wait(tr("reports a problem")))
         case .wrongPassword, .wrongAddress: tags.append(.wait(tr("is not let in")))
+        case .noPassword, .unknownCaller: tags.append(.wait(tr("perhaps is not let in")))
+        case .accessControlMode: tags.append(.alarm(tr("is in the mode A&C PUSH")))
         default: tags.append(.wait(tr("its last message was wrong")))
         }
         return tags

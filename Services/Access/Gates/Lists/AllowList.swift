@@ -18,7 +18,7 @@ struct AllowList: Sendable, Equatable {
     /// - Returns: the parts in their order; none if it lacks nothing or has no list yet.
     static func message(for device: Device, since: Int64?, in tx: borrowing Transaction) throws -> [GateList] {
         let list = try tx.first(
-            "select id, version from allow_list where school_id = \(device.schoolID) and format = \(key(of: device.settings.cards))",
+            "select id, version from allow_list where school_id = \(device.schoolID) and format = \(key(of: device.settings))",
             as: UUID.self, Int64.self)
         guard let (id, version) = list else { return [] }
         return try AllowList(id: id, version: version).message(since: since, in: tx)
@@ -73,6 +73,8 @@ struct AllowList: Sendable, Equatable {
         let alike: [Card]
         /// Left out, because its reader sees more of them than their numbers say.
         let tooShort: [Card]
+        /// In the list, with zeros for what its reader sees and their numbers do not say.
+        let doubtful: [Card]
 
         var isConfirmed: Bool { held == version }
     }
@@ -82,24 +84,29 @@ struct AllowList: Sendable, Equatable {
         guard device.settings.keepsList else { return nil }
         let found = try tx.record(
             """
-            select l.version, l.cards, l.alike, l.too_short, d.held, d.confirmed_at, d.sent, d.attempts, d.requests, d.repeated_at, d.due_at
+            select l.version, l.cards, l.alike, l.too_short, l.doubtful,
+                d.held, d.confirmed_at, d.sent, d.attempts, d.requests, d.repeated_at, d.due_at
             from list_delivery d join allow_list l on l.id = d.list_id where d.device_id = \(device.id)
             """
         ) { row in
             try (
                 version: row["version", as: Int64.self], cards: row["cards", as: Int.self], alike: row["alike", as: [UUID].self],
-                tooShort: row["too_short", as: [UUID].self], delivery: ListDelivery(row: row)
+                tooShort: row["too_short", as: [UUID].self], doubtful: row["doubtful", as: [UUID].self],
+                delivery: ListDelivery(row: row)
             )
         }
         guard let found else { return nil }
         return State(
             version: found.version, cards: found.cards, held: found.delivery.held, confirmedAt: found.delivery.confirmedAt,
-            isAway: found.delivery.isAway, alike: try Card.these(found.alike, in: tx), tooShort: try Card.these(found.tooShort, in: tx))
+            isAway: found.delivery.isAway, alike: try Card.these(found.alike, in: tx), tooShort: try Card.these(found.tooShort, in: tx),
+            doubtful: try Card.these(found.doubtful, in: tx))
     }
 
-    /// The same text for formats that write cards alike.
-    static func key(of format: CardFormat) -> String {
-        "\(format.notation?.rawValue ?? "any") \(format.bits ?? 0) \(format.isReversed ? "reversed" : "plain")"
+    /// The same text for devices that get the same list.
+    static func key(of settings: DeviceSettings) -> String {
+        let format = settings.cards
+        return "\(format.notation?.rawValue ?? "any") \(format.bits ?? 0) \(format.isReversed ? "reversed" : "plain")"
+            + (settings.make.takesShortCodes ? " short codes" : "")
     }
 }
 

@@ -60,6 +60,14 @@ enum DueLists {
         let schools = Set(statuses.filter(\.device.settings.keepsList).map(\.device.schoolID)).sorted()
         guard !schools.isEmpty else { return }
         try tx.execute("select from list_school where school_id = any(\(schools)) order by school_id for update")
+        // A list that a copy of another version has made by its own rules is made anew.
+        let keepers = statuses.map(\.device).filter(\.settings.keepsList)
+        try tx.execute(
+            """
+            update list_school set review_at = 'epoch' where school_id in (
+                select l.school_id from unnest(\(keepers.map(\.id)), \(keepers.map { AllowList.key(of: $0.settings) })) as gate (id, format)
+                join list_delivery d on d.device_id = gate.id join allow_list l on l.id = d.list_id where l.format <> gate.format)
+            """)
         let named = Dictionary(grouping: statuses, by: \.device.id)
         var changed: [ListKeeper] = []
         for known in try ListKeeper.all(of: schools, in: tx) {

@@ -9,11 +9,14 @@ struct ListContents: Sendable, Equatable {
     private(set) var alike: [UUID] = []
     /// Good cards whose numbers lack bits that the reader sees.
     private(set) var tooShort: [UUID] = []
+    /// Cards in the list that open only if the bits that their numbers lack are zeros.
+    private(set) var doubtful: [UUID] = []
 
     /// - Parameter cards: all of the school.
-    init(of cards: [Card], as format: CardFormat, on day: Day) {
+    init(of cards: [Card], as reader: CardFormat, withShortCodes: Bool = false, on day: Day) {
         for group in Dictionary(grouping: cards, by: \.number.low16).values {
             for card in group where Admission.fault(of: card, on: day) == nil {
+                let format = withShortCodes ? reader.wholeOrShort(for: card.number) : reader
                 // Reading a text back takes time, and matters only where another card could be meant.
                 guard let text = format.write(card.number),
                     let seen = group.count == 1 ? card.number : format.read(text, as: format.notation ?? .hex)
@@ -23,6 +26,7 @@ struct ListContents: Sendable, Equatable {
                 }
                 if case .opens(let meant) = Admission.of(seen, among: group, on: day) {
                     opening[text] = meant
+                    if format.guessesZeros(of: card.number) { doubtful.append(card.id) }
                 } else {
                     alike.append(card.id)
                 }
@@ -30,5 +34,6 @@ struct ListContents: Sendable, Equatable {
         }
         alike.sort()
         tooShort.sort()
+        doubtful.sort()
     }
 }

@@ -15,7 +15,7 @@ struct ReviewLists {
 
     func run(in tx: borrowing Transaction) throws {
         let gates = try Device.all(of: school, in: tx).filter { $0.settings.keepsList && !$0.isEnded }
-        let formats = Dictionary(grouping: gates) { AllowList.key(of: $0.settings.cards) }
+        let formats = Dictionary(grouping: gates) { AllowList.key(of: $0.settings) }
         try tx.pipeline([
             "delete from list_delivery where school_id = \(school) and device_id <> all(\(gates.map(\.id)))",
             "delete from list_user u where u.school_id = \(school) and not exists (select from card c where c.id = u.card_id)",
@@ -27,7 +27,9 @@ struct ReviewLists {
             let cards = try Admission.cards(of: school, in: tx)
             let users = try userNumbers(of: cards, in: tx)
             for (key, own) in formats.sorted(by: { $0.key < $1.key }) {
-                let list = try store(ListContents(of: cards, as: own[0].settings.cards, on: today), as: key, users: users, in: tx)
+                let settings = own[0].settings
+                let contents = ListContents(of: cards, as: settings.cards, withShortCodes: settings.make.takesShortCodes, on: today)
+                let list = try store(contents, as: key, users: users, in: tx)
                 try tx.execute(
                     """
                     insert into list_delivery as known (device_id, school_id, list_id, due_at)
@@ -113,8 +115,8 @@ struct ReviewLists {
         }
         try tx.pipeline([
             """
-            update allow_list set alike = \(contents.alike), too_short = \(contents.tooShort)
-            where id = \(list) and (alike <> \(contents.alike) or too_short <> \(contents.tooShort))
+            update allow_list set alike = \(contents.alike), too_short = \(contents.tooShort), doubtful = \(contents.doubtful)
+            where id = \(list) and (alike <> \(contents.alike) or too_short <> \(contents.tooShort) or doubtful <> \(contents.doubtful))
             """,
             "delete from allow_list_version where list_id = \(list) and replaced_at < \(now - Self.memory)",
             """
