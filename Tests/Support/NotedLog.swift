@@ -5,7 +5,7 @@ import Synchronization
 public final class NotedLog: Sendable {
     private struct Line {
         let message: String
-        let error: String?
+        let metadata: Logger.Metadata
     }
 
     private let lines = Mutex<[Line]>([])
@@ -18,8 +18,11 @@ public final class NotedLog: Sendable {
     public func count(of message: String) -> Int { lines.withLock { $0.count { $0.message == message } } }
 
     /// The errors that were given with it, in their order.
-    public func errors(with message: String) -> [String] {
-        lines.withLock { $0.filter { $0.message == message }.compactMap(\.error) }
+    public func errors(with message: String) -> [String] { values(of: "error", with: message) }
+
+    /// What was given with it under a key, in order.
+    public func values(of key: String, with message: String) -> [String] {
+        lines.withLock { $0.filter { $0.message == message }.compactMap { $0.metadata[key]?.description } }
     }
 
     private struct Handler: LogHandler {
@@ -33,7 +36,7 @@ public final class NotedLog: Sendable {
         }
 
         func log(event: LogEvent) {
-            let line = Line(message: "\(event.message)", error: event.metadata?["error"].map { "\($0)" })
+            let line = Line(message: "\(event.message)", metadata: event.metadata ?? [:])
             log.lines.withLock { $0.append(line) }
         }
     }

@@ -35,14 +35,7 @@ struct MigrateCommand<S: SchoolService>: AsyncParsableCommand {
             }
             await administrator.close()
         }
-        let applied: [String]
-        do {
-            applied = try await Migrations.apply(S.migrations, to: opened.database)
-        } catch {
-            await opened.database.close()
-            throw error
-        }
-        await opened.database.close()
+        let applied = try await MigrationRun(series: S.migrations, configuration: opened.database.configuration, logger: opened.logger).apply()
         print(applied.isEmpty ? "the schema is up to date" : "applied:\n" + applied.map { "  \($0)" }.joined(separator: "\n"))
     }
 }
