@@ -1,3 +1,4 @@
+import CoreMetrics
 import Events
 import Foundation
 import Logging
@@ -78,13 +79,13 @@ private struct Copy {
         try await ChildProcess.run(try await program("psql"), [server.conninfo, "-c", "select pg_promote()"])
     }
 
-    /// Streams the server's log under the name `second` and confirms each commit, as a standby does.
-    private func standby(of server: PrivatePostgres, _ database: Database) async throws -> ChildProcess {
-        let folder = try await setting("data_directory", database) + "-log"
+    /// Streams the server's log under a name and confirms each commit, as a standby does.
+    private func standby(of server: PrivatePostgres, _ database: Database, name: String = "second") async throws -> ChildProcess {
+        let folder = try await setting("data_directory", database) + "-\(name)"
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let standby = try ChildProcess(
-            try await program("pg_receivewal"), ["-d", server.conninfo + " application_name=second", "-D", folder, "--synchronous", "-n"])
-        try await eventually("the standby is connected") { try await database.read { try Standbys.read(in: $0) }.connected == ["second"] }
+            try await program("pg_receivewal"), ["-d", server.conninfo + " application_name=\(name)", "-D", folder, "--synchronous", "-n"])
+        try await eventually("the standby is connected") { try await database.read { try Standbys.read(in: $0) }.connected.contains(name) }
         return standby
     }
 
@@ -161,6 +162,33 @@ private struct Copy {
             #expect(try await started.look() == .wentBack(because: "the timeline changed while this copy was not running"))
             #expect(started.outbox.epoch > copy.outbox.epoch)
         }
+    }
+
+    @Test("Standbys are counted; beside an asynchronous one a failover may have lost commits, even if the heartbeat is there")
+    func asynchronousBeside() async throws {
+        try await withServer { server, database in
+            let metrics = NotedMetrics()
+            let copy = try await withMetricsFactory(metrics) { try await Copy(database) }
+            let standbys = [try await standby(of: server, database), try await standby(of: server, database, name: "third")]
+            defer { for standby in standbys { standby.kill9() } }
+            try await database.execute("alter system set synchronous_standby_names = 'second'")
+            try await database.execute("select pg_reload_conf()")
+            try await eventually {
+                try await database.rows("select sync_state from pg_stat_replication order by 1", as: String.self) == ["async", "sync"]
+            }
+            try await copy.look()
+            #expect(metrics.last("zvonok_database_standbys") == 2)
+            try await database.execute("alter system reset synchronous_standby_names")
+            try await promote(server)
+            #expect(try await copy.look() == .wentBack(because: "the timeline changed, and commits had not waited for every standby"))
+            #expect(copy.outbox.epoch > 1 && metrics.last("zvonok_database_standbys") == 0)
+        }
+    }
+
+    @Test("A commit that may wait for pg_receivewal instead has not waited for the standby", arguments: ["*", "pg_receivewal, a", "a"])
+    func logReceiver(names: String) {
+        let standbys = Standbys(connected: ["a"], synchronousNames: names, synchronousCommit: "on", logReceivers: 1)
+        #expect((standbys.warning == nil) == (names == "a"))
     }
 
     @Test(

@@ -31,6 +31,7 @@ final class DatabaseWatch: RepeatedWork {
     private let epochGauge = Gauge(label: "zvonok_epoch")
     private let wentBackGauge = Gauge(label: "zvonok_database_went_back_timestamp_seconds")
     private let republishingGauge = Gauge(label: "zvonok_republishing_due")
+    private let standbysGauge = Gauge(label: "zvonok_database_standbys")
 
     private struct Memory {
         var heartbeat: HistoryEvidence.Heartbeat?
@@ -102,13 +103,18 @@ final class DatabaseWatch: RepeatedWork {
                 "the database went back in time; the epoch is raised",
                 metadata: ["because": "\(because)", "lostFrom": "\(from)", "epoch": "\(look.epoch)"])
         case .failoverWithoutLoss:
-            logger.notice("a synchronous standby took over; nothing is lost", metadata: ["timeline": "\(look.heartbeat.place.timeline)"])
+            logger.notice(
+                "a standby took over; commits had waited for every connected standby, and no loss was found",
+                metadata: ["timeline": "\(look.heartbeat.place.timeline)"])
         case .raisedByOperator, .unchanged:
             if look.epoch > ownEpoch { logger.notice("a raised epoch is adopted", metadata: ["epoch": "\(look.epoch)"]) }
         }
     }
 
     private func look(after before: Memory, ownEpoch: Int64, in transaction: borrowing Transaction) throws -> Look {
+        // Shown before the lock and the commit, which both hang while the server waits for a dead standby.
+        let standbys = try Standbys.read(in: transaction)
+        standbysGauge.record(standbys.connected.count)
         let (evidence, now) = try evidence(before.heartbeat, ownEpoch: ownEpoch, in: transaction)
         let (verdict, place) = (evidence.verdict, evidence.place)
         var epoch = evidence.epoch
@@ -138,7 +144,7 @@ final class DatabaseWatch: RepeatedWork {
             try transaction.execute(
                 "update database_history set republish_after = clock_timestamp() + make_interval(secs => \(republishDelay))")
         }
-        let heartbeat = try beat(after: before.heartbeat, at: place, in: transaction)
+        let heartbeat = try beat(after: before.heartbeat, at: place, standbys: standbys, in: transaction)
         return Look(verdict: verdict, epoch: epoch, heartbeat: heartbeat, at: now, status: try status(in: transaction))
     }
 
@@ -176,7 +182,7 @@ final class DatabaseWatch: RepeatedWork {
     }
 
     private func beat(
-        after last: HistoryEvidence.Heartbeat?, at place: HistoryEvidence.Place, in transaction: borrowing Transaction
+        after last: HistoryEvidence.Heartbeat?, at place: HistoryEvidence.Place, standbys: Standbys, in transaction: borrowing Transaction
     ) throws -> HistoryEvidence.Heartbeat {
         if last == nil { try transaction.execute("delete from database_heartbeat where seen_at < now() - interval '30 days'") }
         let beat = (last?.beat ?? 0) + 1
@@ -185,7 +191,7 @@ final class DatabaseWatch: RepeatedWork {
             insert into database_heartbeat (copy_id, beat, seen_at) values (\(copyID), \(beat), clock_timestamp())
             on conflict (copy_id) do update set beat = excluded.beat, seen_at = excluded.seen_at
             """)
-        return HistoryEvidence.Heartbeat(beat: beat, place: place, wasSynchronous: try Standbys.read(in: transaction).commitsWait)
+        return HistoryEvidence.Heartbeat(beat: beat, place: place, standbys: standbys)
     }
 
     private func status(in transaction: borrowing Transaction) throws -> Status {

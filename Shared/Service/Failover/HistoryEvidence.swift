@@ -12,13 +12,13 @@ struct HistoryEvidence: Sendable {
     struct Heartbeat: Sendable {
         let beat: Int64
         let place: Place
-        /// Whether commits waited for a standby then.
-        let wasSynchronous: Bool
+        /// The server's standbys at that moment.
+        let standbys: Standbys
     }
 
     enum Verdict: Sendable, Equatable {
         case unchanged
-        /// A synchronous standby took over and has everything that this copy wrote.
+        /// Commits waited for every connected standby, and the one that took over has this copy's last heartbeat.
         case failoverWithoutLoss
         /// The operator has raised the epoch, as after a restore.
         case raisedByOperator
@@ -51,7 +51,12 @@ struct HistoryEvidence: Sendable {
         guard let lastHeartbeat, lastHeartbeat.place == recorded.place else {
             return .wentBack(because: "the timeline changed while this copy was not running")
         }
-        return lastHeartbeat.wasSynchronous
-            ? .failoverWithoutLoss : .wentBack(because: "the timeline changed, and commits had not waited for a standby")
+        let standbys = lastHeartbeat.standbys
+        guard standbys.commitsWait, !standbys.connected.isEmpty else {
+            return .wentBack(because: "the timeline changed, and commits had not waited for a standby")
+        }
+        // A promoted server does not tell which standby it was. One that lags may have the heartbeat and lack what came after it.
+        return standbys.warning == nil
+            ? .failoverWithoutLoss : .wentBack(because: "the timeline changed, and commits had not waited for every standby")
     }
 }

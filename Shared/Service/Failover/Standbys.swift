@@ -9,6 +9,8 @@ public struct Standbys: Sendable, Equatable {
     let synchronousNames: String
     /// The `synchronous_commit` of the service's sessions.
     let synchronousCommit: String
+    /// How many `pg_receivewal` are connected. A commit may wait for one of them instead of a standby.
+    var logReceivers: Int = 0
 
     /// Programs that stream the log and are never promoted.
     private static let backupPrograms = ["pg_basebackup", "pg_receivewal"]
@@ -20,7 +22,9 @@ public struct Standbys: Sendable, Equatable {
                 current_setting('synchronous_standby_names'), current_setting('synchronous_commit')
             """, as: [String].self, String.self, String.self)
         guard let (connected, names, commit) = row else { throw NotReady("the server does not tell its standbys") }
-        return Standbys(connected: connected.filter { !backupPrograms.contains($0) }, synchronousNames: names, synchronousCommit: commit)
+        return Standbys(
+            connected: connected.filter { !backupPrograms.contains($0) }, synchronousNames: names, synchronousCommit: commit,
+            logReceivers: connected.count { $0 == "pg_receivewal" })
     }
 
     /// Whether a commit is acknowledged only after a standby has it.
@@ -36,7 +40,9 @@ public struct Standbys: Sendable, Equatable {
         let (required, names) = parsedNames
         let unnamed = connected.filter { !names.contains("*") && !names.contains($0.lowercased()) }
         if !unnamed.isEmpty { return "commits do not wait for \(Self.list(unnamed)) (not in synchronous_standby_names)" }
-        return connected.count > required ? "commits wait for only \(required) of \(Self.list(connected))" : nil
+        let receivers = names.contains("*") || names.contains("pg_receivewal") ? logReceivers : 0
+        let candidates = connected + Array(repeating: "pg_receivewal", count: receivers)
+        return candidates.count > required ? "commits wait for only \(required) of \(Self.list(candidates))" : nil
     }
 
     /// What there is to say when there is no warning.
