@@ -226,6 +226,9 @@ let wholeTests: [Target] = [
         name: "ArchitectureTests", dependencies: ["Support"], path: "Tests/Architecture", exclude: ["released-flags.txt"],
         swiftSettings: .strict),
     .testTarget(
+        name: "RoundsTests", dependencies: services.map { Target.Dependency(stringLiteral: $0) } + serviceParts + ["Mail", "Support"],
+        path: "Tests/Rounds", exclude: ["Seeds"], swiftSettings: .strict),
+    .testTarget(
         name: "JourneysTests", dependencies: services.map { Target.Dependency(stringLiteral: $0) } + serviceParts + ["Lists", "Support", "Tables", .jwt],
         path: "Tests/Journeys", exclude: ["save_lists.py", "validate_openapi.py"], swiftSettings: .strict),
 ]

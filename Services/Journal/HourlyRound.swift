@@ -20,21 +20,22 @@ struct HourlyRound: RepeatedWork {
     /// - Returns: how many class days were announced anew.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        var count = 0
         let schools = try await database.read { try Directory.schools(in: $0).map(\.id) }
-        for school in schools {
-            try await database.transaction { try FollowTimetable(school: school).run(at: now, in: $0) }
-            count += try await database.transaction { [outbox] in
-                try AnnounceClassDays(school: school).run(at: now, in: $0, outbox: outbox)
+        return try await Round.run(in: database) { round in
+            try await round.each("school", of: schools) { try await serve($0, at: now) }
+            // All of them once after they came into being, and what a command has changed without saying.
+            for school in try await database.rows("select distinct school_id from study_group where told_version < version", as: UUID.self) {
+                try await round.step("school \(school.text)") { _ = try GroupStates.tell(of: school, in: $0, outbox: outbox) }
             }
-            try await database.transaction { [outbox] in
-                _ = try WaitingLines.apply(school: school, at: now, in: $0, outbox: outbox)
-            }
-            try await database.transaction { [outbox] in _ = try RemindOfOwed(school: school).run(at: now, in: $0, outbox: outbox) }
+            try await round.step("old presses") { try LessonPress.sweep(at: now, in: $0) }
         }
-        // All of them once after they came into being, and what a command has changed without saying.
-        try await database.transaction { [outbox] in _ = try GroupStates.tell(in: $0, outbox: outbox) }
-        try await database.transaction { try LessonPress.sweep(at: now, in: $0) }
+    }
+
+    private func serve(_ school: UUID, at now: Date) async throws -> Int {
+        try await database.transaction { try FollowTimetable(school: school).run(at: now, in: $0) }
+        let count = try await database.transaction { try AnnounceClassDays(school: school).run(at: now, in: $0, outbox: outbox) }
+        try await database.transaction { _ = try WaitingLines.apply(school: school, at: now, in: $0, outbox: outbox) }
+        try await database.transaction { _ = try RemindOfOwed(school: school).run(at: now, in: $0, outbox: outbox) }
         return count
     }
 }

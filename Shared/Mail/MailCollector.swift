@@ -34,9 +34,9 @@ public actor MailCollector {
     ///
     /// - Parameters:
     ///   - most: the most letters of one visit.
-    ///   - take: what throws leaves the letter and those after it in the mailbox.
+    ///   - take: nil leaves the letter in the mailbox; what throws leaves the letter and those after it in the mailbox.
     /// - Returns: for how many letters `take` gave true.
-    public func collect(most: Int = 500, _ take: @Sendable (Data) async throws -> Bool) async throws -> Int {
+    public func collect(most: Int = 500, _ take: @Sendable (Data) async throws -> Bool?) async throws -> Int {
         guard let handle = begin() else { throw MailFailure.unreachable("libcurl could not be started") }
         // Says goodbye, by which the server deletes.
         defer { curl_easy_cleanup(handle) }
@@ -45,7 +45,8 @@ public actor MailCollector {
         let numbers = list.split(whereSeparator: \.isNewline).compactMap { $0.split(separator: " ").first.flatMap { Int($0) } }
         var count = 0
         for number in numbers.prefix(most) {
-            if try await take(try ask(handle, "\(number)")) { count += 1 }
+            guard let counts = try await take(try ask(handle, "\(number)")) else { continue }
+            if counts { count += 1 }
             _ = try ask(handle, "\(number)", command: "DELE")
         }
         return count

@@ -206,7 +206,8 @@ import Testing
         let nowhere = try BrokerConfiguration(url: "amqp://access:x@127.0.0.1:\(try freePorts(1)[0])", name: "test")
         let post = GatePost(publisher: Publisher(nowhere, logger: logger), exchange: "school.edge")
         let sender = SendLists(database: site.database, post: post, logger: logger)
-        await #expect(throws: PublishFailure.self) { try await sender.round() }
+        let failed = await #expect(throws: ItemsFailed.self) { try await sender.round() }
+        #expect(failed?.errors.values.first is PublishFailure)
         #expect(try await site.count("list_delivery where attempts = 1 and due_at < now() + interval '11 seconds'") == 1)
         await post.close()
     }

@@ -52,12 +52,7 @@ struct BrokerUsers: RepeatedWork {
         let rights = try await management.get("permissions", as: [Management.Right].self)
         let topics = try await management.get("topic-permissions", as: [Management.Right].self)
         func isOurs(_ user: Management.User) -> Bool { user.tags.names.contains(broker.tag) || given.contains(user.password_hash) }
-        var changed = 0
-        for user in users where isOurs(user) && !wanted.contains(user.name) {
-            try await management.delete("users", user.name)
-            changed += 1
-        }
-        for account in accounts {
+        func mend(_ account: Account) async throws -> Int {
             let (device, name) = (account.device, account.user)
             if let user = users.first(where: { $0.name == name }) {
                 let places = Set(rights.filter { $0.user == name }.map(\.vhost))
@@ -65,18 +60,26 @@ struct BrokerUsers: RepeatedWork {
                     logger.error(
                         "a device is called like somebody else's user of the broker and cannot speak; register it anew under another name",
                         metadata: ["device": "\(device.name)", "user": "\(name)"])
-                    continue
+                    return 0
                 }
                 func has(_ all: [Management.Right], _ patterns: Patterns) -> Bool {
                     all.contains { $0.user == name && $0.vhost == broker.virtualHost && ($0.write, $0.read) == patterns }
                 }
-                if user.password_hash == device.passwordHash, has(rights, account.objects), has(topics, account.keys) { continue }
+                if user.password_hash == device.passwordHash, has(rights, account.objects), has(topics, account.keys) { return 0 }
                 if user.password_hash != device.passwordHash || has(rights, (Self.nothing, Self.nothing)) { try await shutOut(account) }
             }
             try await make(account)
-            changed += 1
+            return 1
         }
-        return changed
+        return try await Round.run(in: database) { round in
+            for user in users where isOurs(user) && !wanted.contains(user.name) {
+                try await round.attempt("broker user \(user.name)") {
+                    try await management.delete("users", user.name)
+                    return 1
+                }
+            }
+            try await round.each("device", of: accounts, id: \.device.id) { try await mend($0) }
+        }
     }
 
     private typealias Patterns = (write: String, read: String)

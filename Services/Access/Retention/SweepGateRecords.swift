@@ -44,14 +44,20 @@ struct SweepGateRecords: RepeatedWork {
 
     /// - Returns: how many rows were deleted.
     func sweep(at now: Date) async throws -> Int {
-        var count = 0
-        if let rawReadingDays { count += try await sweepRawReadings(before: now - Double(rawReadingDays) * 86_400) }
-        if let readingDays { count += try await sweepReadings(before: now - Double(readingDays) * 86_400) }
-        if let readingDays { count += try await sweep(["refusal"], olderThanDays: readingDays, at: now) }
-        if let passageDays {
-            count += try await sweep(["passage", "ended_passage", "passage_correction"], olderThanDays: passageDays, at: now)
+        let schools = try await database.rows("select distinct school_id from device", as: UUID.self)
+        return try await Round.run(in: database) { round in
+            // One item: readings must not go before their raw readings.
+            try await round.attempt("readings") {
+                var count = 0
+                if let rawReadingDays { count += try await sweepRawReadings(before: now - Double(rawReadingDays) * 86_400) }
+                if let readingDays { count += try await sweepReadings(before: now - Double(readingDays) * 86_400) }
+                return count
+            }
+            try await round.each("school", of: schools) { school in
+                try await sweep(["refusal"], of: school, olderThanDays: readingDays, at: now)
+                    + sweep(["passage", "ended_passage", "passage_correction"], of: school, olderThanDays: passageDays, at: now)
+            }
         }
-        return count
     }
 
     private func sweepRawReadings(before cutoff: Date) async throws -> Int {
@@ -71,19 +77,18 @@ struct SweepGateRecords: RepeatedWork {
     }
 
     /// Whole days go, by the clock of each school.
-    private func sweep(_ tables: [String], olderThanDays days: Int, at now: Date) async throws -> Int {
+    private func sweep(_ tables: [String], of school: UUID, olderThanDays days: Int?, at now: Date) async throws -> Int {
+        guard let days else { return 0 }
         var count = 0
-        for school in try await database.rows("select distinct school_id from device", as: UUID.self) {
-            let firstKept = try await database.read { try Directory.zone(of: school, in: $0) }.day(of: now) - days
-            for table in tables {
-                count += try await batches.run { limit in
-                    try await database.execute(
-                        """
-                        delete from \(unescaped: table) where ctid = any(array(
-                            select ctid from \(unescaped: table) where school_id = \(school) and day < \(firstKept)
-                            order by day limit \(limit) for update skip locked))
-                        """)
-                }
+        let firstKept = try await database.read { try Directory.zone(of: school, in: $0) }.day(of: now) - days
+        for table in tables {
+            count += try await batches.run { limit in
+                try await database.execute(
+                    """
+                    delete from \(unescaped: table) where ctid = any(array(
+                        select ctid from \(unescaped: table) where school_id = \(school) and day < \(firstKept)
+                        order by day limit \(limit) for update skip locked))
+                    """)
             }
         }
         return count

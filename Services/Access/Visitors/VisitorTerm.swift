@@ -39,10 +39,10 @@ struct ForgetVisitors: RepeatedWork {
 
     /// - Returns: how many visits ended and how many visitors were forgotten.
     func forget(at now: Date) async throws -> Int {
-        var count = 0
-        for school in try await database.read({ try Directory.schools(in: $0) }) {
+        let schools = try await database.read { try Directory.schools(in: $0) }
+        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             let (outbox, today) = (outbox, school.zone.day(of: now))
-            count += try await database.transaction { tx -> Int in
+            return try await database.transaction { tx -> Int in
                 let over = try tx.rows(
                     """
                     update visit set is_forgotten = true, version = version + 1
@@ -55,6 +55,5 @@ struct ForgetVisitors: RepeatedWork {
                 return over.count + forgotten
             }
         }
-        return count
     }
 }

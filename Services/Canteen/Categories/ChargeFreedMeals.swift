@@ -32,13 +32,10 @@ struct ChargeFreedMeals: RepeatedWork {
     /// - Returns: how many sales are charged anew.
     func round() async throws -> Int {
         let freed = try await database.rows(
-            "select f.person_id, f.day, f.meal from freed_meal f where \(Self.haveEnded) limit 200", as: UUID.self, Day.self, String.self)
-        var count = 0
-        for (child, day, meal) in freed {
-            let isCharged = try await database.transaction { try settle(meal, of: child, on: day, in: $0) }
-            if isCharged { count += 1 }
+            "select f.person_id, f.day, f.meal from freed_meal f where \(Self.haveEnded)", as: UUID.self, Day.self, String.self)
+        return try await Round.each("pupil", of: freed, id: { child, _, _ in child }, in: database) { child, day, meal in
+            try await database.transaction { try settle(meal, of: child, on: day, in: $0) } ? 1 : 0
         }
-        return count
     }
 
     /// The condition that no sale of the child and day of `f` waits for Ledger.

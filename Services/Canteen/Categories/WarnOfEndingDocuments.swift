@@ -20,11 +20,17 @@ struct WarnOfEndingDocuments: RepeatedWork {
 
     /// - Returns: how many warnings were published.
     func warn(at now: Date) async throws -> Int {
+        try await Round.together("school", due: "select distinct school_id from meal_entitlement", in: database) {
+            try await warn($0, at: now)
+        }
+    }
+
+    private func warn(_ chosen: ItemFilter, at now: Date) async throws -> Int {
         let (roughly, ahead) = (SchoolZone.moscow.day(of: now), MealEntitlement.daysOfWarning)
         return try await database.transaction { [outbox] tx in
             let isDue: SQL = """
                 not e.ended and not e.is_stopped and e.warned_of is distinct from e.valid_until
-                    and e.valid_until between \(roughly - 1) and \(roughly + (ahead + 1))
+                    and e.valid_until between \(roughly - 1) and \(roughly + (ahead + 1)) and \(chosen.allows("e.school_id"))
                 """
             let ids = try tx.rows("select distinct e.school_id from meal_entitlement e where \(isDue)", as: UUID.self)
             guard !ids.isEmpty else { return 0 }

@@ -33,11 +33,9 @@ struct RemindOfMenu: RepeatedWork {
             let ids = Set(active)
             return all.filter { ids.contains($0.id) }
         }
-        var count = 0
-        for school in schools {
-            count += try await database.transaction { [outbox] in try Self.check(school, at: now, in: $0, outbox) ? 1 : 0 }
+        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+            try await database.transaction { [outbox] in try Self.check(school, at: now, in: $0, outbox) ? 1 : 0 }
         }
-        return count
     }
 
     /// - Returns: whether the reminder was published, changed or ended.

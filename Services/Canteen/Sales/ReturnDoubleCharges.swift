@@ -39,14 +39,11 @@ struct ReturnDoubleCharges: RepeatedWork {
         let ended = try await database.rows(
             """
             select c.person_id, c.id, t.id from double_charge d join sale c on c.id = d.class_sale_id join sale t on t.id = d.till_sale_id
-            where c.state <> 'pending' and t.state <> 'pending' limit 200
+            where c.state <> 'pending' and t.state <> 'pending'
             """, as: UUID.self, UUID.self, UUID.self)
-        var count = 0
-        for (child, classSale, tillSale) in ended {
-            let isReturned = try await database.transaction { try settle(classSale, tillSale, of: child, in: $0) }
-            if isReturned { count += 1 }
+        return try await Round.each("pupil", of: ended, id: { child, _, _ in child }, in: database) { child, classSale, tillSale in
+            try await database.transaction { try settle(classSale, tillSale, of: child, in: $0) } ? 1 : 0
         }
-        return count
     }
 
     private func settle(_ classSale: UUID, _ tillSale: UUID, of child: UUID, in transaction: borrowing Transaction) throws -> Bool {

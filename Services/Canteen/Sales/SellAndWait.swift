@@ -27,12 +27,11 @@ struct GivingUpForgotten: RepeatedWork {
             select sale.id from sale join attempt on attempt.sale_id = sale.id
             where sale.state = 'pending' and attempt.state = 'asked' and asked_at < now() - interval '3 seconds' and class_id is null
                 and not is_offline
-            limit 200
             """, as: UUID.self)
-        for sale in forgotten {
+        return try await Round.each("sale", of: forgotten, in: database) { sale in
             _ = try await database.transaction { try GiveUpSale(saleID: sale).run(in: $0, outbox: outbox) }
+            return 1
         }
-        return forgotten.count
     }
 }
 

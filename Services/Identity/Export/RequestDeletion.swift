@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Service
 
 /// How things stand with somebody's wish to be forgotten.
 struct DeletionState: Sendable, Equatable {
@@ -91,29 +92,24 @@ struct CancelDeletion: Sendable {
 struct CarryOutDeletions: Sendable {
     let now: Date
 
-    /// One at a time, each in a transaction of its own, until none is due.
+    /// One at a time, each in a transaction of its own.
     ///
     /// - Returns: how many were forgotten.
     @discardableResult
     func run(_ database: Database, _ outbox: Outbox) async throws -> Int {
-        var count = 0
-        while true {
-            let erased = try await database.transaction { try next(in: $0, outbox) }
-            guard let erased else { return count }
-            count += erased ? 1 : 0
+        let requests = try await database.rows("select id from deletion_request where \(isDue) order by due_at, id", as: UUID.self)
+        return try await Round.each("deletion request", of: requests, in: database) { request in
+            try await database.transaction { try carryOut(request, in: $0, outbox) } ? 1 : 0
         }
     }
 
-    /// - Returns: whether somebody was forgotten; nil when none is due.
-    private func next(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool? {
-        let due = try transaction.first(
-            """
-            select id, person_id from deletion_request
-            where due_at <= \(now) and cancelled_at is null and done_at is null and refused is null
-            order by due_at, id limit 1 for update skip locked
-            """,
-            as: UUID.self, UUID.self)
-        guard let (request, personID) = due else { return nil }
+    private var isDue: SQL { "due_at <= \(now) and cancelled_at is null and done_at is null and refused is null" }
+
+    /// - Returns: whether somebody was forgotten.
+    private func carryOut(_ request: UUID, in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
+        let due: UUID? = try transaction.first(
+            "select person_id from deletion_request where id = \(request) and \(isDue) for update skip locked", as: UUID.self)
+        guard let personID = due else { return false }
         // In thirty days somebody may have come back to school or begun to work there.
         if let refused = try DeletionState.rule(for: personID, in: transaction).refusal {
             try transaction.execute("update deletion_request set refused = \(refused.rawValue) where id = \(request)")

@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Service
 
 /// A parent changes what an adult whom the family let in may see of a child, and until when.
 struct ChangeGrant: Sendable {
@@ -64,6 +65,8 @@ struct RevokeGrant: Sendable {
 /// lists and tokens name it no more.
 struct EndRunOutGrants: Sendable {
     let now: Date
+    /// Which guardians.
+    var chosen: ItemFilter = .all
 
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let guardians = try transaction.rows(
@@ -71,6 +74,7 @@ struct EndRunOutGrants: Sendable {
             update guardianship g set ended = true, ended_by = 'term', is_primary = false
             from pupil u join school s on s.id = u.school_id
             where u.person_id = g.child_id and not g.ended and g.until_on < (\(now) at time zone s.time_zone)::date
+                and \(chosen.allows("g.guardian_id"))
             returning g.guardian_id
             """, as: UUID.self)
         try RightsOf.changed(Set(guardians), in: transaction, outbox)

@@ -68,14 +68,13 @@ struct DueOrders: RepeatedWork {
         let due = try await database.read { tx in
             try tx.rows(
                 """
-                select array_agg(l.id) from order_line l join school s on s.id = l.school_id
+                select l.school_id, array_agg(l.id) from order_line l join school s on s.id = l.school_id
                 where l.state = 'ahead' and l.change_id is null and l.effective_on <= (\(now)::timestamptz at time zone s.time_zone)::date
                 group by l.school_id
-                """, as: [UUID].self)
+                """, as: UUID.self, [UUID].self)
         }
-        var count = 0
-        for lines in due {
-            count += try await database.transaction { [outbox] tx -> Int in
+        return try await Round.each("school", of: due, id: { school, _ in school }, in: database) { _, lines in
+            try await database.transaction { [outbox] tx -> Int in
                 // A day may have been put off since it was read.
                 _ = try PupilHistories(ofLines: lines, in: tx)
                 let still = try tx.rows(
@@ -89,6 +88,5 @@ struct DueOrders: RepeatedWork {
                 return done.count
             }
         }
-        return count
     }
 }

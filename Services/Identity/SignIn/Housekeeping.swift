@@ -17,19 +17,28 @@ struct Housekeeping: RepeatedWork {
     /// - Returns: how many people were forgotten.
     func round() async throws -> Int {
         let now = Date()
-        try await SigningKeys(database, outbox).renew(now: now)
-        try await database.transaction { transaction in
-            try Guessing.sweep(now: now, in: transaction)
-            try LetterToken.sweep(now: now, in: transaction)
-            try EndSessions.sweep(now: now, in: transaction)
-            try TouchVisit.sweep(now: now, in: transaction)
-            try EndRunOutGrants(now: now).run(in: transaction, outbox)
-            try WhoLooked.sweep(now: now, in: transaction)
-            try RoleOffer.sweep(now: now, in: transaction)
-            try Merging.sweep(now: now, in: transaction)
-            try DueYearChanges.sweep(now: now, in: transaction)
-            try ListUpload.sweep(now: now, in: transaction)
+        return try await Round.run(in: database) { round in
+            try await round.attempt("signing keys") {
+                try await SigningKeys(database, outbox).renew(now: now)
+                return 0
+            }
+            let limited: SQL = "select guardian_id from guardianship where not ended and until_on is not null"
+            try await round.together("guardian", due: limited) { guardians in
+                try await database.transaction { try EndRunOutGrants(now: now, chosen: guardians).run(in: $0, outbox) }
+                return 0
+            }
+            try await round.step("old rows") { transaction in
+                try Guessing.sweep(now: now, in: transaction)
+                try LetterToken.sweep(now: now, in: transaction)
+                try EndSessions.sweep(now: now, in: transaction)
+                try TouchVisit.sweep(now: now, in: transaction)
+                try WhoLooked.sweep(now: now, in: transaction)
+                try RoleOffer.sweep(now: now, in: transaction)
+                try Merging.sweep(now: now, in: transaction)
+                try DueYearChanges.sweep(now: now, in: transaction)
+                try ListUpload.sweep(now: now, in: transaction)
+            }
+            try await round.attempt("deletions") { try await CarryOutDeletions(now: now).run(database, outbox) }
         }
-        return try await CarryOutDeletions(now: now).run(database, outbox)
     }
 }

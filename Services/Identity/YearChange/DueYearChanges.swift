@@ -21,28 +21,24 @@ struct DueYearChanges: RepeatedWork {
     func run(at now: Date) async throws -> Int {
         let due = try await database.records(
             """
-            select c.id, c.day_on, s.time_zone from year_change c join school s on s.id = c.school_id
+            select c.id, c.school_id, c.day_on, s.time_zone from year_change c join school s on s.id = c.school_id
             where c.state = 'scheduled' and c.day_on <= \(SchoolZone.moscow.day(of: now) + 1) and not s.ended order by c.id
             """
-        ) { row in try (id: row["id", as: UUID.self], day: row["day_on", as: Day.self], today: row.zone().day(of: now)) }
-        var applied = 0
-        var failure: (any Error)?
-        for (id, day, today) in due where day <= today {
-            do {
-                applied += try await database.transaction { [outbox] tx -> Int in
-                    guard let change = try YearChange.lock(id, in: tx), change.state == .scheduled, change.expectedDay <= today else {
-                        return 0
-                    }
-                    try ApplyYearChange(orders: YearOrders(change: change, now: now)).run(in: tx, outbox)
-                    return 1
+        ) { row in
+            try (
+                id: row["id", as: UUID.self], school: row["school_id", as: UUID.self], day: row["day_on", as: Day.self],
+                today: row.zone().day(of: now)
+            )
+        }
+        return try await Round.each("school", of: due.filter { $0.day <= $0.today }, id: \.school, in: database) { one in
+            try await database.transaction { [outbox] tx -> Int in
+                guard let change = try YearChange.lock(one.id, in: tx), change.state == .scheduled, change.expectedDay <= one.today else {
+                    return 0
                 }
-            } catch {
-                // One school's failure holds no other up.
-                failure = failure ?? error
+                try ApplyYearChange(orders: YearOrders(change: change, now: now)).run(in: tx, outbox)
+                return 1
             }
         }
-        if let failure { throw failure }
-        return applied
     }
 
     /// Forgets who was expected and what was decided once a change can be neither applied nor undone. Its orders stay.

@@ -16,6 +16,7 @@ struct ArchiveRound: RepeatedWork {
     let pages: Pages
     let logger: Logger
     var pause: Duration = .seconds(5)
+    var itemRetryDelay: Duration { .seconds(90) }
     /// Corrections that follow each other within so many seconds make one edition.
     var quietSeconds: Int = 30
 
@@ -24,22 +25,23 @@ struct ArchiveRound: RepeatedWork {
     /// - Returns: how many editions were stored.
     @discardableResult
     func round(clock: @Sendable () -> Date) async throws -> Int {
-        for (school, year, surveyed) in try await dueYears() {
-            let now = clock()
-            try await database.transaction { try Self.survey(year, of: school, unlessSince: surveyed, at: now, in: $0) }
-        }
-        var count = 0
-        while let work = try await database.transaction(.readCommitted, { try ClassWork.claim(in: $0) }) {
-            do {
-                count += try await work.run(at: clock(), database, pages)
-            } catch {
-                try Task.checkCancellation()
-                // One class does not hold up the others.
-                logger.warning("a class's book could not be stored", metadata: ["class": "\(work.classID.text)", "error": "\(error)"])
-                try await work.noteFailure(database)
+        try await Round.run(in: database) { round in
+            for (school, year, surveyed) in try await dueYears() {
+                let now = clock()
+                try await round.step("school \(school.text)") { try Self.survey(year, of: school, unlessSince: surveyed, at: now, in: $0) }
+            }
+            try await round.together("school", due: "select school_id from archive_class where done < wanted") { schools in
+                while let work = try await database.transaction(.readCommitted, { try ClassWork.claim(of: schools, in: $0) }) {
+                    try await round.attempt("class \(work.classID.text)") {
+                        do { return try await work.run(at: clock(), database, pages) } catch  where !Task.isCancelled {
+                            try await work.noteFailure(database)
+                            throw error
+                        }
+                    }
+                }
+                return 0
             }
         }
-        return count
     }
 
     private func dueYears() async throws -> [(UUID, Int, String)] {

@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Paper
 import Postgres
+import Service
 import Web
 
 /// What is due for one class of a closed year: its gaps are counted until the year is stored; from then on it gets an edition of
@@ -45,14 +46,14 @@ struct ClassWork: Sendable, Record {
     private var isThis: SQL { "school_id = \(school) and year = \(year) and class_id = \(classID)" }
 
     /// The next that no other copy is at. The claim of a copy that died runs out after a minute.
-    static func claim(in tx: borrowing Transaction) throws -> ClassWork? {
+    static func claim(of schools: ItemFilter = .all, in tx: borrowing Transaction) throws -> ClassWork? {
         try tx.records(
             """
             update archive_class set claimed_until = now() + interval '1 minute'
             where (school_id, year, class_id) = (
                 select a.school_id, a.year, a.class_id from archive_class a
                     join closed_year c on (c.school_id, c.year) = (a.school_id, a.year)
-                where a.done < a.wanted and (a.claimed_until is null or a.claimed_until < now())
+                where a.done < a.wanted and (a.claimed_until is null or a.claimed_until < now()) and \(schools.allows("a.school_id"))
                 order by a.has_failed, a.summary_source is not null, a.year desc limit 1 for update of a skip locked)
             returning school_id, year, class_id, wanted, done, book_source, summary_source
             """, as: ClassWork.self

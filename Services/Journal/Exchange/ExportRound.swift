@@ -30,10 +30,13 @@ struct ExportRound: RepeatedWork {
     /// - Returns: how many exports were made or deleted.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        var count = try await database.execute("delete from school_export where coalesce(made_at, asked_at) <= \(now - SchoolExport.life)")
+        let deleted = try await database.execute(
+            "delete from school_export where coalesce(made_at, asked_at) <= \(now - SchoolExport.life)")
         let began = ContinuousClock.now
-        while let export = try await claim() {
-            guard export.isUnderWay else { continue }
+        let waiting = try await database.rows(
+            "select id from school_export where \(Self.isWaiting) order by attempts, asked_at", as: UUID.self)
+        let made = try await Round.each("export", of: waiting, in: database) { id in
+            guard let export = try await claim(id), export.isUnderWay else { return 0 }
             do {
                 try await make(export, at: now + (ContinuousClock.now - began) / .seconds(1))
             } catch {
@@ -41,20 +44,20 @@ struct ExportRound: RepeatedWork {
                     "update school_export set seen_at = null where id = \(export.id) and attempts = \(export.attempts)")
                 throw error
             }
-            count += 1
+            return 1
         }
-        return count
+        return deleted + made
     }
 
-    /// Takes an export on which nobody works; those that failed before come last.
-    private func claim() async throws -> SchoolExport? {
+    private static let isWaiting: SQL =
+        "made_at is null and not has_failed and (seen_at is null or seen_at < now() - interval '30 seconds')"
+
+    /// Takes an export unless somebody works on it.
+    private func claim(_ id: UUID) async throws -> SchoolExport? {
         try await database.records(
             """
             update school_export set attempts = attempts + 1, has_failed = attempts >= \(Self.maximumAttempts), seen_at = now(), percent = 0
-            where id = (
-                select id from school_export
-                where made_at is null and not has_failed and (seen_at is null or seen_at < now() - interval '30 seconds')
-                order by attempts, asked_at limit 1 for update skip locked)
+            where id = (select id from school_export where id = \(id) and \(Self.isWaiting) for update skip locked)
             returning \(SchoolExport.columns)
             """, as: SchoolExport.self
         ).first

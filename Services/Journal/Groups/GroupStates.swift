@@ -83,11 +83,13 @@ enum GroupStates {
     ///
     /// - Returns: how many there were.
     @discardableResult
-    static func tell(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    static func tell(of school: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let ids = try transaction.rows(
             """
             update study_group set told_version = version
-            where id in (select id from study_group where told_version < version order by id for update)
+            where id in (
+                select id from study_group where told_version < version and (\(school)::uuid is null or school_id = \(school))
+                order by id for update)
             returning id
             """, as: UUID.self)
         guard !ids.isEmpty else { return 0 }

@@ -17,13 +17,12 @@ struct CloseOldYears: RepeatedWork {
     /// - Returns: how many years were closed.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        var count = 0
-        for school in try await database.read({ try Directory.schools(in: $0).map(\.id) }) {
-            count += try await database.transaction { tx in
+        let schools = try await database.read { try Directory.schools(in: $0).map(\.id) }
+        return try await Round.each("school", of: schools, in: database) { school in
+            try await database.transaction { tx in
                 let today = try Directory.zone(of: school, in: tx).day(of: now)
                 return try ClosedYears.close(through: ClosedYears.latest(closedOn: today), school: school, change: nil, at: now, in: tx)
             }
         }
-        return count
     }
 }

@@ -30,11 +30,9 @@ struct TellYearResults: RepeatedWork {
                 where not ended and make_date(year + 2, 7, 1) > \(now)::timestamptz and counted_from is distinct from \(Self.digest(at: now))
                 """, as: UUID.self)
         }
-        var count = 0
-        for id in stale {
-            count += try await database.transaction { [outbox] tx -> Int in try Self.tell(id, at: now, in: tx, outbox) ? 1 : 0 }
+        return try await Round.each("change of year", of: stale, in: database) { id in
+            try await database.transaction { [outbox] tx -> Int in try Self.tell(id, at: now, in: tx, outbox) ? 1 : 0 }
         }
-        return count
     }
 
     /// For `republish`.

@@ -27,12 +27,15 @@ struct PublishAverages: RepeatedWork {
     /// - Returns: of how many pupils the averages were published.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        var count = 0
-        while true {
-            try Task.checkCancellation()
-            let published: Int? = try await database.transaction { tx in try publishNext(at: now, in: tx) }
-            guard let published else { return count }
-            count += published
+        let due: SQL = "select person_id from stale_average union select person_id from pupil_average where recount_at <= \(now)"
+        return try await Round.together("pupil", due: due, in: database) { pupils in
+            var count = 0
+            while true {
+                try Task.checkCancellation()
+                let published: Int? = try await database.transaction { tx in try publishNext(of: pupils, at: now, in: tx) }
+                guard let published else { return count }
+                count += published
+            }
         }
     }
 
@@ -59,18 +62,20 @@ struct PublishAverages: RepeatedWork {
     }
 
     /// Nil when nobody is left, or another copy is at work.
-    private func publishNext(at now: Date, in tx: borrowing Transaction) throws -> Int? {
+    private func publishNext(of chosen: ItemFilter, at now: Date, in tx: borrowing Transaction) throws -> Int? {
         // Two at once could publish the older average under the higher version.
         let isLocked = try tx.first("select pg_try_advisory_xact_lock(hashtext('pupil_average'))", as: Bool.self) ?? false
         guard isLocked else { return nil }
         // The notes go before the marks are read: a change that commits later leaves its own.
         let stale = try tx.rows(
             """
-            with next as (select distinct person_id from stale_average order by person_id limit \(Self.portion)),
+            with next as (
+                select distinct person_id from stale_average where \(chosen.allows("person_id")) order by person_id limit \(Self.portion)),
             noted as (delete from stale_average where person_id = any(array(select person_id from next)) returning person_id),
             owing as (
                 update pupil_average set recount_at = null where person_id = any(array(
-                    select person_id from pupil_average where recount_at <= \(now) order by recount_at limit \(Self.portion)))
+                    select person_id from pupil_average where recount_at <= \(now) and \(chosen.allows("person_id"))
+                    order by recount_at limit \(Self.portion)))
                 returning person_id)
             select person_id from noted union select person_id from owing
             """, as: UUID.self)

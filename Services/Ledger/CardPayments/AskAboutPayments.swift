@@ -12,14 +12,12 @@ struct AskAboutPayments: RepeatedWork {
     let settle: SettleCardPayment
     let logger: Logger
     var pause = Duration.seconds(1)
+    var itemRetryDelay: Duration { .seconds(CardRules.pause(afterAsks: .max) + 30) }
 
     func round() async throws -> Int {
-        var count = 0
-        while true {
-            let asked = try await round(at: Date())
-            count += asked
+        try await Round.run(in: settle.database) { round in
             // Full hands go on at once.
-            if asked < Self.most { return count }
+            while try await ask(at: Date(), in: round) >= Self.most {}
         }
     }
 
@@ -28,36 +26,42 @@ struct AskAboutPayments: RepeatedWork {
     /// - Returns: how many payments and refunds were asked about.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        let (due, back) = try await settle.database.transaction { tx in
-            let due = try tx.rows(
-                """
-                update card_payment set ask_at = \(now + 30)
-                where id in (
-                    select id from card_payment where ask_at <= \(now) order by ask_at limit \(Self.most) for update skip locked)
-                returning id
-                """, as: UUID.self)
-            let back = try tx.rows(
-                """
-                update card_refund set ask_at = \(now + 30)
-                where id in (
-                    select id from card_refund where ask_at <= \(now) order by ask_at limit \(Self.most) for update skip locked)
-                returning id
-                """, as: UUID.self)
-            return (due, back)
-        }
-        await withTaskGroup(of: Void.self) { group in
-            for id in due { group.addTask { await go(id) { _ = try await settle.run(id, at: now) } } }
-            for id in back { group.addTask { await go(id) { _ = try await settle.refunds.run(id, at: now) } } }
-        }
-        return due.count + back.count
+        try await Round.run(in: settle.database) { _ = try await ask(at: now, in: $0) }
     }
 
-    /// One that cannot be brought forward is said and comes again at its time; it does not hold up the others.
-    private func go(_ id: UUID, _ step: () async throws -> Void) async {
-        do { try await step() } catch where !Task.isCancelled {
-            logger.error("a payment or refund was not brought forward", metadata: ["id": "\(id.text)", "error": "\(error)"])
-        } catch {
-            // The process leaves; it comes again at its time.
+    /// - Returns: how many were taken.
+    private func ask(at now: Date, in round: Round) async throws -> Int {
+        let payments = try await take("payment", from: "card_payment", at: now, in: round)
+        let refunds = try await take("refund", from: "card_refund", at: now, in: round)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for id in payments { group.addTask { try await advance("payment", id, in: round) { try await settle.run(id, at: now) } } }
+            for id in refunds { group.addTask { try await advance("refund", id, in: round) { _ = try await settle.refunds.run(id, at: now) } } }
+            try await group.waitForAll()
+        }
+        return payments.count + refunds.count
+    }
+
+    private func take(_ kind: String, from table: SQL, at now: Date, in round: Round) async throws -> [UUID] {
+        var taken: [UUID] = []
+        try await round.together(kind, due: "select id from \(table) where ask_at <= \(now)") { chosen in
+            taken += try await settle.database.rows(
+                """
+                update \(table) set ask_at = \(now + 30)
+                where id = any(array(
+                    select id from \(table) where ask_at <= \(now) and \(chosen.allows("id"))
+                    order by ask_at limit \(Self.most - taken.count) for update skip locked))
+                returning id
+                """, as: UUID.self)
+            return 0
+        }
+        return taken
+    }
+
+    /// One that fails comes again at its time.
+    private func advance(_ kind: String, _ id: UUID, in round: Round, _ step: () async throws -> Void) async throws {
+        try await round.attempt("\(kind) \(id.text)") {
+            try await step()
+            return 1
         }
     }
 }

@@ -25,15 +25,14 @@ struct TellMealMonths: RepeatedWork {
     /// - Returns: of how many months new sums were published.
     func tell(at now: Date) async throws -> Int {
         let until = Date(timeIntervalSince1970: (now.timeIntervalSince1970 - Self.lag).rounded(.down))
-        var count = 0
-        for books in try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self) {
-            count += try await database.transaction { [outbox] tx in
+        let schools = try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self)
+        return try await Round.each("school", of: schools, id: \.school, in: database) { books in
+            try await database.transaction { [outbox] tx in
                 try Self.dueMonths(of: books, at: until, in: tx).count { month in
                     try Self.tell(month, of: books, sums: books.sums(of: month, until: until, in: tx), until: until, in: tx, outbox)
                 }
             }
         }
-        return count
     }
 
     private static func dueMonths(of books: MonthBooks, at until: Date, in transaction: borrowing Transaction) throws -> [Month] {

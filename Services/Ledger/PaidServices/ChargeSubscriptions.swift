@@ -24,20 +24,20 @@ struct ChargeSubscriptions: RepeatedWork {
     ///
     /// - Returns: how much changed.
     static func bringUpToDate(_ database: Database, _ outbox: Outbox, at now: Date) async throws -> Int {
-        var count = 0
-        for step in Step.allCases {
-            var last: UUID?
-            while true {
-                let page = try await database.read { [last] in try $0.serviceWork(step, after: last, at: now) }
-                guard let end = page.last else { break }
-                last = end
-                for id in page {
-                    let changed = try await database.transaction { try $0.take(step, id, outbox, at: now) }
-                    if changed { count += 1 }
+        try await Round.run(in: database) { round in
+            for step in Step.allCases {
+                var last: UUID?
+                while true {
+                    let page = try await database.read { [last] in try $0.serviceWork(step, after: last, at: now) }
+                    guard let end = page.last else { break }
+                    last = end.id
+                    // One name through all steps: a subscription that could not be ended is not charged.
+                    try await round.each("subscription", of: page, id: \.subscription) { work in
+                        try await database.transaction { try $0.take(step, work.id, outbox, at: now) } ? 1 : 0
+                    }
                 }
             }
         }
-        return count
     }
 
     enum Step: CaseIterable {
@@ -69,24 +69,26 @@ private func subscriptionsOver(at now: Date) -> SQL {
 
 extension Transaction {
     /// What a step has to look at, in the order of ids.
-    fileprivate func serviceWork(_ step: ChargeSubscriptions.Step, after last: UUID?, at now: Date) throws -> [UUID] {
+    fileprivate func serviceWork(
+        _ step: ChargeSubscriptions.Step, after last: UUID?, at now: Date
+    ) throws -> [(id: UUID, subscription: UUID)] {
         let work: SQL =
             switch step {
             case .lapse:
                 """
-                select d.id from service_due d join paid_service s on s.id = d.service_id
+                select d.id, coalesce(d.subscription_id, d.id) from service_due d join paid_service s on s.id = d.service_id
                 join school_books b on b.school_id = s.school_id
                 where d.state = 'due' and s.contract_id is null and d.last_on < (\(now) at time zone b.time_zone)::date
                     and (\(last)::uuid is null or d.id > \(last)) order by d.id limit 200
                 """
             case .resume:
-                "select u.id from \(ResumeSubscription.due(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
+                "select u.id, u.id from \(ResumeSubscription.due(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
             case .end:
-                "select u.id from \(subscriptionsOver(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
+                "select u.id, u.id from \(subscriptionsOver(at: now)) and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200"
             // Orders take effect at midnight: the first half hour lets a leaver's account close before his month begins.
             case .begin:
                 """
-                select u.id from subscription u join paid_service s on s.id = u.service_id
+                select u.id, u.id from subscription u join paid_service s on s.id = u.service_id
                 join school_books b on b.school_id = s.school_id
                 cross join lateral (select (\(now) at time zone b.time_zone)::date as day) today
                 where u.ends_on is null and s.rhythm <> 'visit' and u.starts_on <= today.day and not exists (
@@ -99,13 +101,13 @@ extension Transaction {
                 """
             case .retry:
                 """
-                select d.id from service_due d join paid_service s on s.id = d.service_id
+                select d.id, coalesce(d.subscription_id, d.id) from service_due d join paid_service s on s.id = d.service_id
                 join meals_account m on m.id = d.account_id
                 where d.state = 'due' and s.rhythm <> 'visit' and (m.balance - m.held >= d.amount or d.attempts = 0)
                     and (\(last)::uuid is null or d.id > \(last)) order by d.id limit 200
                 """
             }
-        return try rows(work, as: UUID.self)
+        return try rows(work, as: UUID.self, UUID.self).map { id, subscription in (id: id, subscription: subscription) }
     }
 
     /// - Returns: whether anything changed.

@@ -18,18 +18,21 @@ struct ListBookedCharges: RepeatedWork {
     var pause: Duration { .seconds(60) }
 
     func round() async throws -> Int {
-        var count = 0
-        while let named = try await nameNext() { count += named }
-        return count
+        let due: SQL = "select school_id from booked_day where listed_until is distinct from until"
+        return try await Round.together("school", due: due, in: database) { schools in
+            var count = 0
+            while let named = try await nameNext(of: schools) { count += named }
+            return count
+        }
     }
 
     /// Publishes the next movements of a day that has some left.
     ///
     /// - Returns: how many; nil when everything that was summed up has been published.
-    func nameNext(_ page: Int = Self.page) async throws -> Int? {
+    func nameNext(_ page: Int = Self.page, of schools: ItemFilter = .all) async throws -> Int? {
         let outbox = outbox
         return try await database.transaction { tx -> Int? in
-            guard let next = try DayToList.next(in: tx) else { return nil }
+            guard let next = try DayToList.next(of: schools, in: tx) else { return nil }
             let movements = try next.movements(page, in: tx)
             if !movements.isEmpty {
                 try outbox.publish(
@@ -93,13 +96,13 @@ private struct DayToList {
     let lastAt: Date?
     let lastID: UUID?
 
-    static func next(in transaction: borrowing Transaction) throws -> DayToList? {
+    static func next(of schools: ItemFilter, in transaction: borrowing Transaction) throws -> DayToList? {
         try transaction.record(
             """
             select d.id, d.school_id, d.day, b.supplier_id, d.day::timestamp at time zone b.time_zone as begins_at, d.until,
                 d.until >= (d.day + 1)::timestamp at time zone b.time_zone as is_over, d.listed_at, d.listed_id
             from booked_day d join school_books b on b.school_id = d.school_id
-            where d.listed_until is distinct from d.until
+            where d.listed_until is distinct from d.until and \(schools.allows("d.school_id"))
             order by d.day, d.id limit 1
             for update of d skip locked
             """, as: DayToList.self)

@@ -22,20 +22,24 @@ struct TellBookedDays: RepeatedWork {
 
     /// - Returns: for how many days a new sum was published.
     func tell(at now: Date) async throws -> Int {
+        try await Round.together("school", due: "select school_id from school_books", in: database) { try await tell(of: $0, at: now) }
+    }
+
+    private func tell(of schools: ItemFilter, at now: Date) async throws -> Int {
         let outbox = outbox
         return try await database.transaction { tx in
             let zones = try tx.rows("select distinct time_zone from school_books order by 1", as: String.self).compactMap { SchoolZone($0) }
             var count = 0
             for zone in zones {
                 let today = zone.day(of: now)
-                for day in [today - 1, today] { count += try Self.tell(day, in: zone, at: now, tx, outbox) }
+                for day in [today - 1, today] { count += try Self.tell(day, of: schools, in: zone, at: now, tx, outbox) }
             }
             return count
         }
     }
 
     private static func tell(
-        _ day: Day, in zone: SchoolZone, at now: Date, _ transaction: borrowing Transaction, _ outbox: Outbox
+        _ day: Day, of schools: ItemFilter, in zone: SchoolZone, at now: Date, _ transaction: borrowing Transaction, _ outbox: Outbox
     ) throws -> Int {
         let bounds = zone.bounds(of: day)
         // A whole second is the same moment in a message, which has no parts of a millisecond.
@@ -49,7 +53,7 @@ struct TellBookedDays: RepeatedWork {
                 sum(t.moved)::bigint as amount
             from organisation_line t join school_books b on b.supplier_id = t.line_of
             where t.kind in ('charge', 'reversal') and t.made_at >= \(bounds.lowerBound) and t.made_at < \(until)
-                and b.time_zone = \(zone.identifier)
+                and b.time_zone = \(zone.identifier) and \(schools.allows("b.school_id"))
             group by b.school_id order by b.school_id
             """
         ) { row in

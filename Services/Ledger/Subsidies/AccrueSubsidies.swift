@@ -33,7 +33,13 @@ struct AccrueSubsidies: RepeatedWork {
     ///
     /// - Returns: how many changed.
     static func bringUpToDate(_ database: Database, at now: Date) async throws -> Int {
-        var count = try await ReviewSubsidies.run(database, at: now)
+        try await Round.run(in: database) { round in
+            try await round.attempt("reviews") { try await ReviewSubsidies.run(database, at: now) }
+            try await accrueAll(database, at: now, in: round)
+        }
+    }
+
+    private static func accrueAll(_ database: Database, at now: Date, in round: Round) async throws {
         var last: UUID?
         while true {
             let page = try await database.read { [last] tx in
@@ -48,11 +54,10 @@ struct AccrueSubsidies: RepeatedWork {
                     order by s.id limit 200
                     """, as: UUID.self)
             }
-            guard let end = page.last else { return count }
+            guard let end = page.last else { return }
             last = end
-            for id in page {
-                let changed = try await database.transaction { try accrue(id, in: $0, at: now) }
-                if changed { count += 1 }
+            try await round.each("subsidy", of: page) { id in
+                try await database.transaction { try accrue(id, in: $0, at: now) } ? 1 : 0
             }
         }
     }

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Service
 
 /// Corrects daily subsidies after their school's calendar has changed (AC-08).
 ///
@@ -30,14 +31,12 @@ enum ReviewSubsidies {
     /// - Returns: how many changed.
     @discardableResult
     static func run(_ database: Database, at now: Date) async throws -> Int {
-        var count = 0
-        for id in try await database.rows("select subsidy_id from subsidy_review order by subsidy_id", as: UUID.self) {
-            let isChanged = try await database.transaction(.readCommitted) { tx in
+        let noted = try await database.rows("select subsidy_id from subsidy_review order by subsidy_id", as: UUID.self)
+        return try await Round.each("subsidy", of: noted, in: database) { id in
+            try await database.transaction(.readCommitted) { tx in
                 try tx.execute("delete from subsidy_review where subsidy_id = \(id)") == 1 && review(id, in: tx, at: now)
-            }
-            if isChanged { count += 1 }
+            } ? 1 : 0
         }
-        return count
     }
 
     private static func review(_ id: UUID, in tx: borrowing Transaction, at now: Date) throws -> Bool {

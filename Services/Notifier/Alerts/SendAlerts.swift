@@ -23,22 +23,25 @@ struct SendAlerts: RepeatedWork {
     private static let portion = 100
 
     func round() async throws -> Int {
-        var count = 0
-        while true {
-            let told = try await send(at: Date())
-            count += told.letters
-            if told.people < Self.portion { return count }
+        let due: SQL = "select person_id from alert where state = 'waiting' and channel = 'email'"
+        return try await Round.together("reader", due: due, in: database) { readers in
+            var count = 0
+            while true {
+                let told = try await send(to: readers, at: Date())
+                count += told.letters
+                if told.people < Self.portion { return count }
+            }
         }
     }
 
     /// - Returns: how many people were looked at, and how many letters came of it.
-    func send(at now: Date) async throws -> (people: Int, letters: Int) {
+    func send(to readers: ItemFilter = .all, at now: Date) async throws -> (people: Int, letters: Int) {
         let sender = self
         return try await database.transaction { tx in
             // Copies share the people: whose alerts one is at, the others pass by.
             let claimed = try tx.rows(
                 """
-                select person_id from alert where state = 'waiting' and channel = 'email' and due_at <= \(now)
+                select person_id from alert where state = 'waiting' and channel = 'email' and due_at <= \(now) and \(readers.allows("person_id"))
                 order by due_at limit 1000 for update skip locked
                 """, as: UUID.self)
             let people = Array(Set(claimed).sorted().prefix(Self.portion))

@@ -2,6 +2,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Service
 import Web
 
 /// A guardian whose letter is due.
@@ -52,8 +53,10 @@ extension Digests {
     /// many they are. Guardians that another copy is at are passed by.
     ///
     /// - Parameter worker: who sends them at once; nil leaves them to whoever claims them.
-    func build(at now: Date, limit: Int = 100, by worker: UUID? = nil, in tx: borrowing Transaction) throws -> Built {
-        var due = try DueLetters.take(at: now, limit: limit, in: tx)
+    func build(
+        for readers: ItemFilter = .all, at now: Date, limit: Int = 100, by worker: UUID? = nil, in tx: borrowing Transaction
+    ) throws -> Built {
+        var due = try DueLetters.take(for: readers, at: now, limit: limit, in: tx)
         guard !due.isEmpty else { return Built(letters: [], looked: 0) }
         due = try takingOver(due, at: now, in: tx)
         let tokens = try tokens(of: due, in: tx)

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Service
 
 /// The search for letters that are due. It reads `digest_due` by its indexes, so with nothing due it reads next to nothing.
 ///
@@ -9,7 +10,7 @@ import Postgres
 /// Notifier's own tables, ``lookAgain(at:in:)`` for rights and places. A school's new time zone holds from each reader's next look on.
 enum DueLetters {
     /// Takes due letters until there are `limit` of them; fewer only when there are no more. Readers that another copy is at are passed by.
-    static func take(at now: Date, limit: Int, in tx: borrowing Transaction) throws -> [DueGuardian] {
+    static func take(for readers: ItemFilter = .all, at now: Date, limit: Int, in tx: borrowing Transaction) throws -> [DueGuardian] {
         var due: [DueGuardian] = []
         // The second kind are those whom `send-digests --now` has left at a later day.
         let kinds: [(condition: SQL, order: SQL)] = [
@@ -17,7 +18,7 @@ enum DueLetters {
         ]
         for (condition, order) in kinds {
             while due.count < limit {
-                let people = try lock(condition, orderBy: order, limit: limit - due.count, in: tx)
+                let people = try lock("\(condition) and \(readers.allows("d.person_id"))", orderBy: order, limit: limit - due.count, in: tx)
                 guard !people.isEmpty else { break }
                 // A reader whose row came in meanwhile is found again, and his letters are not written yet.
                 let found = Set(due.map(\.personID))

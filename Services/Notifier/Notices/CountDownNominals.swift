@@ -23,18 +23,18 @@ struct CountDownNominals: RepeatedWork {
     /// - Returns: of how many certificates parents were told.
     @discardableResult
     func tell(at now: Date) async throws -> Int {
-        var count = 0
-        for school in try await database.read({ try Directory.schools(in: $0) })
-        where Self.hours.contains(school.zone.timeOfDay(of: now).hour) {
+        let schools = try await database.read { try Directory.schools(in: $0) }
+        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+            guard Self.hours.contains(school.zone.timeOfDay(of: now).hour) else { return 0 }
             let today = school.zone.day(of: now)
-            guard let step = Self.step(on: today) else { continue }
+            guard let step = Self.step(on: today) else { return 0 }
+            var count = 0
             while true {
                 let told = try await tell(of: school.id, for: step, today, at: now)
                 count += told
-                if told < Self.portion { break }
+                if told < Self.portion { return count }
             }
         }
-        return count
     }
 
     /// The day of the countdown that has come last in this month; nil before its last week.

@@ -23,8 +23,13 @@ struct CountDownProlongations: RepeatedWork {
     /// - Returns: of how many contracts parents were reminded.
     @discardableResult
     func remind(at now: Date) async throws -> Int {
+        let due: SQL = "select child_id from notice where \(StoredFacts.isProlongation) and not ended"
+        return try await Round.together("pupil", due: due, in: database) { try await remind(of: $0, at: now) }
+    }
+
+    private func remind(of pupils: ItemFilter, at now: Date) async throws -> Int {
         try await database.transaction { tx in
-            let waiting = try Notice.prolongations(since: SchoolZone.moscow.day(of: now) - 9, in: tx)
+            let waiting = try Notice.prolongations(of: pupils, since: SchoolZone.moscow.day(of: now) - 9, in: tx)
             guard !waiting.isEmpty else { return 0 }
             let zones = Dictionary(
                 try Directory.schools(Array(Set(waiting.compactMap(\.schoolID))), in: tx).map { ($0.id, $0.zone) },
@@ -64,9 +69,12 @@ struct CountDownProlongations: RepeatedWork {
 
 extension Notice {
     /// The notices of prolonged contracts since a day, without their reminders.
-    fileprivate static func prolongations(since day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
+    fileprivate static func prolongations(of pupils: ItemFilter, since day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
         let ids = try transaction.rows(
-            "select id from notice where \(StoredFacts.isProlongation) and day >= \(day) and not ended order by id", as: UUID.self)
+            """
+            select id from notice where \(StoredFacts.isProlongation) and day >= \(day) and not ended and \(pupils.allows("child_id"))
+            order by id
+            """, as: UUID.self)
         return try these(ids, in: transaction)
     }
 }

@@ -60,8 +60,17 @@ public final class MetricsRegistry: MetricsFactory {
     public func destroyCounter(_ handler: any CounterHandler) {}
     public func destroyFloatingPointCounter(_ handler: any FloatingPointCounterHandler) {}
     public func destroyMeter(_ handler: any MeterHandler) {}
-    public func destroyRecorder(_ handler: any RecorderHandler) {}
     public func destroyTimer(_ handler: any TimerHandler) {}
+
+    /// A gauge may go with the thing that it tells of.
+    public func destroyRecorder(_ handler: any RecorderHandler) {
+        guard let gauge = handler as? AmountSeries else { return }
+        families.withLock { families in
+            for (name, family) in families {
+                for (labels, series) in family.series where series as? AmountSeries === gauge { families[name]?.series[labels] = nil }
+            }
+        }
+    }
 
     /// All metrics as Prometheus reads them (`text/plain; version=0.0.4`), in order of name.
     public func text() -> String {

@@ -22,16 +22,14 @@ struct EndTemporaryCards: RepeatedWork {
     /// - Returns: how many cards have ended.
     func end(at now: Date) async throws -> Int {
         let outbox = outbox
-        var count = 0
         let schools = try await database.rows(
             "select distinct s.school_id from spare_card s join card c on c.id = s.card_id where c.status = 'active'", as: UUID.self)
-        for school in schools {
-            count += try await database.transaction { tx in
+        return try await Round.each("school", of: schools, in: database) { school in
+            try await database.transaction { tx in
                 let today = try Directory.zone(of: school, in: tx).day(of: now)
                 return try Self.end(at: school, before: today, in: tx, outbox: outbox)
             }
         }
-        return count
     }
 
     private static func end(at school: UUID, before today: Day, in tx: borrowing Transaction, outbox: Outbox) throws -> Int {

@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Service
 
 /// A device says nothing at a time when it should. Each silence is published once when it begins, and once when it ends.
 ///
@@ -24,11 +25,12 @@ enum Silence {
     }
 
     /// Finds the devices that have fallen silent; gives how many. One that was never heard is still being installed.
-    static func begin(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    static func begin(at now: Date, of devices: ItemFilter = .all, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let quiet = try transaction.records(
             """
             select id, school_id, settings, since from (select *, \(DeviceHealth.heard) as since from device where not ended) d
             where since < \(now - withoutSigns) and not exists (select from device_silence s where s.device_id = d.id and not s.ended)
+                and \(devices.allows("d.id"))
             """
         ) { row in
             try Quiet(
@@ -54,11 +56,12 @@ enum Silence {
     }
 
     /// Ends the silences of devices that have spoken or left service; gives how many.
-    static func end(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    static func end(of devices: ItemFilter = .all, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let ended = try transaction.rows(
             """
             update device_silence s set ended = true, version = s.version + 1 from device
             where device.id = s.device_id and not s.ended and (device.ended or \(DeviceHealth.heard) > s.since)
+                and \(devices.allows("device.id"))
             returning s.id
             """, as: UUID.self)
         return try publish(ended, in: transaction, outbox: outbox)

@@ -19,7 +19,9 @@ struct NoticeSilentDevices: RepeatedWork {
     func round() async throws -> Int {
         let now = Date()
         guard now > startedAt + Self.catchingUp else { return 0 }
-        return try await database.transaction { [outbox] in try Silence.begin(at: now, in: $0, outbox: outbox) }
+        return try await Round.together("device", due: "select id from device where not ended", in: database) { devices in
+            try await database.transaction { [outbox] in try Silence.begin(at: now, of: devices, in: $0, outbox: outbox) }
+        }
     }
 }
 
@@ -33,7 +35,11 @@ struct ReviewDeviceMessages: RepeatedWork {
     var pause: Duration { .seconds(60) }
 
     func round() async throws -> Int {
-        try await database.transaction { try DeviceMessage.sweep(at: Date(), in: $0) }
-        return try await database.transaction { [outbox] in try Silence.end(in: $0, outbox: outbox) }
+        try await Round.run(in: database) { round in
+            try await round.step("old messages") { try DeviceMessage.sweep(at: Date(), in: $0) }
+            try await round.together("device", due: "select device_id from device_silence where not ended") { devices in
+                try await database.transaction { [outbox] in try Silence.end(of: devices, in: $0, outbox: outbox) }
+            }
+        }
     }
 }

@@ -27,8 +27,10 @@ struct SendGateModes: RepeatedWork {
         let schools = try await database.rows("select school_id from unsent_gate_mode", as: UUID.self)
         guard !schools.isEmpty else { return 0 }
         for school in schools { await GateNews.tell(school, database) }
-        for school in schools { try await tellGates(of: school) }
-        return schools.count
+        return try await Round.each("school", of: schools, in: database) { school in
+            try await tellGates(of: school)
+            return 1
+        }
     }
 
     func rest(_ pause: Duration) async { await Self.changed.wait(upTo: pause) }

@@ -17,6 +17,7 @@ struct SendLists: RepeatedWork {
     let post: GatePost
     let logger: Logger
     let pause: Duration
+    var itemRetryDelay: Duration { .seconds(30) }
     private let signal = CommitSignal()
 
     init(database: Database, post: GatePost, logger: Logger, pause: Duration = .seconds(2)) {
@@ -39,15 +40,8 @@ struct SendLists: RepeatedWork {
 
     /// - Returns: how many messages were sent.
     func round() async throws -> Int {
-        var count = 0
-        var failure: (any Error)?
-        for school in try await DueLists.schools(at: Date(), in: database) {
-            // One school's trouble keeps no other waiting.
-            do { count += try await send(to: school) } catch { failure = error }
-            try Task.checkCancellation()
-        }
-        if let failure { throw failure }
-        return count
+        let schools = try await DueLists.schools(at: Date(), in: database)
+        return try await Round.each("school", of: schools, in: database) { try await send(to: $0) }
     }
 
     private func send(to school: UUID) async throws -> Int {

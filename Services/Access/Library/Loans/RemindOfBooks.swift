@@ -23,16 +23,16 @@ struct RemindOfBooks: RepeatedWork {
 
     /// - Returns: how many books were asked for.
     func remind(at now: Date) async throws -> Int {
-        var count = 0
-        for school in try await database.read({ try Directory.schools(in: $0) })
-        where Self.hours.contains(school.zone.timeOfDay(of: now).hour) {
+        let schools = try await database.read { try Directory.schools(in: $0) }
+        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
+            guard Self.hours.contains(school.zone.timeOfDay(of: now).hour) else { return 0 }
+            var count = 0
             while true {
                 let told = try await remind(school, at: now)
                 count += told
-                if told < Self.portion { break }
+                if told < Self.portion { return count }
             }
         }
-        return count
     }
 
     private func remind(_ school: SchoolRecord, at now: Date) async throws -> Int {

@@ -42,7 +42,7 @@ struct SettleCourses {
             try decide(offer, period, at: now, on: today, in: transaction)
             count += 1
         }
-        try SignUpStates.tell(in: transaction, outbox: outbox)
+        try SignUpStates.tell(groupsOf: school, in: transaction, outbox: outbox)
         if count > 0 { try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox) }
         return count
     }
@@ -164,12 +164,11 @@ struct CourseRound: RepeatedWork {
     /// - Returns: how many lists have changed.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        var count = 0
-        for school in try await database.read({ try SettleCourses.due(at: now, in: $0) }) {
-            count += try await database.transaction { [outbox] in
+        let schools = try await database.read { try SettleCourses.due(at: now, in: $0) }
+        return try await Round.each("school", of: schools, in: database) { school in
+            try await database.transaction { [outbox] in
                 try SettleCourses(school: school).run(at: now, in: $0, outbox: outbox)
             }
         }
-        return count
     }
 }

@@ -54,7 +54,9 @@ enum SignUpStates {
     }
 
     /// Publishes every sign-up and group that has changed since it was last published.
-    static func tell(in transaction: borrowing Transaction, outbox: Outbox) throws {
+    ///
+    /// - Parameter school: whose groups; nil for all.
+    static func tell(groupsOf school: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let ids = try transaction.rows(
             """
             update course_sign_up set told_version = version
@@ -62,6 +64,6 @@ enum SignUpStates {
             returning id
             """, as: UUID.self)
         if !ids.isEmpty { try outbox.publish(try states("where s.id = any(\(ids)) order by s.id", in: transaction), in: transaction) }
-        try GroupStates.tell(in: transaction, outbox: outbox)
+        try GroupStates.tell(of: school, in: transaction, outbox: outbox)
     }
 }

@@ -91,13 +91,14 @@ struct StandingRound: RepeatedWork {
     /// - Returns: of how many pupils the marks were counted.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        var count = 0
-        for school in try await database.read({ try Directory.schools(in: $0) }) {
-            count += try await database.transaction { try CountStandings(school: school).run(at: now, in: $0) }
+        let schools = try await database.read { try Directory.schools(in: $0) }
+        return try await Round.run(in: database) { round in
+            try await round.each("school", of: schools, id: \.id) { school in
+                try await database.transaction { try CountStandings(school: school).run(at: now, in: $0) }
+            }
+            for grade in try await database.rows("select distinct grade from term_standing", as: Int.self) {
+                try await round.step("grade \(grade)") { try RegionStanding.rank(grade: grade, in: $0) }
+            }
         }
-        for grade in try await database.rows("select distinct grade from term_standing", as: Int.self) {
-            try await database.transaction { try RegionStanding.rank(grade: grade, in: $0) }
-        }
-        return count
     }
 }

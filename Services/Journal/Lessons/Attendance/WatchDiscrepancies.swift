@@ -126,8 +126,8 @@ struct DiscrepancyRound: RepeatedWork {
     /// - Returns: how many events were published.
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        var count = 0
-        for school in try await database.read({ try Directory.schools(in: $0) }) {
+        let schools = try await database.read { try Directory.schools(in: $0) }
+        return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             let day = school.zone.day(of: now)
             try await database.transaction { tx in
                 _ = try tx.execute("delete from gate_passage where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
@@ -138,10 +138,9 @@ struct DiscrepancyRound: RepeatedWork {
                 guard let first = timetable.bells.values.map(\.starts).min(), first <= school.zone.timeOfDay(of: now) else { return [] }
                 return try Directory.classes(ofSchool: school.id, in: tx).filter { !timetable.slots(of: $0.id, on: day).isEmpty }
             }
-            guard !classes.isEmpty else { continue }
+            guard !classes.isEmpty else { return 0 }
             let watch = WatchDiscrepancies(classes: classes, zone: school.zone)
-            count += try await database.transaction { [outbox] in try watch.run(at: now, in: $0, outbox: outbox) }
+            return try await database.transaction { [outbox] in try watch.run(at: now, in: $0, outbox: outbox) }
         }
-        return count
     }
 }

@@ -33,12 +33,9 @@ struct ReminderRound: RepeatedWork {
             "select distinct school_id, year, part from gradebook_reminder where not ended and checks_at <= \(now)", as: UUID.self,
             Int.self,
             String.self)
-        var count = 0
-        for (school, year, part) in periods {
-            try Task.checkCancellation()
-            count += try await database.transaction { try recount(school, year: year, part: part, at: now, in: $0) }
+        return try await Round.each("school", of: periods, id: { school, _, _ in school }, in: database) { school, year, part in
+            try await database.transaction { try recount(school, year: year, part: part, at: now, in: $0) }
         }
-        return count
     }
 
     private func recount(_ school: UUID, year: Int, part: String, at now: Date, in tx: borrowing Transaction) throws -> Int {

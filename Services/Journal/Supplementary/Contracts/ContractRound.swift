@@ -25,14 +25,20 @@ struct ContractRound: RepeatedWork {
                 "c.waits_for = 'parent' and c.closed_on is null and c.consent_until <= \(SchoolZone.moscow.day(of: now))", in: tx
             ).map { (contract: $0, today: try Directory.zone(of: $0.organisationID, in: tx).day(of: now)) }
         }
-        var count = 0
-        for (contract, today) in due where contract.term.isUnanswered(on: today) {
-            count += try await database.transaction { [outbox] tx in
-                let closed = try CloseContract(contract.id, because: .unanswered).run(on: today, at: now, in: tx)
-                try EnrolmentStates.tell(in: tx, outbox: outbox)
-                return closed == nil ? 0 : 1
+        let unanswered = due.filter { $0.contract.term.isUnanswered(on: $0.today) }
+        return try await Round.run(in: database) { round in
+            try await round.each("contract", of: unanswered, id: \.contract.id) { contract, today in
+                try await database.transaction { [outbox] tx in
+                    let closed = try CloseContract(contract.id, because: .unanswered).run(on: today, at: now, in: tx)
+                    try EnrolmentStates.tell(groupsOf: contract.organisationID, in: tx, outbox: outbox)
+                    return closed == nil ? 0 : 1
+                }
+            }
+            let funded: SQL = "select contract_id from contract_funding union select id from study_contract where not is_funding_known"
+            try await round.together("contract", due: funded) { contracts in
+                try await database.transaction { [outbox] in try FundingRequests.tellOverdue(of: contracts, at: now, in: $0, outbox: outbox)
+                }
             }
         }
-        return try await count + database.transaction { [outbox] in try FundingRequests.tellOverdue(at: now, in: $0, outbox: outbox) }
     }
 }

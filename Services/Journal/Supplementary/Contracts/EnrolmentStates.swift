@@ -78,7 +78,9 @@ enum EnrolmentStates {
     }
 
     /// Publishes every enrolment and group that has changed since it was last published, and what those contracts ask of Ledger.
-    static func tell(in transaction: borrowing Transaction, outbox: Outbox) throws {
+    ///
+    /// - Parameter school: whose groups; nil for all.
+    static func tell(groupsOf school: UUID? = nil, in transaction: borrowing Transaction, outbox: Outbox) throws {
         let contracts = try transaction.rows(
             """
             update study_contract set told_version = version
@@ -96,6 +98,6 @@ enum EnrolmentStates {
             try outbox.publish(try states("e.id = any(\(changed)) order by e.id", in: transaction), in: transaction)
         }
         try FundingRequests.tell(contracts, in: transaction, outbox: outbox)
-        try GroupStates.tell(in: transaction, outbox: outbox)
+        try GroupStates.tell(of: school, in: transaction, outbox: outbox)
     }
 }

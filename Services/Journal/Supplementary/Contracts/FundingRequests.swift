@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Service
 
 /// Builds and publishes `FundingRequested`, the whole of what a contract asks of Ledger.
 enum FundingRequests {
@@ -45,17 +46,21 @@ enum FundingRequests {
     /// Publishes a portion of the requests of inherited contracts, and of those that have no answer.
     ///
     /// - Returns: how many were sent.
-    static func tellOverdue(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    static func tellOverdue(of chosen: ItemFilter = .all, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int
+    {
         let unanswered: SQL = """
-            answered_version < told_version and told_at <= \(now - patience) order by told_at limit \(portion) for update skip locked
+            answered_version < told_version and told_at <= \(now - patience) and \(chosen.allows("contract_id"))
+            order by told_at limit \(portion) for update skip locked
             """
-        return try tellInherited(at: now, in: transaction, outbox: outbox) + send(unanswered, now, transaction, outbox)
+        return try tellInherited(of: chosen, at: now, in: transaction, outbox: outbox) + send(unanswered, now, transaction, outbox)
     }
 
     /// Ledger decides once about an inherited contract, by the balance that it finds. So the request waits until the certificate has
     /// a nominal. Months that end before that are not paid, and a contract that ends before that is never asked for.
-    private static func tellInherited(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
-        try inheritLatecomers(in: transaction)
+    private static func tellInherited(of chosen: ItemFilter, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws
+        -> Int
+    {
+        try inheritLatecomers(of: chosen, in: transaction)
         let today = SchoolZone.moscow.day(of: now)
         let month = today + (1 - today.day)
         let unasked = try transaction.rows(
@@ -64,7 +69,7 @@ enum FundingRequests {
             where c.id = f.contract_id and f.contract_id = any(array(
                 select contract_id from contract_funding
                 where told_version < version and told_version = 0 and charged_from is not null
-                    and (told_at is null or told_at <= \(now - patience))
+                    and (told_at is null or told_at <= \(now - patience)) and \(chosen.allows("contract_id"))
                 order by told_at nulls first limit \(portion) for update skip locked))
             returning c.id, c.person_id, f.charged_from, c.ends_on < f.charged_from
             """, as: UUID.self, UUID.self, Day.self, Bool.self)
@@ -78,11 +83,12 @@ enum FundingRequests {
     }
 
     /// Inherits the contracts that a copy of the earlier version made between the migration and its restart, each from the next month.
-    private static func inheritLatecomers(in transaction: borrowing Transaction) throws {
+    private static func inheritLatecomers(of chosen: ItemFilter, in transaction: borrowing Transaction) throws {
         let made = try transaction.rows(
             """
             update study_contract set is_funding_known = true
-            where id = any(array(select id from study_contract where not is_funding_known limit \(portion) for update skip locked))
+            where id = any(array(
+                select id from study_contract where not is_funding_known and \(chosen.allows("id")) limit \(portion) for update skip locked))
             returning id
             """, as: UUID.self)
         guard !made.isEmpty else { return }

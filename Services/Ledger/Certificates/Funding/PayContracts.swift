@@ -18,24 +18,12 @@ struct PayContracts: RepeatedWork {
 
     func round() async throws -> Int { try await Self.bringUpToDate(database, outbox, at: Date()) }
 
-    /// A contract that fails holds up no other; the first error is thrown at the end.
-    ///
     /// - Returns: for how many contracts something was due.
     static func bringUpToDate(_ database: Database, _ outbox: Outbox, at now: Date) async throws -> Int {
-        var (count, failure) = (0, (any Error)?.none)
-        for contract in try await database.read({ try due(in: $0, at: now) }) {
-            try Task.checkCancellation()
-            do {
-                let wasDue = try await database.transaction { try pay(contract, in: $0, outbox, at: now) }
-                if wasDue { count += 1 }
-            } catch {
-                // Without a database every further one would wait for it in vain.
-                _ = try await database.rows("select true", as: Bool.self)
-                failure = failure ?? error
-            }
+        let contracts = try await database.read { try due(in: $0, at: now) }
+        return try await Round.each("contract", of: contracts, in: database) { contract in
+            try await database.transaction { try pay(contract, in: $0, outbox, at: now) } ? 1 : 0
         }
-        if let failure { throw failure }
-        return count
     }
 
     private static func due(in transaction: borrowing Transaction, at now: Date) throws -> [UUID] {

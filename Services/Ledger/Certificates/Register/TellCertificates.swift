@@ -34,31 +34,42 @@ struct TellCertificates: RepeatedWork {
     /// - Returns: how many certificates and registers were looked at.
     @discardableResult
     func tell(at now: Date) async throws -> Int {
-        var count = 0
-        while !Task.isCancelled {
-            let told = try await database.transaction { [outbox] in try Self.tellPortion(in: $0, outbox, at: now) }
-            guard told > 0 else { break }
-            count += told
+        let all: SQL = """
+            select register_id from certificate_register union select person_id from certificate_account
+            union select person_id from certificate where not is_registered
+            """
+        return try await Round.together("pupil or register", due: all, in: database) { chosen in
+            var count = 0
+            while !Task.isCancelled {
+                let told = try await database.transaction { [outbox] in try Self.tellPortion(of: chosen, in: $0, outbox, at: now) }
+                guard told > 0 else { break }
+                count += told
+            }
+            return count
         }
-        return count
     }
 
     /// Does a portion of the first kind of work that there is. Rows that somebody holds wait for the next round.
-    private static func tellPortion(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Int {
+    private static func tellPortion(of chosen: ItemFilter, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws
+        -> Int
+    {
         let registers = try transaction.rows(
-            "select register_id from certificate_register where version = 0 limit \(portion) for update skip locked", as: UUID.self)
+            """
+            select register_id from certificate_register where version = 0 and \(chosen.allows("register_id"))
+            limit \(portion) for update skip locked
+            """, as: UUID.self)
         for register in registers { try RegisterTerms.tell(register, changesNominals: false, in: transaction, outbox) }
         guard registers.isEmpty else { return registers.count }
-        if try registerOneEntry(in: transaction, outbox, at: now) { return 1 }
+        if try registerOneEntry(of: chosen, in: transaction, outbox, at: now) { return 1 }
         for source in changed(at: now, schools: try Directory.schools(in: transaction)) {
-            let children = try locked(source, in: transaction)
+            let children = try locked(source, of: chosen, in: transaction)
             guard !children.isEmpty else { continue }
             try CertificateNews.tell(children, in: transaction, outbox, at: now)
             return children.count
         }
         let behind = try locked(
             "certificate_register g join certificate_account a on a.register_id = g.register_id and a.terms_round < g.round",
-            in: transaction)
+            of: chosen, in: transaction)
         return try CertificateNews.tellNominals(of: behind, in: transaction, outbox, at: now).count
     }
 
@@ -74,14 +85,21 @@ struct TellCertificates: RepeatedWork {
         ]
     }
 
-    private static func locked(_ source: SQL, in transaction: borrowing Transaction) throws -> [UUID] {
-        try transaction.rows("select a.person_id from \(source) limit \(portion) for no key update of a skip locked", as: UUID.self)
+    private static func locked(_ source: SQL, of chosen: ItemFilter, in transaction: borrowing Transaction) throws -> [UUID] {
+        try transaction.rows(
+            "select a.person_id from \(source) where \(chosen.allows("a.person_id")) limit \(portion) for no key update of a skip locked",
+            as: UUID.self)
     }
 
     /// Gives its place in the register to a certificate that a copy of the earlier version entered during the upgrade.
-    private static func registerOneEntry(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Bool {
+    private static func registerOneEntry(
+        of chosen: ItemFilter, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
+    ) throws -> Bool {
         let entries = try transaction.rows(
-            "select person_id, year, number from certificate where not is_registered order by person_id, year limit 1",
+            """
+            select person_id, year, number from certificate where not is_registered and \(chosen.allows("person_id"))
+            order by person_id, year limit 1
+            """,
             as: UUID.self, Int.self, String.self)
         guard let (child, year, number) = entries.first else { return false }
         let former = try StoredCertificate.locked(child, in: transaction)

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Service
 
 /// Something that staff should see to: it stands on their home page until it is done, and is told to them once.
 struct StaffErrand: Sendable, Equatable {
@@ -95,11 +96,14 @@ struct StaffErrand: Sendable, Equatable {
 
     /// Claims the errands that arrived before a moment and are not yet sent; other instances skip them. A visitor is claimed at once,
     /// because he waits at the door.
-    static func takeUntold(heardBefore moment: Date, at now: Date, in transaction: borrowing Transaction) throws -> [StaffErrand] {
+    static func takeUntold(
+        of schools: ItemFilter = .all, heardBefore moment: Date, at now: Date, in transaction: borrowing Transaction
+    ) throws -> [StaffErrand] {
         try found(
             """
             with taken as (
                 select id from staff_errand where told_at is null and not ended and (heard_at <= \(moment) or kind = 'visitor')
+                    and \(schools.allows("school_id"))
                 order by heard_at limit 500 for update skip locked
             )
             update staff_errand set told_at = \(now) where id in (select id from taken)

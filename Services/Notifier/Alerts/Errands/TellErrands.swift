@@ -29,9 +29,14 @@ struct TellErrands: RepeatedWork {
 
     /// - Returns: how many errands were told of.
     func tell(at now: Date) async throws -> Int {
+        let due: SQL = "select school_id from staff_errand where told_at is null and not ended"
+        return try await Round.together("school", due: due, in: database) { try await tell(of: $0, at: now) }
+    }
+
+    private func tell(of schools: ItemFilter, at now: Date) async throws -> Int {
         let copies = copies
         return try await database.transaction { tx in
-            let errands = try StaffErrand.takeUntold(heardBefore: now.addingTimeInterval(-Self.gathering), at: now, in: tx)
+            let errands = try StaffErrand.takeUntold(of: schools, heardBefore: now.addingTimeInterval(-Self.gathering), at: now, in: tx)
             // ID-38: of such a child the staff read in the cabinet alone.
             let unnamed = try LetterConsents.takenBack(among: errands.compactMap(\.childID), in: tx)
             let told = errands.filter { errand in !unnamed.contains { $0 == errand.childID } }

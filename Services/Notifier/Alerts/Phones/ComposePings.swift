@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Service
 import Web
 
 /// Makes pings of the alerts that are due for telephones (BY-13): nothing at night, nothing that is no longer true, old, or none of the
@@ -35,11 +36,12 @@ struct ComposePings: Sendable {
     }
 
     /// - Returns: how many alerts were looked at.
-    func compose(at now: Date, in tx: borrowing Transaction) throws -> Int {
+    func compose(for readers: ItemFilter = .all, at now: Date, in tx: borrowing Transaction) throws -> Int {
         // Copies share the alerts: which one is at, the others pass by.
         let rows = try tx.rows(
             """
             select person_id, notice_id, kind, channel from alert where state = 'waiting' and channel <> 'email' and due_at <= \(now)
+                and \(readers.allows("person_id"))
             order by due_at limit \(Self.portion) for update skip locked
             """, as: UUID.self, UUID.self, String.self, String.self)
         for channel in [AlertChannel.push, .gateway] {

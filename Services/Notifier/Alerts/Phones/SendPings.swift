@@ -48,11 +48,21 @@ struct SendPings: RepeatedWork {
 
     /// - Returns: how many pings have set off.
     func tell(at now: Date) async throws -> Int {
-        let sender = self
-        var composed = ComposePings.portion
-        while composed == ComposePings.portion {
-            composed = try await database.transaction { tx in try sender.composing.compose(at: now, in: tx) }
+        try await Round.run(in: database) { round in
+            let due: SQL = "select person_id from alert where state = 'waiting' and channel <> 'email' and due_at <= \(now)"
+            try await round.together("reader", due: due) { readers in
+                var composed = ComposePings.portion
+                while composed == ComposePings.portion {
+                    composed = try await database.transaction { tx in try composing.compose(for: readers, at: now, in: tx) }
+                }
+                return 0
+            }
+            try await round.attempt("sending") { try await setOff(at: now) }
         }
+    }
+
+    private func setOff(at now: Date) async throws -> Int {
+        let sender = self
         let open = underWay.counts
         let (errands, key) = try await database.transaction { tx in
             (try sender.errands(at: now, open: open, in: tx), sender.push == nil ? nil : try PushKey.own(in: tx))

@@ -1,3 +1,4 @@
+import Crypto
 import Foundation
 import Logging
 import Mail
@@ -34,7 +35,18 @@ struct CollectReturned: RepeatedWork {
     /// - Returns: how many letters were found to have come back.
     func collect() async throws -> Int {
         let database = database
-        return try await mailbox.collect { letter in try await database.transaction { try Self.take(letter, at: Date(), in: $0) } }
+        return try await Round.run(in: database) { round in
+            _ = try await mailbox.collect { letter in
+                // One that fails stays in the mailbox, where its number changes: it is named by its bytes.
+                var isNew: Bool?
+                let digest = SHA256.hash(data: letter).prefix(8).map { String(format: "%02x", $0) }.joined()
+                try await round.attempt("letter \(digest)") {
+                    isNew = try await database.transaction { try Self.take(letter, at: Date(), in: $0) }
+                    return isNew == true ? 1 : 0
+                }
+                return isNew
+            }
+        }
     }
 
     /// Acts on one letter of the mailbox; what is not understood is kept.

@@ -1,0 +1,23 @@
+select put_directory();
+
+-- round ChargeFreedMeals fails in freed_meal
+-- served: count(*) = 0 from freed_meal where person_id = own()
+-- However many of the poisoned school come first.
+insert into freed_meal select own(), date '2020-01-15' + n, 'lunch' from generate_series(0, 250) n where n = 0 or own()::text like '1%';
+
+-- round ReturnDoubleCharges fails in double_charge
+-- served: undone_because is not null from sale where id = own()
+select put('sale', 'kind', 'collective', 'state', 'completed'), put('attempt', 'state', 'accepted');
+select put('sale', 'id', own(2)::text, 'kind', 'personal', 'state', 'completed'), put('double_charge', 'till_sale_id', own(2)::text);
+
+-- round GivingUpForgotten fails in attempt
+-- served: state = 'withdrawing' from attempt where sale_id = own()
+select put('sale', 'kind', 'personal', 'state', 'pending'), put('attempt', 'state', 'asked', 'asked_at', '2020-01-15');
+
+-- round RemindOfMenu fails in menu_due
+-- served: version = 2 from menu_due where school_id = own()
+select put('menu', 'day', '2026-11-26'), put('menu_due');
+
+-- round WarnOfEndingDocuments fails in meal_entitlement
+-- served: warned_of is not null from meal_entitlement where id = own()
+select put('meal_category', 'kind', 'document', 'budget', 'regional', 'grade_to', '11'), put('meal_entitlement', 'valid_until', '2026-12-01');

@@ -1,0 +1,21 @@
+select put('school'), put('class', 'grade', '5', 'letter', 'А');
+select put('person', 'kind', 'pupil', 'gender', 'female', 'accent', 'sea');
+select put('person', 'id', own(2)::text, 'kind', 'guardian', 'gender', 'female', 'accent', 'sea');
+select put('pupil', 'class_id', own()::text, 'account_number', left(own()::text, 8) || '00');
+
+-- round DueOrders fails in order_line
+-- served: state = 'done' from order_line where id = own()
+select put('order_line', 'kind', 'leaving', 'state', 'ahead', 'from_class_id', own()::text, 'effective_on', '2026-11-27');
+
+-- round DueYearChanges fails in year_change
+-- served: times_applied = 1 from year_change where school_id = own()
+select put('year_change', 'id', derived('change of year 2025'),
+    'year', '2025', 'state', 'scheduled', 'day_on', '2026-08-15', 'confirmed_by', own(2)::text);
+
+-- round Housekeeping fails in guardianship
+-- served: ended from guardianship where child_id = own()
+select put('guardianship', 'guardian_id', own(2)::text, 'source', 'roster', 'until_on', '2020-01-15');
+
+-- round Housekeeping fails in deletion_request
+-- served: done_at is not null from deletion_request where id = own()
+select put('deletion_request', 'person_id', own(2)::text);

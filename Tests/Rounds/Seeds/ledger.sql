@@ -1,0 +1,49 @@
+select put_directory();
+select put('account', 'id', own(3)::text, 'kind', 'supplier'), put('account', 'kind', 'meals', 'person_id', own()::text);
+select put('school_books', 'supplier_id', own(3)::text, 'time_zone', 'Europe/Moscow');
+select put('meals_account', 'supplier_id', own(3)::text, 'time_zone', 'Europe/Moscow', 'is_open', 'true', 'balance', '1000');
+
+-- round AccrueSubsidies fails in subsidy
+-- served: balance = 700 from subsidy where id = own(2)
+select put('account', 'id', own(2)::text, 'kind', 'subsidy', 'person_id', own()::text);
+select put('subsidy', 'id', own(2)::text, 'amount', '700', 'every', 'schoolDay', 'pays_for', 'any', 'starts_on', '2026-11-27',
+    'accrued_through', '2026-11-26', 'valid_until', '2026-12-31');
+
+-- round AccrueSubsidies fails in subsidy_review
+-- served: count(*) = 0 from subsidy_review where subsidy_id = own()
+select put('subsidy_review');
+
+-- round ChargeSubscriptions fails in service_due
+-- served: balance = 700 from meals_account where person_id = own()
+select put('account', 'id', own(2)::text, 'kind', 'provider'), put('provider', 'account_id', own(2)::text);
+select put('paid_service', 'provider_id', own(2)::text, 'rhythm', 'month'), put('service_price', 'amount', '300'), put('subscription');
+select put('service_due', 'period', '2026-11', 'first_on', '2026-11-01', 'last_on', '2026-11-30', 'amount', '300');
+
+-- round AskAboutPayments fails in card_payment
+-- served: asks > 0 from card_payment where id = own()
+select put('card_payment', 'state', 'open', 'acquirer_id', own()::text, 'ask_at', '2020-01-15');
+
+-- round PayContracts fails in funding
+-- served: next_on is null and version = 2 from funding where contract_id = own()
+select put('funding', 'state', 'reserved', 'register_id', own()::text, 'year', '2026', 'parents_part', '0', 'next_on', '2026-11-01');
+
+-- round TellCertificates fails in certificate_register
+-- served: version = 1 from certificate_register where register_id = own()
+select put('certificate_register', 'version', '0');
+
+-- round TellCertificates fails in certificate_account
+-- served: school_id is not null from certificate_account where person_id = own()
+select put('certificate_account');
+
+-- round TellMealMonths fails in told_month
+-- served: version = 1 from told_month where school_id = own()
+select put('charge', 'state', 'accepted', 'payee_id', own(3)::text, 'amount', '300', 'decided_at', '2026-11-26 12:00+03',
+    'business_on', '2026-11-26', 'month', '2026-11-01', 'purchase', 'personal');
+
+-- round TellBookedDays fails in booked_day
+-- served: amount = 300 and version = 1 from booked_day where school_id = own()
+select put('charge', 'state', 'accepted', 'payee_id', own(3)::text, 'amount', '300', 'decided_at', '2026-11-26 12:00+03');
+
+-- round ListBookedCharges fails in booked_day
+-- served: listed_until is not null from booked_day where id = own()
+select put('booked_day');

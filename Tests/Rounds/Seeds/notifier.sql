@@ -1,0 +1,26 @@
+select put_directory();
+
+-- round TellErrands fails in staff_errand
+-- served: told_at is not null from staff_errand where id = own()
+select put('staff_errand', 'kind', 'missingMenu', 'heard_at', '2020-01-15');
+
+-- round SendAlerts fails in alert
+-- served: state <> 'waiting' or due_at > '2021-01-01' from alert where person_id = own()
+select put('alert', 'kind', 'marks', 'channel', 'email');
+
+-- round SendPings fails in alert
+-- served: state <> 'waiting' or due_at > '2021-01-01' from alert where person_id = own()
+select put('alert', 'kind', 'marks', 'channel', 'push');
+
+-- round DigestWorker fails in digest_due
+-- served: count(*) = 0 from digest_due where person_id = own() and quiet_until = 'epoch'
+select put('contact', 'language', 'ru'), put('digest_due');
+
+-- round CountDownNominals fails in notice
+-- served: count(*) = 1 from notice where child_id = own()
+select put('child_certificate', 'year', '2026', 'is_shrinking', 'true', 'nominal_kopecks', '1200000');
+
+-- round CountDownProlongations fails in notice
+-- served: count(*) = 2 from notice where child_id = own()
+select put('notice', 'kind', 'enrolment', 'audience', 'guardians', 'topic', 'certificate', 'day', '2026-11-26',
+    'facts', '{"value": "prolonged", "text": "Шахматы", "until": "2026-12-03"}');
