@@ -62,6 +62,15 @@ groups:
           summary: "The work «{{ $labels.work }}» of {{ $labels.service }} fails every time."
           manual: watching.md#periodic-work-stands-still
 
+      # Copies take turns at an item, and a card payment that has failed once is shown for eleven minutes.
+      - alert: RoundItemFailing
+        expr: max by (service, work, item) (max_over_time(zvonok_round_failing_items[5m])) > 0
+        for: 20m
+        labels: { severity: warning }
+        annotations:
+          summary: "The work «{{ $labels.work }}» of {{ $labels.service }} keeps failing for {{ $labels.item }}."
+          manual: watching.md#periodic-work-fails-for-one-school-or-item
+
       # The five minutes cover the age of the last scrape, which is longer than many a pause.
       - alert: RoundOverdue
         expr: |
@@ -139,6 +148,15 @@ groups:
         annotations:
           summary: "Ledger's database has a standby that commits do not wait for."
           manual: failover.md#a-standby-is-not-synchronous
+
+      # One alert for all services, which usually share a server.
+      - alert: StandbyGone
+        expr: count(min by (service) (zvonok_database_standbys) == 0 and max by (service) (max_over_time(zvonok_database_standbys[14d])) > 0)
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The database of {{ $value }} of the services has lost its last standby."
+          manual: failover.md#the-standby-is-gone
 
       - alert: BooksDiffer
         expr: max(ledger_books_differ) == 1
