@@ -34,6 +34,11 @@ private struct Pair {
                 hearings: hearings, republications: owns, version: "0.4.0", database: database, outbox: outbox, logger: NotedLog().logger)
         }
 
+        func advance(hasJustStarted: Bool) async throws {
+            let step = try await database.transaction { try catchUp.ask(hasJustStarted: hasJustStarted, in: $0) }
+            for need in step.arrived { _ = try await catchUp.finish(need) }
+        }
+
         func pupils() async throws -> [String] {
             try await database.rows("select id || ' ' || version from pupil order by id", as: String.self)
         }
@@ -71,7 +76,7 @@ private struct Pair {
         }
         self.owner = Side("identity", owner, owns: [states, .of(PersonChanged.self) { _, _, _ in [.example] }])
         self.consumer = Side("ledger", consumer, hears: [Hearing(queue: "ledger.directory", [copies.needing(revision: needed)])])
-        for side in [self.owner, self.consumer] { _ = try await side.catchUp.advance(hasJustStarted: true) }
+        for side in [self.owner, self.consumer] { try await side.advance(hasJustStarted: true) }
     }
 
     private static func endUnnamed(_ run: UUID, _ tx: borrowing Transaction) throws {
@@ -84,7 +89,7 @@ private struct Pair {
 
     /// Lets the consumer take a step, and empties both outboxes.
     func step() async throws -> [Delivery] {
-        _ = try await consumer.catchUp.advance(hasJustStarted: false)
+        try await consumer.advance(hasJustStarted: false)
         var sent: [Delivery] = []
         for side in [owner, consumer] {
             sent += try await side.database.records(

@@ -7,7 +7,7 @@ public import Postgres
 /// asks each owner for one page at a time, so live messages wait behind one page at most. All progress is in the database: any copy of the
 /// service goes on where another stopped.
 public struct CatchUp: Sendable {
-    let needs: [NeededState]
+    private let needs: [NeededState]
     private let version: String
     private let revisions: [String: Int]
     private let database: Database
@@ -46,20 +46,12 @@ public struct CatchUp: Sendable {
         Dictionary(try NeededState.lacking(needs, in: transaction).map { ($0.need.owner, 1) }, uniquingKeysWith: +)
     }
 
-    /// Sends the requests that are due and finishes what has arrived; returns how many of both.
+    /// Sends the requests that are due. Returns how many, and the needs whose last page has arrived, to be given to ``finish(_:)``.
     ///
     /// Call it only while no copy of another version runs: that one would take pages from the shared queues and skip what it does not know.
     ///
     /// - Parameter hasJustStarted: whether to ask the other services for their announcements.
-    public func advance(hasJustStarted: Bool) async throws -> Int {
-        let step = try await database.transaction { try ask(hasJustStarted: hasJustStarted, in: $0) }
-        var count = step.asked
-        for need in step.arrived where try await finish(need) { count += 1 }
-        return count
-    }
-
-    /// Returns how many requests were sent, and the needs whose last page has arrived.
-    private func ask(hasJustStarted: Bool, in transaction: borrowing Transaction) throws -> (asked: Int, arrived: [NeededState]) {
+    public func ask(hasJustStarted: Bool, in transaction: borrowing Transaction) throws -> (asked: Int, arrived: [NeededState]) {
         try Self.lock(in: transaction)
         let lacking = try NeededState.lacking(needs, in: transaction)
         let unknown = lacking.filter { $0.progress == .unknown }
@@ -80,8 +72,8 @@ public struct CatchUp: Sendable {
         return (asked, lacking.filter { $0.progress == .sent }.map(\.need))
     }
 
-    /// Returns whether the need is done now.
-    private func finish(_ need: NeededState) async throws -> Bool {
+    /// Marks a need as done if its states are applied; returns whether it is.
+    public func finish(_ need: NeededState) async throws -> Bool {
         let outcome = try await database.transaction { transaction -> (sent: Int, missing: Int)? in
             try Self.lock(in: transaction)
             guard let outcome = try need.finish(in: transaction) else { return nil }

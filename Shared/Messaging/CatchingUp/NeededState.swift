@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 
 /// One kind of state that one queue keeps copies of, and the statements on its row of `needed_state`.
-struct NeededState: Sendable {
+public struct NeededState: Sendable {
     enum Progress: String {
         /// There is no row for this revision and epoch.
         case unknown
@@ -28,7 +28,8 @@ struct NeededState: Sendable {
     /// Schools, classes and people, which the handlers of other states look up.
     var comesFirst: Bool { queue.hasSuffix(".directory") && owner == "identity" }
 
-    private var key: String { "\(queue)/\(state)" }
+    /// Its name in the table `republished` and in the log.
+    public var key: String { "\(queue)/\(state)" }
     private var isThis: SQL { "queue = \(queue) and state = \(state)" }
 
     /// Returns those of the needs that are not done, in the same order.

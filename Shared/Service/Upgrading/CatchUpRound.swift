@@ -39,8 +39,12 @@ final class CatchUpRound: RepeatedWork {
         guard hasJustStarted || !lacking.isEmpty, areQueuesHeard(),
             try await database.read({ try RunningCopy.ofOtherVersions(of: self.service, in: $0) }).isEmpty
         else { return 0 }
-        let count = try await catchUp.advance(hasJustStarted: hasJustStarted)
+        let step = try await database.transaction { try self.catchUp.ask(hasJustStarted: hasJustStarted, in: $0) }
         hasAnnounced.store(true, ordering: .relaxed)
+        let finished = try await Round.run(in: database) { round in
+            for need in step.arrived { try await round.attempt(need.key) { try await catchUp.finish(need) ? 1 : 0 } }
+        }
+        let count = step.asked + finished
         if count > 0 { roundsWithoutProgress.store(0, ordering: .relaxed) }
         return count
     }
