@@ -16,6 +16,10 @@ def parser_for(description: str | None, installation: Installation) -> argparse.
     return parser
 
 
+def add_private_key(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--private-key", type=Path, metavar="FILE", help="opens encrypted backups: the file that age-keygen wrote")
+
+
 def chosen(names: list[str], installation: Installation) -> list[str]:
     """The named services in their usual order; `all` are those of this machine."""
     here = installation.services()

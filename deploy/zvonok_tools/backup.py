@@ -3,7 +3,7 @@
 import time
 
 from . import arguments
-from .dumps import BackupFolder, Dump
+from .dumps import BackupFolder
 from .installation import Installation, of_this_machine
 from .schema import Schema
 from .system import say
@@ -13,8 +13,9 @@ def back_up(installation: Installation, folder: BackupFolder, keep_days: int) ->
     service = folder.service
     schema = Schema(service, installation.setting(service, "postgres.url"))
     with schema.recording_failure("backup"), folder.locked():
-        began, target = time.monotonic(), folder.new_name(service)
-        schema.dump(target, verify=lambda file: Dump.read(file, service))
+        began = time.monotonic()
+        with folder.new_dump(schema, service) as dump:
+            target = dump.path
         folder.prune(keep_days, spared=target)
         schema.record_success("backup", target.stat().st_size, time.monotonic() - began)
         say(f"{service}: {target}, {target.stat().st_size / 1e6:.1f} MB")
@@ -29,4 +30,4 @@ def main() -> None:
         parser.error("--keep-days is 1 or more")
     arguments.for_each(
         arguments.chosen(options.services, installation),
-        lambda service: back_up(installation, BackupFolder(options.folder, service), options.keep_days))
+        lambda service: back_up(installation, BackupFolder(options.folder, service, installation.public_keys), options.keep_days))

@@ -1,14 +1,16 @@
 """Restores the newest backup of services into a scratch database, checks it there, and reports to their metrics.
 
 The scratch database is called like the real one, with _drill at the end, and is emptied afterwards. The services go on undisturbed.
+An encrypted backup needs --private-key. Without it the drill makes a new backup, and restores the dump that it has just encrypted.
 """
 
 import contextlib
 import time
+from pathlib import Path
 
 from psycopg2.extensions import make_dsn
 
-from . import arguments
+from . import arguments, encryption
 from .dumps import BackupFolder, Dump
 from .installation import Installation, of_this_machine
 from .schema import Schema, parsed, query, without_password
@@ -51,19 +53,25 @@ def prepare_scratch(installation: Installation, service: str, administrator: dic
     scratch.empty()
 
 
-def drill(installation: Installation, folder: BackupFolder) -> None:
+def dump_to_drill(live: Schema, folder: BackupFolder, private_key: Path | None) -> contextlib.AbstractContextManager[Dump]:
+    if private_key or not encryption.is_encrypted(folder.newest()):
+        return Dump.opened(folder.newest(), folder.service, private_key)
+    say(f"{folder.service}: the newest backup is encrypted, so a new one is made and drilled; only --private-key tests the key")
+    return folder.new_dump(live, folder.service)
+
+
+def drill(installation: Installation, folder: BackupFolder, private_key: Path | None) -> None:
     service = folder.service
     live = Schema(service, installation.setting(service, "postgres.url"))
-    with live.recording_failure("drill"), folder.locked():
+    with live.recording_failure("drill"), folder.locked(), dump_to_drill(live, folder, private_key) as dump:
         began, scratch = time.monotonic(), scratch_of(live)
-        dump = Dump.read(folder.newest(), service)
         try:
             if not scratch.exists():
                 raise Failed(f"no schema {service}")
         except ERRORS as error:
             raise Failed(f"the scratch database is not ready; --admin makes it: {error}") from None
         try:
-            scratch.replace(dump.path)
+            scratch.replace(dump.plain)
             scratch.analyze()
             # `migrate` refuses a schema that this program cannot work with.
             for command in ["migrate", *data_checks(installation, service)]:
@@ -79,11 +87,12 @@ def main() -> None:
     installation = of_this_machine()
     parser = arguments.parser_for(__doc__, installation)
     parser.add_argument("--admin", metavar="CONNINFO", help="an administrator of PostgreSQL: makes the scratch database first")
+    arguments.add_private_key(parser)
     options = parser.parse_args()
 
     def task(service: str) -> None:
         if administrator := options.admin or installation.administrator():
             prepare_scratch(installation, service, parsed(administrator))
-        drill(installation, BackupFolder(options.folder, service))
+        drill(installation, BackupFolder(options.folder, service, installation.public_keys), options.private_key)
 
     arguments.for_each(arguments.chosen(options.services, installation), task)

@@ -5,10 +5,13 @@ import datetime
 import fcntl
 import os
 import re
+import shutil
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from . import encryption
+from .schema import Schema
 from .system import Failed, run
 
 STAMP = r"\d{8}T\d{6}Z"
@@ -17,18 +20,25 @@ STAMP = r"\d{8}T\d{6}Z"
 @dataclass
 class Dump:
     path: Path
+    #: What pg_restore reads: the file itself, or a decrypted copy that lasts while the dump is open.
+    plain: Path
     #: By the clock and the zone of the machine that made it.
     made_at: datetime.datetime
     #: Identifiers of the schools that it knows: they tell one installation from another.
     schools: set[str]
 
     @staticmethod
-    def read(path: Path, service: str) -> "Dump":
+    @contextlib.contextmanager
+    def opened(path: Path, service: str, private_key: Path | None) -> Iterator["Dump"]:
+        with encryption.decrypted(path.absolute(), private_key) as plain:
+            yield Dump.read(path.absolute(), plain, service)
+
+    @staticmethod
+    def read(path: Path, plain: Path, service: str) -> "Dump":
         """Reads a file to its end, and refuses what is no whole dump of this service."""
-        path = path.absolute()
         try:
-            contents = run("pg_restore", "--list", path, environment={"LC_ALL": "C"})
-            run("pg_restore", "--file", os.devnull, path)
+            contents = run("pg_restore", "--list", plain, environment={"LC_ALL": "C"})
+            run("pg_restore", "--file", os.devnull, plain)
         except Failed as error:
             raise Failed(f"{path} is no readable dump: {error}") from None
         schemas = re.findall(r"^\d+; \d+ \d+ SCHEMA - (\S+)", contents, re.MULTILINE)
@@ -37,16 +47,19 @@ class Dump:
         made = re.search(r"Archive created at (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)", contents)
         if not made or f" TABLE DATA {service} migration " not in contents:
             raise Failed(f"{path} holds no data of {service}")
-        rows = run("pg_restore", "--data-only", "--schema", service, "--table", "directory_school", "--file", "-", path)
-        return Dump(path, datetime.datetime.fromisoformat(made[1]), set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE)))
+        rows = run("pg_restore", "--data-only", "--schema", service, "--table", "directory_school", "--file", "-", plain)
+        return Dump(path, plain, datetime.datetime.fromisoformat(made[1]), set(re.findall(r"^([0-9a-f-]{36})\t", rows, re.MULTILINE)))
 
 
 class BackupFolder:
-    """One service's backups, `ledger-20261226T030000Z.dump`, and the copies that restores made of what they replaced."""
+    """One service's backups, `ledger-20261226T030000Z.dump`, and the copies made before restores and upgrades."""
 
-    def __init__(self, root: Path, service: str) -> None:
+    def __init__(self, root: Path, service: str, public_keys: Path) -> None:
+        """What is saved is encrypted if the file `public_keys` exists."""
         self.path = root.absolute() / service
         self.service = service
+        # A link that leads nowhere must fail the backup rather than leave it readable.
+        self.public_keys = public_keys if os.path.lexists(public_keys) else None
 
     @contextlib.contextmanager
     def locked(self) -> Iterator[None]:
@@ -58,7 +71,7 @@ class BackupFolder:
 
     def named(self, prefix: str) -> list[Path]:
         """Oldest first."""
-        return sorted(file for file in self.path.glob("*.dump") if re.fullmatch(rf"{prefix}-{STAMP}\.dump", file.name))
+        return sorted(file for file in self.path.glob("*.dump*") if re.fullmatch(rf"{prefix}-{STAMP}\.dump(\.age)?", file.name))
 
     def backups(self) -> list[Path]:
         return self.named(self.service)
@@ -70,9 +83,38 @@ class BackupFolder:
 
     def new_name(self, prefix: str) -> Path:
         moment = datetime.datetime.now(datetime.UTC)
-        while (path := self.path / f"{prefix}-{moment:%Y%m%dT%H%M%SZ}.dump").exists():
+        while any(self.path.glob(f"{prefix}-{moment:%Y%m%dT%H%M%SZ}.*")):
             moment += datetime.timedelta(seconds=1)
-        return path
+        return self.path / f"{prefix}-{moment:%Y%m%dT%H%M%SZ}.dump{'.age' if self.public_keys else ''}"
+
+    def save(self, plain: Path, target: Path) -> None:
+        """The file gets its name when it is whole and on the disk."""
+        partial = self.path / ".partial"
+        try:
+            partial.touch(mode=0o600)
+            if self.public_keys:
+                encryption.encrypt(plain, partial, self.public_keys)
+            else:
+                shutil.copyfile(plain, partial)
+            with open(partial, "rb") as file:
+                os.fsync(file.fileno())
+            partial.rename(target)
+        finally:
+            partial.unlink(missing_ok=True)
+
+    def scratch_file(self) -> contextlib.AbstractContextManager[Path]:
+        """For a dump on its way into the folder. One that is to be encrypted stays off the backups' disk."""
+        return encryption.nameless_file(None if self.public_keys else self.path)
+
+    @contextlib.contextmanager
+    def new_dump(self, schema: Schema, prefix: str) -> Iterator[Dump]:
+        """Dumps a schema, reads the dump through and saves it. While it is open it can be loaded without a private key."""
+        with self.scratch_file() as plain:
+            target = self.new_name(prefix)
+            schema.dump(plain)
+            dump = Dump.read(target, plain, self.service)
+            self.save(plain, target)
+            yield dump
 
     def prune(self, days: int, spared: Path) -> None:
         """Deletes what is older than the last `days` days that have a backup. A time without backups therefore deletes nothing."""
@@ -80,6 +122,6 @@ class BackupFolder:
             return file.name.rpartition("-")[2][:8]
 
         first_kept = sorted({day(file) for file in self.backups()})[-days:][0]
-        for file in self.backups() + self.named("before-restore"):
+        for file in self.backups() + self.named("before-(restore|upgrade)"):
             if day(file) < first_kept and file != spared:
                 file.unlink()

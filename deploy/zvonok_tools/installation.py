@@ -30,6 +30,11 @@ class Installation:
     configs = CONFIGS
     backups = Path("/var/backups/zvonok")
 
+    @property
+    def public_keys(self) -> Path:
+        """Backups are encrypted to the keys of this file, if it exists."""
+        return self.configs / "backup-public-keys"
+
     def program(self, service: str) -> Path:
         return Path("/usr/lib/zvonok") / service / service
 

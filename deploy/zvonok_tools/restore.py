@@ -36,8 +36,8 @@ class Target:
     schema: Schema
     folder: BackupFolder
     dump: Dump
-    #: A dump of what was there before.
-    safety_copy: Path | None = None
+    #: A dump of what was there before, which can be put back without a private key; none with --no-copy.
+    safety_copy: Path | None
     is_replaced: bool = False
 
     @property
@@ -88,6 +88,18 @@ def refuse_running_copies(target: Target) -> None:
     wait_for(are_gone, seconds=5)
 
 
+def copy_present_contents(target: Target) -> None:
+    if not target.safety_copy:
+        return
+    kept = target.folder.new_name("before-restore")
+    try:
+        target.schema.dump(target.safety_copy)
+        target.folder.save(target.safety_copy, kept)
+    except Failed as error:
+        raise Failed(f"what {target.service} holds now cannot be copied; --no-copy goes on without: {error}") from None
+    say(f"{target.service}: what it held is kept in {kept}")
+
+
 def load(installation: Installation, target: Target) -> None:
     """Replaces the schema. The epoch and the outcomes of backups do not go back with it."""
     schema = target.schema
@@ -95,18 +107,18 @@ def load(installation: Installation, target: Target) -> None:
     with contextlib.suppress(FileNotFoundError, ValueError):
         epochs.append(int(target.epoch_file.read_text()))
     outcomes = schema.rows("backup_outcome", "task, last_failed, succeeded_at, size_bytes, duration_seconds")
-    schema.replace(target.dump.path, f"update {schema.name}.owner_epoch set epoch = greatest(epoch, {max(epochs, default=1)})")
+    schema.replace(target.dump.plain, f"update {schema.name}.owner_epoch set epoch = greatest(epoch, {max(epochs, default=1)})")
     target.is_replaced = True
     schema.analyze()
     installation.run(target.service, "migrate")
-    for outcome in outcomes:
+    for outcome in outcomes if schema.has_table("backup_outcome") else []:
         schema.query(f"delete from {schema.name}.backup_outcome where task = %s", outcome[0])
         schema.record("values (%s, %s, %s, %s, %s)", *outcome)
     say(f"{target.service}: " + installation.run(target.service, "raise-epoch").strip())
     write_file(target.epoch_file, f"{schema.rows('owner_epoch', 'epoch')[0][0]}\n")
 
 
-def replace_all(installation: Installation, targets: list[Target], wants_copies: bool) -> list[str]:
+def replace_all(installation: Installation, targets: list[Target]) -> list[str]:
     """Stops the services and loads all dumps or none. Returns the services that this machine has to start again."""
     stopped: list[str] = []
     try:
@@ -115,13 +127,8 @@ def replace_all(installation: Installation, targets: list[Target], wants_copies:
                 stopped.append(target.service)
         for target in targets:
             refuse_running_copies(target)
-        for target in targets if wants_copies else []:
-            target.safety_copy = target.folder.new_name("before-restore")
-            try:
-                target.schema.dump(target.safety_copy)
-            except Failed as error:
-                raise Failed(f"what {target.service} holds now cannot be copied; --no-copy goes on without: {error}") from None
-            say(f"{target.service}: what it held is kept in {target.safety_copy}")
+        for target in targets:
+            copy_present_contents(target)
         for target in targets:
             load(installation, target)
     except BaseException as error:
@@ -157,10 +164,10 @@ def republish(installation: Installation, pairs: list[tuple[str, str]], since: d
     return left
 
 
-def restore(installation: Installation, targets: list[Target], wants_copies: bool) -> None:
+def restore(installation: Installation, targets: list[Target]) -> None:
     services = [target.service for target in targets]
     pairs = republications(installation, services)
-    stopped = replace_all(installation, targets, wants_copies)
+    stopped = replace_all(installation, targets)
     left = [f"start {service} where it runs" for service in services if service not in stopped]
     for service in stopped:
         try:
@@ -190,20 +197,23 @@ def main() -> None:
     parser.add_argument("--from", dest="file", type=Path, help="this dump instead of the newest; for one service")
     parser.add_argument("--no-copy", action="store_true", help="do not copy what is replaced: for a schema that cannot be read any more")
     parser.add_argument("--other-schools", action="store_true", help="accept a dump that knows none of this installation's schools")
+    arguments.add_private_key(parser)
     options = parser.parse_args()
     services = arguments.chosen(options.services, installation)
     if options.file and len(services) > 1:
         parser.error("--from goes with one service")
-    with contextlib.ExitStack() as locks:
+    with contextlib.ExitStack() as held:
         targets = []
         for service in services:
-            folder, schema = BackupFolder(options.folder, service), Schema(service, installation.setting(service, "postgres.url"))
-            locks.enter_context(folder.locked())
-            dump = Dump.read(options.file or folder.newest(), service)
+            folder = BackupFolder(options.folder, service, installation.public_keys)
+            schema = Schema(service, installation.setting(service, "postgres.url"))
+            held.enter_context(folder.locked())
+            dump = held.enter_context(Dump.opened(options.file or folder.newest(), service, options.private_key))
             if not schema.exists():
                 raise Failed(f"the database has no schema {service}; zvonok-setup or `{service} migrate --admin` makes it")
             say(f"{service}: from {dump.path}, made at {dump.made_at}")
-            targets.append(Target(service, schema, folder, dump))
+            safety_copy = None if options.no_copy else held.enter_context(folder.scratch_file())
+            targets.append(Target(service, schema, folder, dump, safety_copy))
         if not options.other_schools:
             refuse_other_schools(installation, targets)
-        restore(installation, targets, wants_copies=not options.no_copy)
+        restore(installation, targets)

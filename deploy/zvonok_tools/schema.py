@@ -4,7 +4,7 @@ import contextlib
 import os
 import subprocess
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -73,6 +73,9 @@ class Schema:
     def exists(self) -> bool:
         return self.query("select to_regnamespace(%s) is not null", self.name)[0][0]
 
+    def has_table(self, table: str) -> bool:
+        return self.query("select to_regclass(%s) is not null", f"{self.name}.{table}")[0][0]
+
     def rows(self, table: str, columns: str = "*") -> list[Any]:
         """None of a table that is missing or damaged: a restore must not depend on what it replaces."""
         try:
@@ -87,18 +90,9 @@ class Schema:
             where usename = current_user and datname = current_database() and application_name <> 'zvonok-tools'""")
         return [row[0] for row in rows]
 
-    def dump(self, target: Path, verify: Callable[[Path], object] | None = None) -> None:
-        """The file gets its name when it is whole, verified and on the disk."""
-        partial = target.with_name(".partial")
+    def dump(self, target: Path) -> None:
         conninfo, environment = without_password(self.parameters)
-        try:
-            partial.touch(mode=0o600)
-            run("pg_dump", "--format=custom", "--schema", self.name, "--file", partial, "--dbname", conninfo, environment=environment)
-            if verify:
-                verify(partial)
-            partial.rename(target)
-        finally:
-            partial.unlink(missing_ok=True)
+        run("pg_dump", "--format=custom", "--schema", self.name, "--file", target, "--dbname", conninfo, environment=environment)
 
     def empty(self) -> None:
         self.query(EMPTY_SCHEMA.format(schema=self.name))
@@ -126,7 +120,7 @@ class Schema:
                 psql.wait()
             if psql.returncode != 0 or not is_whole:
                 errors.seek(0)
-                raise Failed(f"{dump} cannot be loaded:\n{errors.read()[:2000].strip()}")
+                raise Failed(f"the dump of {self.name} cannot be loaded:\n{errors.read()[:2000].strip()}")
 
     def analyze(self) -> None:
         """A dump has no statistics, and queries are slow without them."""
@@ -151,5 +145,5 @@ class Schema:
 
     def record(self, rest: str, *values: object) -> None:
         # The backup before an upgrade may meet a schema that does not have the table yet.
-        if self.query("select to_regclass(%s) is not null", f"{self.name}.backup_outcome")[0][0]:
+        if self.has_table("backup_outcome"):
             self.query(f"insert into {self.name}.backup_outcome {rest}", *values)

@@ -15,6 +15,7 @@ import shutil
 import socket
 from pathlib import Path
 
+from .. import encryption
 from ..dumps import BackupFolder
 from ..installation import SERVICES, Installation
 from ..system import Failed, run, say
@@ -51,6 +52,8 @@ def command_line() -> argparse.ArgumentParser:
     parser.add_argument("--host", type=host_name, help="the name that people type: cabinet.school")
     parser.add_argument("--certificate", type=os.path.abspath, metavar="FILE", help="for that name, with its chain, in PEM")
     parser.add_argument("--key", type=os.path.abspath, metavar="FILE", help="the certificate's private key")
+    parser.add_argument(
+        "--encrypt-backups", action="append", metavar="KEY", help="to this public key of age from now on; may be repeated; `none` ends it")
     school = parser.add_argument_group("the first school")
     school.add_argument("--school", metavar="NAME", help="as families read it")
     school.add_argument("--curator", metavar="NAME", help="surname, name and patronymic of the person who gets the invitation")
@@ -101,7 +104,7 @@ def schedule_backups(installation: Installation) -> None:
     """The first backup and drill run at once, through their units: what would fail at night fails now."""
     for service in SERVICES:
         run("systemctl", "enable", "--now", f"zvonok-backup@{service}.timer", f"zvonok-drill@{service}.timer")
-        if not BackupFolder(installation.backups, service).backups():
+        if not BackupFolder(installation.backups, service, installation.public_keys).backups():
             run("systemctl", "start", f"zvonok-backup@{service}.service")
             run("systemctl", "start", f"zvonok-drill@{service}.service")
 
@@ -109,6 +112,8 @@ def schedule_backups(installation: Installation) -> None:
 def set_up_machine(installation: Installation, options: argparse.Namespace) -> None:
     refuse_unfit_machine(installation)
     chosen = updated(Choices.load(), options)
+    if options.encrypt_backups:
+        encryption.save_public_keys(installation.public_keys, options.encrypt_backups)
     chosen.save()
     say("configurations and certificate")
     port = database.start()

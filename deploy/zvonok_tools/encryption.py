@@ -1,0 +1,59 @@
+"""Dumps that are encrypted with `age`. The machine holds only public keys."""
+
+import contextlib
+import os
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+from .system import Failed, run, write_file
+
+HEADER = b"age-encryption.org/"
+
+
+@contextlib.contextmanager
+def nameless_file(folder: Path | None = None) -> Iterator[Path]:
+    """A file that other programs can open but no folder lists: even a killed command leaves no readable dump behind."""
+    with tempfile.TemporaryFile(dir=folder or os.environ.get("TMPDIR", "/var/tmp")) as file:
+        yield Path("/proc/self").resolve() / "fd" / str(file.fileno())
+
+
+def is_encrypted(path: Path) -> bool:
+    if not path.is_file():
+        return False
+    with open(path, "rb") as file:
+        return file.read(len(HEADER)) == HEADER
+
+
+def encrypt(plain: Path, target: Path, public_keys: Path) -> None:
+    run("age", "--encrypt", "--recipients-file", public_keys, "--output", target, plain)
+
+
+@contextlib.contextmanager
+def decrypted(path: Path, private_key: Path | None) -> Iterator[Path]:
+    """The file itself unless it is encrypted."""
+    if not is_encrypted(path):
+        yield path
+        return
+    if not private_key:
+        raise Failed(f"{path} is encrypted: name the file of its key with --private-key")
+    with nameless_file() as plain:
+        try:
+            run("age", "--decrypt", "--identity", private_key.absolute(), "--output", plain, path)
+        except Failed as error:
+            raise Failed(f"{path} is damaged, or {private_key} is not its key: {error}") from None
+        yield plain
+
+
+def save_public_keys(file: Path, keys: list[str]) -> None:
+    """Replaces the keys to which backups are encrypted; the one word `none` ends the encryption."""
+    if keys == ["none"]:
+        file.unlink(missing_ok=True)
+        return
+    text = "".join(f"{key}\n" for key in keys)
+    try:
+        run("age", "--encrypt", "--armor", "--recipients-file", "-", os.devnull, given=text)
+    except Failed:
+        # The key is not quoted: it may be a private one, given by mistake.
+        raise Failed("--encrypt-backups takes a public key, age1…, as age-keygen prints it") from None
+    write_file(file, text)
