@@ -5,6 +5,7 @@ The tests are one story, in their order. systemd does not run here: `systemctl` 
 
 import datetime
 import json
+import lzma
 import os
 import re
 import select
@@ -91,8 +92,8 @@ class Story:
         wait_for(lambda: self.sql("select count(*) from access.passage") == str(self.readings), "the passage is recorded")
 
 
-def build(version: str, *names: str) -> list[Path]:
-    subprocess.run(["deploy/package", version, *names], cwd=ROOT, check=True)
+def build() -> list[Path]:
+    subprocess.run(["deploy/package"], cwd=ROOT, check=True)
     return sorted(PACKAGES.glob("*.deb"))
 
 
@@ -100,7 +101,7 @@ def build(version: str, *names: str) -> list[Path]:
 def story() -> Iterator[Story]:
     if os.geteuid() != 0:
         pytest.fail("a Debian in a folder needs root")
-    packages = build("1")
+    packages = build()
     shutil.rmtree(FOLDER, ignore_errors=True)
     FOLDER.mkdir(parents=True)
     subprocess.run(["debootstrap", "--variant=minbase", "bookworm", FOLDER / "bare"], check=True, stdout=subprocess.DEVNULL)
@@ -169,6 +170,8 @@ def test_the_machine_is_as_the_manual_says(story: Story) -> None:
     story.type(". /usr/share/zvonok/commands.sh")
     story.type("ledger check")
     for service in SERVICES:
+        version = first.run(f". /usr/share/zvonok/commands.sh; {service} --version").strip()
+        assert first.run(f"dpkg-query --show zvonok-{service}").split()[1] == f"1:{version}"
         assert "postgres:" in first.path(f"/usr/share/doc/zvonok-{service}/{service}.yaml").read_text()
         assert story.sql(f"select count(*) from {service}.backup_outcome where not last_failed") == "2"
 
@@ -185,6 +188,7 @@ def test_a_second_run_changes_and_restarts_nothing(story: Story) -> None:
     ("--host https://cabinet.school", "no name like"), ("--place journal=10.0.0.2", "needs --private-address"),
     ("--private-address 10.9.9.9", "no address of this machine"), ("--school X", "go together"),
     ("--certificate /etc/hosts --key /etc/hosts", "no certificate with its key"), ("--only ledger --host x", "no other option"),
+    ("--encrypt-backups age1mistyped", "takes a public key"),
 ])
 def test_wrong_options_are_refused_and_not_remembered(story: Story, options: str, complaint: str) -> None:
     before = story.first.path("/etc/zvonok/setup.json").read_text()
@@ -237,15 +241,17 @@ def test_one_service_is_upgraded_while_the_others_run(story: Story, page: Page) 
     subprocess.run(["dpkg-deb", "--raw-extract", older, unpacked], check=True)
     older.unlink()
     control = unpacked / "DEBIAN" / "control"
-    control.write_text(control.read_text().replace("Version: 1", "Version: 2"))
+    control.write_text(re.sub(r"(?m)^Version: .*", r"\g<0>+1", control.read_text()))
     (unpacked / "usr/lib/zvonok/ledger/Zvonok_Ledger.resources/Migrations/999-newer.sql").write_text("create table newer ();\n")
     subprocess.run(["dpkg-deb", "-Znone", "--build", unpacked, older.with_name("zvonok-ledger_2.deb")], check=True)
     story.first.starts()
-    story.type("zvonok-backup ledger")
     story.type("apt install -y ./zvonok-ledger_")
     story.type("zvonok-setup")
     assert story.first.starts() == ["zvonok-ledger.service"]
     assert story.sql("select count(*) from ledger.newer") == "0"
+    (backup,) = story.first.run("ls /var/backups/zvonok/*/before-upgrade-*").split()
+    contents = story.first.run(f"pg_restore --list {backup}")
+    assert "TABLE ledger migration" in contents and "TABLE ledger newer" not in contents
     expect_every_service_to_answer(page)
 
 
@@ -297,7 +303,7 @@ def test_the_key_is_rotated_and_a_password_changed(story: Story) -> None:
     ledger.write_text(re.sub(r"(password=|//ledger:)", r"\1changed", ledger.read_text()))
     story.first.starts()
     story.type("zvonok-setup")
-    assert story.first.starts() == ["zvonok-ledger.service", "zvonok-identity.service"]
+    assert story.first.starts() == ["zvonok-identity.service", "zvonok-ledger.service"]
     story.type("identity reseal-secrets")
     number = story.sql("select roster_number from identity.person where roster_number is not null limit 1")
     story.first.write("/srv/snils.csv", f"person_number,snils\n{number},112-233-445 95\n")
@@ -316,8 +322,14 @@ def test_backups_drills_and_restores_as_printed(story: Story) -> None:
     story.type("zvonok-restore ledger")
     newest = max(story.first.path("/var/backups/zvonok/ledger").glob("ledger-*.dump")).name
     story.type("zvonok-restore ledger --from", values={"ledger-20261226T020000Z.dump": newest})
-    story.type("identity republish ledger.directory")
     assert "The books are right: 60 accounts" in story.type("ledger verify")
+
+
+def test_backups_are_encrypted_from_now_on(story: Story) -> None:
+    public_key = story.type("age-keygen", before="mkdir /media/safe;").split()[-1]
+    story.type("zvonok-setup --encrypt-backups", values={"PUBLIC_KEY": public_key})
+    assert story.type("zvonok-backup all").count(".dump.age") == 6
+    assert story.type("zvonok-drill all --private-key").count(".dump.age restores") == 6
 
 
 def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) -> None:
@@ -348,6 +360,45 @@ def test_the_lines_for_servers_of_ones_own(story: Story) -> None:
     story.first.run(f"zvonok-topology check --url {broker} --vhost second --users second.")
     story.type("identity found-school", values={"found-school": "found-school --help"})
     story.type("identity import-roster", values={"import-roster": "import-roster --help"})
+
+
+def go_back_to_the_first_release(story: Story) -> None:
+    """Its stored data, a broker without a later queue, and none of the files of zvonok-setup, which it did not have."""
+    first = story.first
+    first.path("/srv/released.sql").write_bytes(lzma.decompress((ROOT / "Tests/Released/2f15b36/school.sql.xz").read_bytes()))
+    first.run(f"systemctl stop {' '.join(f'zvonok-{service}' for service in SERVICES)}")
+    story.sql(f"drop schema {', '.join(SERVICES)} cascade")
+    first.run("""
+        runuser -u postgres -- psql -Xq -v ON_ERROR_STOP=1 zvonok <released.sql
+        rabbitmqctl delete_queue journal.orders
+        rm -rf /etc/zvonok/setup.json /etc/zvonok/backup-public-keys /var/lib/zvonok /var/backups/zvonok/*""")
+
+
+def park_a_message(story: Story) -> None:
+    """Ledger cannot read it."""
+    password = re.findall(r"//admin:(\w+)@", story.first.path("/etc/zvonok/access.yaml").read_text())[0]
+    publish = ["amqp-publish", "--url", f"amqp://admin:{password}@127.0.0.1", "--routing-key", "ledger.directory", "--body", "nonsense"]
+    subprocess.run([*story.first.in_network, *publish], check=True)
+
+
+def test_the_first_release_is_upgraded_in_spite_of_interruptions(story: Story) -> None:
+    first = story.first
+    go_back_to_the_first_release(story)
+    story.sql("create table notifier.not_ours ()")
+    assert "notifier cannot be backed up" in first.attempt("zvonok-setup").stdout
+    assert story.sql("select to_regclass('identity.backup_outcome')") == ""
+    story.sql("drop table notifier.not_ours")
+    first.run("mkfifo said; setsid zvonok-setup >said & grep -q 'ledger: .* applied' said; kill -KILL -- -$!")
+    assert story.sql("select to_regclass('notifier.backup_outcome')") == ""
+    park_a_message(story)
+    done = first.attempt("zvonok-setup")
+    print(done.stdout)
+    assert re.findall(r"(\w+) is backed up", done.stdout) == ["canteen", "access", "journal", "notifier"]
+    assert done.returncode == 1 and re.findall(r"(?m)^- ([^:]*)", done.stdout) == ["ledger has new dead letters (1)"]
+    assert "journal: has caught up" in done.stdout and " still " not in done.stdout
+    assert "The books are right" in story.type("ledger verify")
+    first.starts()
+    assert "backed up" not in story.type("zvonok-setup") and first.starts() == []
 
 
 def test_no_line_of_the_two_pages_was_left_out(story: Story) -> None:

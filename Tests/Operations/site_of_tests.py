@@ -13,6 +13,7 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / "deploy"), str(ROOT / "deploy" / "demo"), str(ROOT / "Tests" / "Released")]
 
 from school import Demo  # noqa: E402
+from stack import services  # noqa: E402
 from stack.layout import SERVICES, demo_layout  # noqa: E402
 from stack.supervisor import is_alive  # noqa: E402
 
@@ -65,7 +66,8 @@ class Site:
     def stop(self, service: str) -> None:
         (self.layout.hold / service).touch()
         if process := is_alive(self.layout.pids / service):
-            os.kill(process, signal.SIGTERM)
+            # After SIGTERM PostgreSQL would wait for its clients to leave.
+            os.kill(process, signal.SIGINT if service == "postgres" else signal.SIGTERM)
         eventually(f"{service} ends", lambda: not is_alive(self.layout.pids / service))
 
     def lose(self, service: str) -> None:
@@ -73,6 +75,10 @@ class Site:
         self.stop(service)
         self.demo.ask(f"drop schema {service} cascade")
         self.demo.run(service, "migrate", "--admin", self.demo.facts["postgres"])
+
+    def has_caught_up(self, service: str) -> bool:
+        readiness = services.readiness(self.layout, service) or {"ready": False}
+        return readiness["ready"] and any(check["name"] == "catching up" and check["ok"] for check in readiness["checks"])
 
     def settle(self) -> None:
         """Waits until nothing is left to send or to handle. The broker's counts are up to five seconds old."""

@@ -138,7 +138,7 @@ def test_a_restored_reader_learns_what_it_missed_and_a_restored_owner_wins(site:
     site.demo.run("identity", "import-roster", tmp_path, "--wait")
     eventually("all know the new pupil", lambda: all(map(known_to, SERVICES)))
     site.deploy("restore", "journal")
-    eventually("Journal knows her again", lambda: known_to("journal"))
+    assert known_to("journal")
     said = site.deploy("restore", "identity")
     assert re.search(r"what it accepted after [\d-]{10} [\d:]{8} is lost\. Repeat the erasures", said)
     eventually("all have forgotten her with Identity", lambda: not any(map(known_to, SERVICES)))
@@ -164,8 +164,23 @@ def test_each_restore_of_one_backup_gets_a_new_epoch_and_keeps_the_metrics(site:
     assert site.value("select count(*) from access.directory_school") == "1"
 
 
-def test_an_owner_that_has_lost_its_data_is_not_asked_to_republish(site: Site) -> None:
+def test_an_owner_that_has_lost_its_data_is_named_and_not_waited_for(site: Site) -> None:
     site.lose("identity")
-    assert "identity knows no school" in site.refused("restore", "journal")
+    assert "journal still waits for identity" in site.deploy("restore", "journal")
     assert site.value("select count(*) from identity.outbox") == "0"
     site.deploy("restore", "identity")
+    eventually("Journal catches up", lambda: site.has_caught_up("journal"))
+
+
+def test_a_restore_republishes_only_what_nobody_asks_for(site: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def republished() -> set[tuple[str, str]]:
+        return set(re.findall(r"(\w+): \d+ messages for (\S+)", site.deploy("restore", "canteen")))
+
+    assert republished() == {("ledger", "canteen.ledger")}
+    # Identity poses as a version without `catch-up`.
+    for program in map(site.layout.binary, SERVICES):
+        hiding = " | sed /catch-up/d" if program.name == "Identity" else ""
+        (tmp_path / program.name).write_text(f'#!/bin/bash\nset -o pipefail\n"{program}" "$@"{hiding}\n')
+        (tmp_path / program.name).chmod(0o755)
+    monkeypatch.setenv("ZVONOK_BIN", str(tmp_path))
+    assert ("identity", "canteen.directory") in republished()

@@ -7,7 +7,7 @@ zvonok_service() {
     local program=/usr/lib/zvonok/$1/$1 config=/etc/zvonok/$1.yaml
     shift
     case " $* " in
-    "  " | " settings "* | " help "* | *" --help "* | *" --config "*) "$program" "$@" ;;
+    "  " | " settings "* | " help "* | *" --help "* | " --version " | *" --config "*) "$program" "$@" ;;
     *) "$program" "$@" --config "$config" ;;
     esac
 }

@@ -14,15 +14,14 @@ from . import arguments, encryption
 from .dumps import BackupFolder, Dump
 from .installation import Installation, of_this_machine
 from .schema import Schema, parsed, query, without_password
-from .system import ERRORS, Failed, run, say
+from .system import ERRORS, Failed, say
 
 #: A command that fails when a service's data is wrong: books that do not add up, secrets that the configured keys do not open.
 DATA_CHECKS = {"ledger": "verify", "identity": "reseal-secrets"}
 
 
 def data_checks(installation: Installation, service: str) -> list[str]:
-    """Packages are upgraded one by one, so the program may be older than its check."""
-    return [check for name, check in DATA_CHECKS.items() if name == service and check in run(installation.program(service), "--help")]
+    return [check for name, check in DATA_CHECKS.items() if name == service and installation.has_command(service, check)]
 
 
 def scratch_of(live: Schema) -> Schema:

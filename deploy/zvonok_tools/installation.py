@@ -1,8 +1,11 @@
 """The services of this machine: their programs, configurations and processes."""
 
+import http.client
+import json
 import os
 import signal
 import urllib.error
+import urllib.parse
 import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
@@ -61,37 +64,55 @@ class Installation:
             return value
         raise Failed(f"{self.config(service)} has no {key}")
 
-    def run(self, service: str, *words: str, environment: dict[str, str] | None = None) -> str:
+    def virtual_host(self, service: str) -> str:
+        return urllib.parse.unquote(urllib.parse.urlsplit(self.setting(service, "rabbitmq.url")).path[1:]) or "/"
+
+    def has_command(self, service: str, command: str) -> bool:
+        """Packages are upgraded one by one, so a program may be older than these tools."""
+        return command in run(self.program(service), "--help")
+
+    def run(self, service: str, *words: str, environment: dict[str, str] | None = None, shows_log: bool = False) -> str:
         """A command of a service, on the database of its file whatever the caller's environment says."""
         environment = {"POSTGRES_URL": self.setting(service, "postgres.url"), **(environment or {})}
-        return run(self.program(service), *words, "--config", self.config(service), environment=environment)
+        return run(self.program(service), *words, "--config", self.config(service), environment=environment, shows_log=shows_log)
 
     def administrator(self) -> str | None:
         """The connection string of an administrator of PostgreSQL, where the operator need not name one."""
         return None
 
+    def runs_here(self, service: str) -> bool:
+        return succeeds("systemctl", "is-enabled", f"zvonok-{service}") or succeeds("systemctl", "is-active", f"zvonok-{service}")
+
     def stop(self, service: str) -> bool:
         """Stops the service, and tells whether this machine is meant to run it."""
-        unit = f"zvonok-{service}"
-        runs_here = succeeds("systemctl", "is-enabled", unit) or succeeds("systemctl", "is-active", unit)
+        runs_here = self.runs_here(service)
         if runs_here:
-            run("systemctl", "stop", unit)
+            run("systemctl", "stop", f"zvonok-{service}")
         return runs_here
 
     def start(self, service: str) -> None:
         run("systemctl", "start", f"zvonok-{service}")
 
-    def wait_until_ready(self, service: str) -> None:
+    def readiness(self, service: str) -> dict[str, Any]:
+        """The answer of `/ready`, be it 200 or 503."""
         settings = self.settings(service)
         address = f"http://{settings.get('health.host', '127.0.0.1')}:{settings.get('health.port', '9080')}/ready"
-
-        def ask() -> None:
+        try:
             try:
-                urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address, timeout=10).close()
-            except urllib.error.HTTPError as answer:
-                raise Failed(f"{service} is not ready: {answer.read().decode()}") from None
-            except OSError as error:
-                raise Failed(f"{service} does not answer at {address} ({error}); see its log") from None
+                answer = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address, timeout=10)
+            except urllib.error.HTTPError as refusal:
+                answer = refusal
+            with answer:
+                return json.load(answer)
+        except (OSError, ValueError, http.client.HTTPException) as error:
+            raise Failed(f"{service} does not answer at {address} ({error}); see its log") from None
+
+    def wait_until_ready(self, service: str) -> None:
+        def ask() -> None:
+            readiness = self.readiness(service)
+            if not readiness["ready"]:
+                faults = [f"{check['name']}: {check['detail']}" for check in readiness["checks"] if not check["ok"]]
+                raise Failed(f"{service} is not ready: {'; '.join(faults)}")
 
         wait_for(ask)
 

@@ -1,8 +1,7 @@
 """Restores services from their newest backups, with every step.
 
 It checks the dumps, stops the services, copies what it is about to replace, loads and migrates, raises the epochs, starts the services,
-and lets every owner republish what they read and what is read of them. A dump that is damaged, too new, another service's or another
-installation's changes nothing.
+and waits until they have caught up. A dump that is damaged, too new, another service's or another installation's changes nothing.
 """
 
 import contextlib
@@ -11,13 +10,15 @@ import urllib.parse
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import arguments, management
+from . import arguments, catching_up, management
 from .drill import data_checks
 from .dumps import BackupFolder, Dump
 from .installation import SERVICES, Installation, of_this_machine
 from .schema import Schema
-from .system import ERRORS, Failed, say, wait_for, write_file
+from .system import Failed, say, wait_for, write_file
 
+#: By owner and queue, the events that are no states. Nobody catches up on these, so they are republished for the lost period.
+FACTS = {("ledger", "canteen.ledger"): "ledger.charges.booked.v1"}
 #: What people have to do about the time that a service has forgotten.
 AFTERMATH = {
     "identity": "Repeat the erasures and the withdrawn consents of that time.",
@@ -46,18 +47,8 @@ class Target:
         return self.folder.path / "epoch"
 
 
-def known_schools(installation: Installation) -> dict[str, set[str]]:
-    """The schools that each service of this machine knows; none where its database cannot be asked."""
-    known: dict[str, set[str]] = {service: set() for service in installation.services()}
-    for service in known:
-        with contextlib.suppress(*ERRORS):
-            schema = Schema(service, installation.setting(service, "postgres.url"))
-            known[service] = {row[0] for row in schema.rows("directory_school", "id::text")}
-    return known
-
-
 def refuse_other_schools(installation: Installation, targets: list[Target]) -> None:
-    schools = set().union(*known_schools(installation).values())
+    schools = set().union(*catching_up.known_schools(installation).values())
     for target in targets:
         if schools and not schools & target.dump.schools:
             raise Failed(
@@ -67,8 +58,7 @@ def refuse_other_schools(installation: Installation, targets: list[Target]) -> N
 
 def republications(installation: Installation, services: list[str]) -> list[tuple[str, str]]:
     """Owner and queue wherever one of these services is the owner or the reader, by the broker's bindings. Identity's come first."""
-    broker = urllib.parse.urlsplit(installation.setting(services[0], "rabbitmq.url"))
-    virtual_host = urllib.parse.quote(urllib.parse.unquote(broker.path[1:]) or "/", safe="")
+    virtual_host = urllib.parse.quote(installation.virtual_host(services[0]), safe="")
     url = installation.setting(services[0], "rabbitmq.management")
     bindings = management.request(url, f"exchanges/{virtual_host}/school.events/bindings/source")
     if not bindings:
@@ -145,11 +135,17 @@ def replace_all(installation: Installation, targets: list[Target]) -> list[str]:
 
 
 def republish(installation: Installation, pairs: list[tuple[str, str]], since: datetime.date) -> list[str]:
-    """Returns what could not be done from here."""
+    """Sends what no service asks for by itself. Returns what could not be done from here."""
     left = []
-    schools = known_schools(installation)
+    schools = catching_up.known_schools(installation)
+    # Going back from an upgrade restores a version that neither asks for states nor answers.
+    old = {service for service in installation.services() if not installation.has_command(service, "catch-up")}
     for owner, queue in pairs:
         words = ["republish", queue, "--since", since.isoformat()]
+        if not old & {owner, queue.partition(".")[0]}:
+            if (owner, queue) not in FACTS:
+                continue
+            words += ["--only", FACTS[owner, queue]]
         if owner not in schools:
             left.append(f"on its machine: {owner} {' '.join(words)}")
         elif not schools[owner] and any(schools.values()):
@@ -169,14 +165,17 @@ def restore(installation: Installation, targets: list[Target]) -> None:
     pairs = republications(installation, services)
     stopped = replace_all(installation, targets)
     left = [f"start {service} where it runs" for service in services if service not in stopped]
+    ready = []
     for service in stopped:
         try:
             installation.start(service)
             installation.wait_until_ready(service)
+            ready.append(service)
         except Failed as error:
             left.append(str(error))
     # A day earlier, because the school's day is not the machine's.
     left += republish(installation, pairs, min(target.dump.made_at for target in targets).date() - datetime.timedelta(days=1))
+    left += catching_up.wait(installation, ready)
     for service in services:
         try:
             for check in data_checks(installation, service):

@@ -16,6 +16,12 @@ class Failed(Exception):
     """Ends a command with this text instead of a traceback."""
 
 
+class ProgramFailed(Failed):
+    def __init__(self, text: str, printed: str) -> None:
+        super().__init__(text)
+        self.printed = printed
+
+
 #: What goes wrong around a command rather than in it.
 ERRORS = (Failed, OSError, psycopg2.Error)
 
@@ -37,13 +43,15 @@ def say(text: str) -> None:
     print(text, flush=True)
 
 
-def run(*command: str | Path, environment: dict[str, str] | None = None, given: str = "") -> str:
+def run(*command: str | Path, environment: dict[str, str] | None = None, given: str = "", shows_log: bool = False) -> str:
     """What a program prints. Secrets belong into `environment` or `given`: every user of the machine can read a command line."""
     done = subprocess.run(
-        command, input=given, capture_output=True, text=True, errors="replace", cwd="/", umask=0o022, env=os.environ | (environment or {}))
+        command, input=given, stdout=subprocess.PIPE, stderr=None if shows_log else subprocess.PIPE, text=True, errors="replace", cwd="/",
+        umask=0o022, env=os.environ | (environment or {}))
     if done.returncode != 0:
         name = " ".join([Path(command[0]).name, *map(str, command[1:2])])
-        raise Failed(f"{name} ended with {done.returncode}:\n{(done.stdout + done.stderr)[-2000:].strip()}")
+        end = (done.stdout + (done.stderr or ""))[-2000:].strip()
+        raise ProgramFailed(f"{name} ended with {done.returncode}" + (f":\n{end}" if end else ""), done.stdout)
     return done.stdout
 
 

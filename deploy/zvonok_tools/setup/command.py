@@ -3,7 +3,8 @@
   zvonok-setup --host cabinet.school --school "Школа № 5" --curator "Савина Инна Петровна"
 
 Run it again, without options, after an upgrade or a change of a configuration: it keeps secrets, data and earlier options, and restarts
-only what has changed. /usr/share/doc/zvonok-tools/manual/setup.md tells more.
+only what has changed. An upgrade is backup, broker, migrations, restarts, catching up and check. Where you have set up the servers
+yourself, it does these steps alone. /usr/share/doc/zvonok-tools/manual/setup.md tells more.
 """
 
 import argparse
@@ -19,13 +20,11 @@ from .. import encryption
 from ..dumps import BackupFolder
 from ..installation import SERVICES, Installation
 from ..system import Failed, run, say
-from . import broker, choices, configs, database, proxy, units
+from . import broker, choices, configs, database, own_servers, proxy, units, upgrade
 from .choices import Choices
 
 #: Programs by which the servers' packages are recognised.
 SERVERS = {"postgresql": "pg_ctlcluster", "rabbitmq-server": "rabbitmq-plugins", "nginx-light": "nginx"}
-#: Readers start before those whom they read, so that nothing new is said to an old copy.
-START_ORDER = ["notifier", "canteen", "journal", "access", "ledger", "identity"]
 
 
 def host_name(text: str) -> str:
@@ -54,6 +53,7 @@ def command_line() -> argparse.ArgumentParser:
     parser.add_argument("--key", type=os.path.abspath, metavar="FILE", help="the certificate's private key")
     parser.add_argument(
         "--encrypt-backups", action="append", metavar="KEY", help="to this public key of age from now on; may be repeated; `none` ends it")
+    parser.add_argument("--no-backup", action="store_true", help="migrate without a backup first: you have made your own")
     school = parser.add_argument_group("the first school")
     school.add_argument("--school", metavar="NAME", help="as families read it")
     school.add_argument("--curator", metavar="NAME", help="surname, name and patronymic of the person who gets the invitation")
@@ -62,7 +62,7 @@ def command_line() -> argparse.ArgumentParser:
     more = parser.add_argument_group("more than one machine")
     more.add_argument("--private-address", type=address, metavar="ADDRESS", help="this machine's address in the private network")
     more.add_argument("--place", type=placement, action="append", metavar="SERVICE=ADDRESS", help="where a service runs, or `here`")
-    more.add_argument("--only", choices=SERVICES, metavar="SERVICE", help="run this one service by its file, and set up nothing else")
+    more.add_argument("--only", choices=SERVICES, metavar="SERVICE", help="run or upgrade this one service by its file; set up no server")
     return parser
 
 
@@ -89,11 +89,15 @@ def updated(chosen: Choices, options: argparse.Namespace) -> Choices:
     return chosen
 
 
+def has_own_servers(installation: Installation) -> bool:
+    return not choices.FILE.exists() and bool(installation.services())
+
+
 def refuse_unfit_machine(installation: Installation) -> None:
-    if not choices.FILE.exists() and installation.services():
+    if has_own_servers(installation):
         raise Failed(
             f"{installation.configs} was not made by zvonok-setup, which would replace the settings of your broker and proxy; "
-            "--only SERVICE runs one service by its file")
+            "without options it upgrades the services that run here, and --only SERVICE starts one")
     missing = [package for package, program in SERVERS.items() if not shutil.which(program)]
     missing += [f"zvonok-{service}" for service in SERVICES if not installation.program(service).exists()]
     if missing:
@@ -119,12 +123,20 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
     port = database.start()
     configs.prepare(installation, chosen, port)
     proxy.prepare_certificate(chosen)
+    stored = database.services_with_data()
+    for service in stored:
+        database.set_password(installation, service)
+    outdated = [service for service in stored if upgrade.lacks_migrations(installation, service)]
+    if not options.no_backup:
+        upgrade.back_up(installation, outdated)
     say("broker")
     broker.prepare(chosen)
+    here = [service for service in SERVICES if service not in chosen.places]
+    upgrade.note_dead_letters(installation, here)
     say("database")
     database.prepare(installation, chosen, port)
     say("services")
-    for service in START_ORDER:
+    for service in SERVICES:
         if service in chosen.places:
             run("systemctl", "disable", "--now", f"zvonok-{service}")
         else:
@@ -134,10 +146,11 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
     proxy.prepare(chosen, installation.settings("access").get("bridge.port", ""))
     say("backups")
     schedule_backups(installation)
+    files = {service: configs.for_other_machine(installation, service, chosen) for service in chosen.places}
+    upgrade.finish(installation, here)
     say(f"Zvonok runs at https://{chosen.host}")
     for service, place in chosen.places.items():
-        file = configs.for_other_machine(installation, service, chosen)
-        say(f"Copy {file} to {installation.config(service)} of {place}, and run there: zvonok-setup --only {service}")
+        say(f"Copy {files[service]} to {installation.config(service)} of {place}, and run there: zvonok-setup --only {service}")
     if not installation.settings("notifier").get("mail.url"):
         say(f"No letter is sent until {installation.config('notifier')} has mail.url and mail.from.")
     if options.school:
@@ -145,20 +158,23 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
         say(installation.run("identity", "found-school", *(f"{name}={value}" for name, value in given.items() if value)).strip())
 
 
-def set_up_service(installation: Installation, service: str) -> None:
-    if service not in installation.services():
-        raise Failed(f"--only {service} needs the package zvonok-{service} and {installation.config(service)}")
-    installation.config(service).chmod(0o600)
-    installation.run(service, "migrate")
-    units.run_service(installation, service)
-    say(f"{service} runs on this machine")
+def set_up_services(installation: Installation, options: argparse.Namespace) -> None:
+    if options.only and options.only not in installation.services():
+        raise Failed(f"--only {options.only} needs the package zvonok-{options.only} and {installation.config(options.only)}")
+    services = [options.only] if options.only else list(filter(installation.runs_here, installation.services()))
+    if not services:
+        raise Failed(f"{installation.configs} was not made by zvonok-setup, and no service runs here; --only SERVICE starts one")
+    if options.encrypt_backups:
+        encryption.save_public_keys(installation.public_keys, options.encrypt_backups)
+    own_servers.set_up(installation, services, wants_backup=not options.no_backup)
 
 
 def main() -> None:
     parser = command_line()
     options = parser.parse_args()
-    if options.only and any(value for name, value in vars(options).items() if name != "only"):
-        parser.error("--only takes no other option")
+    concerns_servers = any(value for name, value in vars(options).items() if name not in ("only", "no_backup", "encrypt_backups"))
+    if options.only and concerns_servers:
+        parser.error("--only takes no other option than those for backups")
     if bool(options.school) != bool(options.curator) or (not options.school and (options.zone or options.gender)):
         parser.error("--school and --curator go together, and --zone and --gender with them")
     if os.geteuid() != 0:
@@ -167,7 +183,8 @@ def main() -> None:
     os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
     with open(Path("/run/zvonok-setup.lock"), "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if options.only:
-            set_up_service(Installation(), options.only)
+        installation = Installation()
+        if options.only or (has_own_servers(installation) and not concerns_servers):
+            set_up_services(installation, options)
         else:
-            set_up_machine(Installation(), options)
+            set_up_machine(installation, options)

@@ -5,8 +5,9 @@ from pathlib import Path
 
 from ..drill import create_database, prepare_scratch
 from ..installation import SERVICES, Installation
-from ..schema import without_password
-from ..system import run, say, wait_for, write_file
+from ..schema import parsed, without_password
+from ..system import run, wait_for, write_file
+from . import upgrade
 from .choices import LOOPBACK, Choices
 
 MARK = "# zvonok-setup"
@@ -21,6 +22,19 @@ def start() -> str:
     run("systemctl", "enable", "--now", "postgresql")
     wait_for(lambda: as_superuser("select"), seconds=60)
     return as_superuser("show port")
+
+
+def services_with_data() -> list[str]:
+    if not as_superuser("select 1 from pg_database where datname = 'zvonok'"):
+        return []
+    schemas = as_superuser("\\connect zvonok\nselect schemaname from pg_tables where tablename = 'migration'").split()
+    return [service for service in SERVICES if service in schemas]
+
+
+def set_password(installation: Installation, service: str) -> None:
+    """The operator may have changed it in the service's file, and the backup signs in with it before `migrate --admin` sets it."""
+    if password := parsed(installation.setting(service, "postgres.url")).get("password", "").replace("'", "''"):
+        as_superuser(f"set log_statement = none; alter role {service} password '{password}'")
 
 
 def admit_other_machines(choices: Choices) -> None:
@@ -50,7 +64,5 @@ def prepare(installation: Installation, choices: Choices, port: str) -> None:
     create_database(administrator, "zvonok")
     conninfo, environment = without_password(administrator | {"dbname": "zvonok"})
     for service in SERVICES:
-        applied = installation.run(service, "migrate", "--admin", conninfo, environment=environment).splitlines()[1:]
-        if applied:
-            say(f"  {service}: {len(applied)} migrations and functions applied")
+        upgrade.migrate(installation, service, "--admin", conninfo, environment=environment)
         prepare_scratch(installation, service, administrator)

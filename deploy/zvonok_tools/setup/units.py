@@ -46,11 +46,9 @@ def hand_over_files(installation: Installation, service: str) -> list[Path]:
 
 
 def run_service(installation: Installation, service: str) -> None:
-    """Checks a service, and has it running with its present program and configuration."""
-    installation.run(service, "check", "--offline")
+    """Has a service running with its present program and configuration; it may not be ready yet."""
     files = hand_over_files(installation, service)
     program = sorted(file for file in installation.program(service).parent.rglob("*") if file.is_file())
     unit = Path(f"/lib/systemd/system/zvonok-{service}.service")
     run("systemctl", "daemon-reload")
     keep_current(f"zvonok-{service}", [unit, installation.config(service), *files, *program])
-    installation.wait_until_ready(service)
