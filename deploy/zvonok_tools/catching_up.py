@@ -12,18 +12,17 @@ from .system import ERRORS, Failed, say
 CHECK = "catching up"
 #: Seconds without progress after which waiting ends. The services go on by themselves.
 PATIENCE = 600
-#: The same where every awaited owner is stopped, old, empty or on another machine, and so may never answer.
+#: The same where every awaited owner is stopped, old or on another machine, and so may never answer.
 PATIENCE_WITH_ABSENT_OWNERS = 20
 
 
-def known_schools(installation: Installation) -> dict[str, set[str]]:
-    """The schools that each service of this machine knows; none where its database cannot be asked."""
-    known: dict[str, set[str]] = {service: set() for service in installation.services()}
-    for service in known:
+def fetched(installation: Installation, services: list[str]) -> int:
+    """How many states the services have been sent. It grows while `/ready` says the same, as during years of marks."""
+    count = 0
+    for service in services:
         with contextlib.suppress(*ERRORS):
-            schema = Schema(service, installation.setting(service, "postgres.url"))
-            known[service] = {row[0] for row in schema.rows("directory_school", "id::text")}
-    return known
+            count += sum(row[0] for row in Schema(service, installation.setting(service, "postgres.url")).rows("needed_state", "sent"))
+    return count
 
 
 def progress(installation: Installation, service: str) -> str | None:
@@ -37,10 +36,9 @@ def progress(installation: Installation, service: str) -> str | None:
 def present_owners(installation: Installation) -> set[str]:
     """The services of this machine that will answer."""
     present = set()
-    schools = known_schools(installation)
-    for service in schools:
+    for service in installation.services():
         with contextlib.suppress(Failed):
-            if progress(installation, service) is not None and (schools[service] or not any(schools.values())):
+            if progress(installation, service) is not None:
                 present.add(service)
     return present
 
@@ -59,6 +57,7 @@ def wait(installation: Installation, services: list[str]) -> list[str]:
     present = present_owners(installation)
     behind: dict[str, str] = {}
     changed_at = time.monotonic()
+    count = 0
     while True:
         for service in services:
             try:
@@ -71,6 +70,10 @@ def wait(installation: Installation, services: list[str]) -> list[str]:
                 changed_at = time.monotonic()
         behind = {service: detail for service, detail in behind.items() if detail}
         working = [service for service, detail in behind.items() if not depends_on_absent_owners(detail, present)]
+        if behind and time.monotonic() - changed_at > 15 and (latest := fetched(installation, services)) != count:
+            say(f"  {latest} states are fetched")
+            count = latest
+            changed_at = time.monotonic()
         if not behind or time.monotonic() - changed_at > (PATIENCE if working else PATIENCE_WITH_ABSENT_OWNERS):
             break
         time.sleep(2)

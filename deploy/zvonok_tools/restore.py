@@ -15,7 +15,7 @@ from .drill import data_checks
 from .dumps import BackupFolder, Dump
 from .installation import SERVICES, Installation, of_this_machine
 from .schema import Schema
-from .system import Failed, say, wait_for, write_file
+from .system import ERRORS, Failed, say, wait_for, write_file
 
 #: By owner and queue, the events that are no states. Nobody catches up on these, so they are republished for the lost period.
 FACTS = {("ledger", "canteen.ledger"): "ledger.charges.booked.v1"}
@@ -47,8 +47,18 @@ class Target:
         return self.folder.path / "epoch"
 
 
+def known_schools(installation: Installation) -> dict[str, set[str]]:
+    """The schools that each service of this machine knows; none where its database cannot be asked."""
+    known: dict[str, set[str]] = {service: set() for service in installation.services()}
+    for service in known:
+        with contextlib.suppress(*ERRORS):
+            schema = Schema(service, installation.setting(service, "postgres.url"))
+            known[service] = {row[0] for row in schema.rows("directory_school", "id::text")}
+    return known
+
+
 def refuse_other_schools(installation: Installation, targets: list[Target]) -> None:
-    schools = set().union(*catching_up.known_schools(installation).values())
+    schools = set().union(*known_schools(installation).values())
     for target in targets:
         if schools and not schools & target.dump.schools:
             raise Failed(
@@ -137,7 +147,7 @@ def replace_all(installation: Installation, targets: list[Target]) -> list[str]:
 def republish(installation: Installation, pairs: list[tuple[str, str]], since: datetime.date) -> list[str]:
     """Sends what no service asks for by itself. Returns what could not be done from here."""
     left = []
-    schools = catching_up.known_schools(installation)
+    schools = known_schools(installation)
     # Going back from an upgrade restores a version that neither asks for states nor answers.
     old = {service for service in installation.services() if not installation.has_command(service, "catch-up")}
     for owner, queue in pairs:
