@@ -25,6 +25,7 @@ enum ListedRounds {
     /// The rounds without a seed, by the reason.
     static let unseeded: [String: [String]] = [
         "poisoned at their own servers, by OutsideRoundTests": ["BrokerUsers", "CollectReturned"],
+        "goes over kinds of states, and is poisoned by UpgradingTests": ["CatchUpRound"],
         "only measure": ["BackupMetrics", "MeasureDevices", "MeasureLetters", "MeasureReadiness", "MeasureSales", "WatchStandbys"],
         "one piece of work for the whole service": [
             "CompareSales", "DatabaseWatch", "NoteUptime", "RepublishStates", "RollUpOrganisations", "VerifyNightly",

@@ -52,6 +52,18 @@ import Testing
         #expect(readiness.ready && readiness.checks.first?.detail == "waits for identity (1 state; not upgraded or not started)")
     }
 
+    @Test("a kind of state that cannot be finished is named, and keeps no other waiting") func poisoned() async throws {
+        let poisoned = Subscription.each(PupilChanged.self) { _, _, _ in }.kept(in: "no_such_table")
+        let hearing = Hearing(queue: "bell.pupils", [poisoned, .each(ClassChanged.self) { _, _, _ in }])
+        let round = CatchUpRound(try await BellService.parts(database: database), hearings: [hearing], republications: []) { true }
+        _ = try await round.round()
+        try await database.execute("update needed_state set run_id = gen_random_uuid(), owner_epoch = 1, sent = 1, all_sent_at = now()")
+        try await database.execute("insert into republished select run_id, queue || '/' || state, gen_random_uuid() from needed_state")
+        let failed = await #expect(throws: ItemsFailed.self) { try await round.round() }
+        #expect(failed?.errors.keys.sorted() == ["bell.pupils/\(PupilChanged.name)"])
+        #expect(try await database.rows("select state from needed_state where done_at is not null", as: String.self) == [ClassChanged.name])
+    }
+
     @Test("versions are compared by their numbers", arguments: [(nil, true), ("0.4.0", true), ("0.9.0", false), ("0.10.0", false)])
     func order(version: String?, isOlder: Bool) {
         #expect(Peer(service: "bell", version: version, revisions: [:], waitsFor: []).isOlder(than: "0.9.0") == isOlder)
