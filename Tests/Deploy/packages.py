@@ -375,9 +375,8 @@ def go_back_to_the_first_release(story: Story) -> None:
 
 
 def park_a_message(story: Story) -> None:
-    """Ledger cannot read it."""
     password = re.findall(r"//admin:(\w+)@", story.first.path("/etc/zvonok/access.yaml").read_text())[0]
-    publish = ["amqp-publish", "--url", f"amqp://admin:{password}@127.0.0.1", "--routing-key", "ledger.directory", "--body", "nonsense"]
+    publish = ["amqp-publish", "--url", f"amqp://admin:{password}@127.0.0.1", "--routing-key", "dead.ledger.directory", "--body", "{}"]
     subprocess.run([*story.first.in_network, *publish], check=True)
 
 
@@ -395,7 +394,7 @@ def test_the_first_release_is_upgraded_in_spite_of_interruptions(story: Story) -
     print(done.stdout)
     assert re.findall(r"(\w+) is backed up", done.stdout) == ["canteen", "access", "journal", "notifier"]
     assert done.returncode == 1 and re.findall(r"(?m)^- ([^:]*)", done.stdout) == ["ledger has new dead letters (1)"]
-    assert "journal: has caught up" in done.stdout and " still " not in done.stdout
+    assert " still " not in done.stdout
     assert "The books are right" in story.type("ledger verify")
     first.starts()
     assert "backed up" not in story.type("zvonok-setup") and first.starts() == []

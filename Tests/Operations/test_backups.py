@@ -166,7 +166,7 @@ def test_each_restore_of_one_backup_gets_a_new_epoch_and_keeps_the_metrics(site:
 
 def test_an_owner_that_has_lost_its_data_is_named_and_not_waited_for(site: Site) -> None:
     site.lose("identity")
-    assert "journal still waits for identity" in site.deploy("restore", "journal")
+    assert re.search("journal still waits for .*identity", site.deploy("restore", "journal"))
     assert site.value("select count(*) from identity.outbox") == "0"
     site.deploy("restore", "identity")
     eventually("Journal catches up", lambda: site.has_caught_up("journal"))
