@@ -87,9 +87,21 @@ import Testing
             for isReversed in [false, true] {
                 let real = CardFormat(notation: make.usualCards.notation, bits: bits, isReversed: isReversed)
                 let text = try #require(real.write(chip))
-                #expect(try LearnReader.format(reading: text, asOneOf: cards, at: DeviceSettings(make: make)) == real)
+                let settings = DeviceSettings(make: make)
+                // IronLogic keeps short codes for four bytes, which open at either width.
+                let expected = make == .ironLogic && bits == 32 && !isReversed ? settings.cards : real
+                #expect(try LearnReader.format(reading: text, asOneOf: cards, at: settings) == expected)
             }
         }
+    }
+
+    @Test("a short card does not cut the school's longer ones; a long one that comes cut does", arguments: DeviceMake.allCases)
+    func learningAmongLonger(make: DeviceMake) throws {
+        let cards = [try CardNumber("2C18DFC1"), try CardNumber("95CA425474")]
+        let settings = DeviceSettings(make: make)
+        let narrow = CardFormat(notation: make.usualCards.notation, bits: 32)
+        let learnt = try cards.map { try LearnReader.format(reading: narrow.write($0) ?? "", asOneOf: cards, at: settings) }
+        #expect(learnt == [settings.cards, narrow])
     }
 
     @Test("leading zeros leave a wider setting alone, and a card that fits both orders sets nothing") func learningInDoubt() throws {

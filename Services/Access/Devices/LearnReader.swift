@@ -8,6 +8,7 @@ import Postgres
 struct LearnReader {
     enum Refused: Error, Equatable {
         case nothingHeld
+        case nothingTyped
         /// In no width and order is it a card of the school.
         case unknownCard
         /// It is one in both orders.
@@ -28,7 +29,9 @@ struct LearnReader {
         try tx.execute("select from device where id = \(device) for no key update")
         guard let known = try Device.device(device, in: tx), !known.isEnded else { return false }
         var settings = known.settings
-        guard let text = settings.make == .zkTeco ? shown : try lastCard(at: known, in: tx) else { throw Refused.nothingHeld }
+        guard let text = settings.make == .zkTeco ? shown : try lastCard(at: known, in: tx) else {
+            throw settings.make == .zkTeco ? Refused.nothingTyped : .nothingHeld
+        }
         let cards = try Admission.cards(of: known.schoolID, in: tx).map(\.number)
         settings.cards = try Self.format(reading: text, asOneOf: cards, at: settings)
         return try ChangeDevice(device: device, name: known.ownName, place: known.place, direction: known.direction, settings: settings)
@@ -51,7 +54,14 @@ struct LearnReader {
             .filter { format in format.read(text, as: sent).map { cards.contains(where: $0.matches) } ?? false }
         guard let narrowest = fitting.first else { throw .unknownCard }
         guard fitting.allSatisfy({ $0.isReversed == narrowest.isReversed }) else { throw .ambiguous }
-        return fitting.contains(present) ? present : narrowest
+        if fitting.contains(present) { return present }
+        guard !narrowest.isReversed, !present.isReversed, let seen = narrowest.read(text, as: sent),
+            (narrowest.bits ?? 0) < (present.bits ?? 40)
+        else { return narrowest }
+        // Only a card that came cut short shows that the reader sees no more. To IronLogic, four known bytes may be a part of five.
+        let longer = cards.filter { $0.value & ~seen.mask != 0 }
+        let isSafe = longer.contains(where: seen.matches) || (longer.isEmpty && settings.make != .ironLogic)
+        return isSafe ? narrowest : present
     }
 
     /// As the device wrote it, in a reading or in a question that was refused.

@@ -67,11 +67,13 @@ extension DevicePage {
         seen = visit.lastHeard(read.health)
         warnings =
             visit.warnings(about: device, read.health, among: read.others) + [visit.clock(of: device)].compactMap { $0.map(Tag.wait) }
-        done = notice ?? (visit.isAsked(.saved) ? visit.tr("The settings are saved.") : nil)
         isPasswordNew = password != nil
         connection = Connection(of: device, password: password, desk.addresses, desk.broker, visit)
         list = device.settings.keepsList ? visit.sentences(about: read.list) : []
         reader = ReaderForm.shown(for: device, in: sent)
+        var saved: [String] = [visit.tr("The settings are saved."), reader.state]
+        if device.settings.keepsList { saved.append(visit.tr("Look again in a minute, to see whether the list leaves cards out.")) }
+        done = notice ?? (visit.isAsked(.saved) ? saved.joined(separator: " ") : nil)
         let all = read.messages.map { message in
             Message(
                 time: visit.format.moment(message.receivedAt, now: now), kind: visit.title(of: message.kind), body: message.body,

@@ -45,7 +45,8 @@ extension Visit {
         case .wrongAddress: tr("The call came from an address that is not allowed.")
         case .noPassword:
             tr("A device of this make calls without name and password. If it is this one, set it up as «How to connect it» says.")
-        case .unknownCaller: tr("A device of this make calls under an unknown name or serial number. If it is this one, correct that.")
+        case .unknownCaller:
+            tr("A device of this make calls under an unknown name or serial number. If it is this one, correct it; case counts.")
         case .accessControlMode:
             tr("The terminal is in access-control mode (A&C PUSH), so its passages are not taken. Set its «Device Type» to T&A PUSH.")
                 + " " + tr("Save its log and users first: switching may erase them.")

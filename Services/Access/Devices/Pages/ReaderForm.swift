@@ -31,7 +31,7 @@ struct ReaderForm {
             action: Routes.address("/access/devices/{device}/reader", device.id), state: "\(width) \(order)",
             instruction: isTyped
                 ? visit.tr("Begin a new user at the terminal, hold a card of this school to it, and copy its number. Do not save the user.")
-                : visit.tr("Hold a card of anybody at this school to the reader, wait a few seconds, and press the button."),
+                : visit.tr("Hold a card of this school to the reader, wait a few seconds, and press. Repeat with each kind of card."),
             field: isTyped ? form.field(number) : nil, refusal: isTyped ? nil : form.errors[number])
     }
 
@@ -52,6 +52,7 @@ struct ReaderForm {
     private static func explanation(of refused: LearnReader.Refused, _ visit: Visit) -> String {
         switch refused {
         case .nothingHeld: visit.tr("There is no number of a card yet. Hold the card to the reader and try again.")
+        case .nothingTyped: visit.tr("Type the number that the terminal shows for the card.")
         case .unknownCard:
             visit.tr("In no order of bytes is this a card of the school. Take another, or check how the device writes cards.")
         case .ambiguous: visit.tr("This card fits both orders of bytes. Take another.")
