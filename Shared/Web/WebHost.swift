@@ -233,6 +233,10 @@ public struct WebHost: Sendable {
                 }
             }
             visit.holdNotice = try await route.holdNotice(for: visit)
+            if let notice = visit.holdNotice, route.method != .get {
+                guard route.again != nil, !visit.wantsJSON else { throw Problem(.serviceUnavailable, Problem.unavailable.title, detail: notice) }
+                return await again(FieldErrors(["upgrade": notice]), visit, route, .serviceUnavailable)
+            }
             if route.asksAgain, let question = try await visit.questionAboutProof(at: request.uri.description) {
                 return try await deliver(question, to: visit, route)
             }

@@ -31,6 +31,7 @@ import Testing
             #expect(try await curator.get(change + "/preview").body.contains("обновит службы: Ledger."))
             let refused = try await curator.post(change + "/preview")
             #expect(refused.status == .serviceUnavailable && refused.body.contains("обновит службы: Ledger."))
+            #expect(!refused.body.contains("state-page"), "the form's own page comes back")
 
             try await school.database.execute("update peer set version = '0.10.0' where service = 'ledger'")
             #expect(try await !curator.get(change + "/preview").body.contains("обновит службы"))

@@ -83,9 +83,7 @@ private struct Pair {
         try tx.execute("delete from pupil where told_at < \(run.moment) and id not in (select aggregate_id from republished)")
     }
 
-    var lacking: [String: Int] {
-        get async throws { try await consumer.database.read { try consumer.catchUp.lacking(in: $0) } }
-    }
+    func lacking() async throws -> [String: Int] { try await consumer.database.read { try consumer.catchUp.lacking(in: $0) } }
 
     /// Lets the consumer take a step, and empties both outboxes.
     func step() async throws -> [Delivery] {
@@ -137,10 +135,10 @@ private struct Pair {
 
 @Suite("A consumer catches up by itself") struct CatchUpTests {
     @Test("a new queue is filled a page at a time, and a restart fetches nothing again") func newQueue() async throws {
-        try await Pair.with(pupils: 1200) { pair in
-            #expect(try await pair.lacking == ["identity": 1])
+        try await Pair.with(pupils: 1200) { pair async throws in
+            #expect(try await pair.lacking() == ["identity": 1])
             #expect(try await pair.settle() == [500, 500, 200])
-            #expect(try await pair.lacking == [:])
+            #expect(try await pair.lacking() == [:])
             #expect(try await pair.consumer.pupils() == pair.owner.pupils())
             #expect(try await pair.owner.database.read { try Peer.all(in: $0) }.map(\.waitsFor) == [[], []])
             #expect(try await Pair(pair.owner.database, pair.consumer.database).settle() == [])
@@ -148,7 +146,7 @@ private struct Pair {
     }
 
     @Test("a later revision waits for an owner that has it") func revision() async throws {
-        try await Pair.with(pupils: 3) { pair in
+        try await Pair.with(pupils: 3) { pair async throws in
             try await pair.settle()
             let early = try await Pair(pair.owner.database, pair.consumer.database, needed: 2)
             #expect(try await early.settle() == [])
@@ -159,33 +157,33 @@ private struct Pair {
 
     @Test("after a restore the copies are fetched again; those that the owner lacks end, unless it has none", arguments: [0, 3])
     func restore(pupils: Int) async throws {
-        try await Pair.with(pupils: pupils) { pair in
+        try await Pair.with(pupils: pupils) { pair async throws in
             try await pair.settle()
             try await pair.addStrayCopy()
             try await pair.consumer.database.execute("update owner_epoch set epoch = 9")
-            #expect(try await pair.lacking == ["identity": 1])
+            #expect(try await pair.lacking() == ["identity": 1])
             try await pair.settle()
-            #expect(try await pair.lacking == [:])
+            #expect(try await pair.lacking() == [:])
             #expect(try await pair.consumer.pupils().count == max(pupils, 1))
         }
     }
 
     @Test("a state that is never applied is waited for until it must be parked, and then nothing is ended") func parked() async throws {
-        try await Pair.with(pupils: 3) { pair in
+        try await Pair.with(pupils: 3) { pair async throws in
             try await pair.addStrayCopy()
             while case let sent = try await pair.step(), !sent.isEmpty {
                 try await pair.deliver(sent.filter { $0.type != Pupil.name })
             }
-            #expect(try await pair.lacking == ["identity": 1])
+            #expect(try await pair.lacking() == ["identity": 1])
             try await pair.consumer.database.execute("update needed_state set all_sent_at = all_sent_at - interval '16 minutes'")
             try await pair.settle()
-            #expect(try await pair.lacking == [:])
+            #expect(try await pair.lacking() == [:])
             #expect(try await pair.consumer.pupils().count == 1)
         }
     }
 
     @Test("D-05: Ledger gets no names by asking for them") func forbidden() async throws {
-        try await Pair.with(pupils: 0) { pair in
+        try await Pair.with(pupils: 0) { pair async throws in
             let request = StatesRequested(requestID: .v7(), queue: "ledger.directory", state: PersonChanged.name, run: nil, after: nil)
             try await pair.consumer.database.transaction { try pair.consumer.outbox.send(request, toPeer: "identity", in: $0) }
             await #expect(throws: Unacceptable.self) { try await pair.settle() }
@@ -194,12 +192,12 @@ private struct Pair {
 
     @Test("copies end equal to the owner's while requests are lost, messages repeat or come late, and pupils change", arguments: 1...4)
     func anyDelivery(seed: Int) async throws {
-        try await Pair.with(pupils: 1100) { pair in
+        try await Pair.with(pupils: 1100) { pair async throws in
             var chance = SeededGenerator(seed: UInt64(seed))
             var late: [Delivery] = []
             try await pair.addStrayCopy()
             for step in 2...100 {
-                guard try await !pair.lacking.isEmpty else { break }
+                guard try await !pair.lacking().isEmpty else { break }
                 let number = Int.random(in: 1...2000, using: &chance)
                 try await pair.owner.database.transaction { tx in
                     let changed = try tx.rows(
@@ -224,7 +222,7 @@ private struct Pair {
                 try await pair.deliver(now.shuffled(using: &chance))
             }
             try await pair.deliver(late)
-            #expect(try await pair.lacking == [:])
+            #expect(try await pair.lacking() == [:])
             #expect(try await pair.consumer.pupils() == pair.owner.pupils())
         }
     }

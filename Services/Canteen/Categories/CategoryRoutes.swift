@@ -50,7 +50,9 @@ extension CanteenRoutes {
             try await documents.delete($0)
         }
         // A Ledger of format 2 would charge the family in full, and such a Notifier would say so.
-        book.awaitUpgrade(of: ["ledger", "notifier"], to: "0.4.0", at: "/canteen/schools/{school}/categories", database)
+        book.awaitUpgrade(
+            of: ["ledger", "notifier"], to: "0.4.0", at: "/canteen/schools/{school}/categories", otherPage: "/canteen/categories",
+            database)
         ListDoor.categories.add(to: &book, database, outbox, pages)
     }
 }

@@ -76,6 +76,7 @@ final class CatchUpRound: RepeatedWork {
         let owners = lacking.sorted { $0.key < $1.key }.map { owner, count in
             "\(owner) (\(count) \(count == 1 ? "state" : "states")\(older.contains(owner) ? "; not upgraded or not started" : ""))"
         }
-        return "waits for \(owners.joined(separator: ", "))"
+        let order = lacking.count > 1 && lacking["identity"] != nil ? "; identity's come first" : ""
+        return "waits for \(owners.joined(separator: ", "))\(order)"
     }
 }

@@ -4,8 +4,12 @@ import Web
 
 extension RouteBook {
     /// Refuses the form at a path, and says why on its page, until other services have at least a version.
-    public mutating func awaitUpgrade(of services: Set<String>, to version: String, at path: String, _ database: Database) {
-        hold(path) {
+    ///
+    /// - Parameter otherPage: a second address at which the form is shown.
+    public mutating func awaitUpgrade(
+        of services: Set<String>, to version: String, at path: String, otherPage: String? = nil, _ database: Database
+    ) {
+        hold(path, otherPage: otherPage) {
             try await database.read { try Peer.all(in: $0) }
                 .filter { services.contains($0.service) && $0.isOlder(than: version) }.map(\.service)
         }
