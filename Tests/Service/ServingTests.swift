@@ -1,4 +1,5 @@
 import Configuration
+import CoreMetrics
 import Events
 import Foundation
 import FoundationNetworking
@@ -78,9 +79,13 @@ import Testing
         let absent = Database(configuration, logger: parts.logger)
         let isThere = Mutex(false)
         let waiting = WaitForDatabase(reader: parts.configuration, logger: parts.logger, pause: .milliseconds(20))
-        async let answer = waiting.until { try await (isThere.withLock { $0 } ? database : absent).rows("select 7", as: Int.self) }
+        let metrics = NotedMetrics()
+        async let answer = withMetricsFactory(metrics) {
+            try await waiting.until { try await (isThere.withLock { $0 } ? database : absent).rows("select 7", as: Int.self) }
+        }
         try await eventually { try await readiness(at: ports[0])?.checks.first?.detail.contains("waiting for it to start") == true }
         #expect(try await readiness(at: ports[0])?.ready == false)
+        #expect(metrics.last("zvonok_check_ok{check=database}") == 0)
         isThere.withLock { $0 = true }
         let found = try await answer
         #expect(found == [7])

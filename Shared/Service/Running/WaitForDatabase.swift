@@ -38,6 +38,8 @@ struct WaitForDatabase: Sendable {
         }
         if let opened = try await attempt() { return opened }
         let check = ReadinessCheck("database") { throw NotReady(obstacle.withLock { $0 }) }
+        // Prometheus finds the process up, so only this raises an alert.
+        _ = try await MeasureReadiness(checks: [check], logger: logger).round()
         let health = ServiceGroup(services: [healthApplication([check], reader, logger)], logger: logger)
         return try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await health.run() }
