@@ -22,6 +22,7 @@ FACTS = {("ledger", "canteen.ledger"): "ledger.charges.booked.v1"}
 #: What people have to do about the time that a service has forgotten.
 AFTERMATH = {
     "identity": "Repeat the erasures and the withdrawn consents of that time.",
+    "access": "Cards that were blocked in that time open and pay again: let the school and the families block them anew.",
     "ledger": (
         "Tell the accountant: she enters the payments and refunds of that time again. "
         "Its sales are charged again automatically, and listed on /canteen/sales/differences."),
