@@ -94,7 +94,8 @@ import Testing
         #expect(times.map(\.place) == ["Главный вход"] && times.first?.endedAt == nil)
         #expect(try await site.database.read { try !FireMode.isOn(school: .v7(), in: $0) })
 
-        await #expect(throws: BrokerAway.self) { try await send { throw BrokerAway() } }
+        let failed = await #expect(throws: ItemsFailed.self) { try await send { throw BrokerAway() } }
+        #expect(failed?.errors.values.map { $0 is BrokerAway } == [true])
         let overtaken = try await send {
             try await school.database.transaction { try FireMode.end(school: school.school, by: school.gateGuard, at: Date(), in: $0) }
             _ = try await send()
