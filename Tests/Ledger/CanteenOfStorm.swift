@@ -51,7 +51,9 @@ struct CanteenOfStorm: Sendable {
         self.database = database
         let parts = try await CanteenService.parts(database: database, settings: ["rabbitmq.url": site.amqp])
         var topology = Topology.shared
-        for hearing in CanteenService.hearings(parts) { topology = try topology.merging(hearing.topology) }
+        for hearing in CanteenService.hearings(parts) + [.peers(of: "canteen", republications: [])] {
+            topology = try topology.merging(hearing.topology)
+        }
         let channel = BrokerChannel(site.broker)
         try await channel.declare(topology)
         await channel.close()

@@ -79,7 +79,9 @@ final class StormSite: Sendable {
         let parts = try await LedgerService.parts(database: ledger, settings: ["rabbitmq.url": amqp])
         let channel = BrokerChannel(broker)
         var topology = Topology.shared
-        for hearing in LedgerService.hearings(parts) { topology = try topology.merging(hearing.topology) }
+        for hearing in LedgerService.hearings(parts) + [.peers(of: "ledger", republications: [])] {
+            topology = try topology.merging(hearing.topology)
+        }
         // Who looked at a child is said to Identity: its queue is there, whether or not it listens.
         topology = try topology.merging(.consumed("identity.looks", from: "school.commands", keys: [RecordLooks.name]))
         try await channel.declare(topology)
