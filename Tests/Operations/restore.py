@@ -14,7 +14,7 @@ from site_of_tests import ROOT, SERVICES, Site, demo_layout
 import gate_lists
 import pages
 from letters import inbox
-from stack import services, up
+from stack import servers, services, up
 
 #: Ends of an address and of a field's place that tell of the restore itself, or of the start that follows it.
 OF_THE_RESTORE = [
@@ -140,6 +140,9 @@ def test_a_restored_service_changes_nothing(site: Site, shown: Pages, service: s
     site.settle()
     size = site.newest_backup(service).stat().st_size / 1e6
     print(f"\n{service}: {size:.1f} MB, restored in {restored - began:.0f} s, all queues empty after {time.monotonic() - began:.0f} s")
+    # Each state that is heard again adds a row for its readers, and Notifier's next round merges them.
+    unmerged = "select count(*) - count(distinct person_id) from notifier.digest_due"
+    servers.wait_until("Notifier has looked at its readers", 300, lambda: site.demo.ask(unmerged) == [["0"]])
     expected = OF_THE_RESTORE
     if service == "access":
         # The demo's gates answer only while a day is played; after a minute without an answer the operator would be warned of them.
