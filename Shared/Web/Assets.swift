@@ -1,8 +1,10 @@
 import Crypto
-import Foundation
+public import Foundation
 import HTTPTypes
 
 /// Style sheet, scripts and pictures, each under an address with its hash: kept by browsers for ever, and never old.
+///
+/// A service serves the shared ones, from `Assets/`, and its own, from its `Views/assets/`.
 ///
 /// The style sheet is written in layers, of which the later wins. A colour has one meaning: brass is «now» and «waits for you», then
 /// there are trouble and money that comes in, and a child's own colour, which is on no button. Nesting and `light-dark()` are not used,
@@ -16,16 +18,19 @@ public struct Assets: Sendable {
     }
 
     /// What browsers know by its address and fetch anew from there: these name the others by `[[asset:…]]`, as templates do.
-    private static let lasting = ["worker.js", "zvonok.webmanifest", "gradebook.webmanifest", "roll-call.webmanifest"]
+    private static func isLasting(_ name: String) -> Bool { name == "worker.js" || name.hasSuffix(".webmanifest") }
+
+    private static let serviceFolder = "Views/assets"
 
     private var addresses: [String: String] = [:]
     private(set) var files: [String: Asset] = [:]
 
-    init(prefix: String) throws {
-        let root = Bundle.module.bundleURL.appendingPathComponent("Assets")
-        for path in FileManager.default.enumerator(atPath: root.path)?.compactMap({ $0 as? String }) ?? [] {
-            guard !Self.lasting.contains(path), let type = Self.types[(path as NSString).pathExtension] else { continue }
-            let written = try Data(contentsOf: root.appendingPathComponent(path))
+    /// - Parameter bundle: the service's bundle; nil for the shared assets alone.
+    init(_ bundle: Bundle?, prefix: String) throws {
+        let sources = Self.sources(bundle)
+        for (path, file) in sources {
+            guard !Self.isLasting(path), let type = Self.types[(path as NSString).pathExtension] else { continue }
+            let written = try Data(contentsOf: file)
             let data =
                 path.hasSuffix(".css") ? Data(PlainSheet.text(of: Self.compact(String(decoding: written, as: UTF8.self))).utf8) : written
             let hash = SHA256.hash(data: data).prefix(6).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
@@ -33,13 +38,26 @@ public struct Assets: Sendable {
             addresses[path] = "\(prefix)/assets/\(name)"
             files[name] = Asset(data: data, type: type)
         }
-        for name in Self.lasting {
-            let written = try String(contentsOf: root.appendingPathComponent(name), encoding: .utf8)
+        for (name, file) in sources where Self.isLasting(name) {
+            let written = try String(contentsOf: file, encoding: .utf8)
             // What is not there has no address.
             let text = written.replacing(/\[\[asset:(.+?)\]\]/) { addresses[String($0.output.1)] ?? "" }
             files[name] = Asset(data: Data(text.utf8), type: Self.types[(name as NSString).pathExtension] ?? "", isLasting: true)
             addresses[name] = "\(prefix)/assets/\(name)"
         }
+    }
+
+    /// Returns the files of the shared assets and of a service's own, by name.
+    private static func sources(_ bundle: Bundle?) -> [String: URL] {
+        let shared = Bundle.module.bundleURL.appendingPathComponent("Assets")
+        let own = bundle?.bundleURL.appendingPathComponent(serviceFolder)
+        var sources: [String: URL] = [:]
+        for root in [shared, own].compactMap({ $0 }) {
+            for name in FileManager.default.enumerator(atPath: root.path)?.compactMap({ $0 as? String }) ?? [] {
+                sources[name] = root.appendingPathComponent(name)
+            }
+        }
+        return sources
     }
 
     /// The sheet as browsers get it, without comments and needless spaces. No rule of ours has a string with braces or two spaces.
@@ -50,8 +68,9 @@ public struct Assets: Sendable {
     }
 
     /// A style sheet as it is written, with its layers, but without comments and needless spaces: for letters, which carry their styles.
-    public static func sheet(_ name: String) throws -> String {
-        compact(try String(contentsOf: Bundle.module.bundleURL.appendingPathComponent("Assets/\(name)"), encoding: .utf8))
+    public static func sheet(_ name: String, in bundle: Bundle) throws -> String {
+        let file = bundle.bundleURL.appendingPathComponent("\(serviceFolder)/\(name)")
+        return compact(try String(contentsOf: file, encoding: .utf8))
     }
 
     private static let types = [

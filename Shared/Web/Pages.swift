@@ -27,7 +27,7 @@ public struct Pages: Sendable {
             let po = root.appendingPathComponent("ru.po").path
             if FileManager.default.fileExists(atPath: po) { try catalogue.add(po) }
         }
-        assets = try Assets(prefix: prefix)
+        assets = try Assets(bundle, prefix: prefix)
         forms = FormFields(sources)
         templates = [:]
         self.catalogue = catalogue

@@ -1,7 +1,8 @@
 import Directory
 import Kernel
 
-/// The pages that a family's browser stores for use offline (BY-17): `Assets/worker.js` stores them, `Assets/pocket.js` asks for them.
+/// The pages that a family's browser stores for use offline (BY-17).
+/// Notifier's `worker.js` stores them, `Assets/pocket.js` asks for them.
 enum Pocket {
     /// Sections that show all children on one page.
     private static let ofAll = ["home", "attendance", "meals"]

@@ -9,6 +9,9 @@ from playwright.sync_api import expect
 
 #: What is on the device of whoever has let it remember; nothing for everybody else.
 KEPT = "async () => (await (await caches.open('pocket')).keys()).map((one) => new URL(one.url).pathname)"
+#: The style sheets of the open page that have not arrived.
+UNSTYLED = """() => [...document.querySelectorAll('link[rel=stylesheet]')]
+    .filter((link) => { try { return !link.sheet.cssRules.length; } catch { return true; } }).map((link) => link.href)"""
 #: The same as if so many days had passed.
 AGE = """async (days) => {
     const cache = await caches.open('pocket'), known = await (await cache.match('/pocket/owner')).json();
@@ -81,6 +84,7 @@ def test_an_illness_reported_without_a_network_settles_the_day(visitor, guardian
     for path in ("/access/attendance", "/canteen/meals", "/journal/diary", "/"):
         page.goto(path)
         expect(page.locator("#offline")).to_contain_text("Нет связи. Данные на")
+        assert page.evaluate(UNSTYLED) == []
     expect(page.locator("main")).to_contain_text(child.given)
     page.goto("/journal/absence")
     words = f"Кашель {uuid.uuid4().hex[:6]}"

@@ -73,7 +73,8 @@ import Testing
     /// The routes of a service's book, and what `WebHost` serves beside them.
     private static func routes<S: SchoolService>(of service: S.Type) async throws -> [String] {
         let book = try await TestDatabase.with(S.migrations) { S.routes(try await S.parts(database: $0.database)) }
-        let beside = ["openapi.json", "offline"] + (try Assets(prefix: book.prefix).files.keys.map { "assets/\($0)" })
+        let assets = try Assets(S.bundle, prefix: book.prefix)
+        let beside = ["openapi.json", "offline"] + assets.files.keys.map { "assets/\($0)" }
         return book.routes.map(\.path) + beside.map { "\(book.prefix)/\($0)" }
     }
 

@@ -64,7 +64,7 @@ import Web
 
     @Test("every class that a letter's template names has a rule") func classes() throws {
         let folder = NotifierService.bundle.bundleURL.appendingPathComponent("Views/letter")
-        let sheet = try Assets.sheet("letter.css")
+        let sheet = try Assets.sheet("letter.css", in: NotifierService.bundle)
         for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) {
             for match in try String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8).matches(of: /\bz-[\w-]+/) {
                 #expect(sheet.contains(".\(match.output)"), "\(match.output) in \(name)")

@@ -191,9 +191,10 @@ private final class Kept<Value: Sendable>: Sendable {
 
     @Test("HEAD answers as GET does, without the body: pages, refusals, assets and streams") func head() async throws {
         let (token, child) = (try await token(), child.text)
+        let script = try Assets(nil, prefix: "/test").address(of: "app.js")
         let paths = [
             "/test/open", "/test/open.json", "/test/open/x", "/test/children/\(child)/diary", "/test/children/\(UUID().text)/diary",
-            "/test/children/\(child)/live", "/test/first", "/test/assets/worker.js", "/test/openapi.json", "/test/offline",
+            "/test/children/\(child)/live", "/test/first", script, "/test/openapi.json", "/test/offline",
         ]
         try await withClient { client in
             for path in paths {
@@ -356,7 +357,7 @@ private final class Kept<Value: Sendable>: Sendable {
         }
     }
 
-    @Test("BY-17: a page says whose it is and what a family may keep; worker and manifest have lasting addresses and know the others")
+    @Test("BY-17: a page says whose it is and what a family may keep")
     func pocket() async throws {
         let token = try await token()
         let (mother, child) = (mother, child)
@@ -369,25 +370,6 @@ private final class Kept<Value: Sendable>: Sendable {
             #expect(!kept.contains { $0.hasPrefix("/ledger") })
             let nobody = try await read("/test/offline")
             #expect(nobody.status == .ok && nobody.headers[.zvonokReader] == nil && !String(buffer: nobody.body).contains("data-pocket"))
-
-            let worker = try await read("/test/assets/worker.js")
-            #expect(worker.headers[.serviceWorkerAllowed] == "/" && worker.headers[.cacheControl] == "no-cache")
-            struct Manifest: Decodable {
-                struct Icon: Decodable { let src: String }
-                let id: String
-                let icons: [Icon]
-            }
-            func manifest(_ name: String) async throws -> Manifest {
-                let file = try await read("/test/assets/\(name).webmanifest")
-                return try JSONDecoder().decode(Manifest.self, from: Data(String(buffer: file.body).utf8))
-            }
-            let (cabinet, gradebook) = (try await manifest("zvonok"), try await manifest("gradebook"))
-            #expect(cabinet.id != gradebook.id, "they are two applications on one telephone")
-            let icons = cabinet.icons.map(\.src)
-            #expect(gradebook.icons.map(\.src) == icons)
-            let named = String(buffer: worker.body).matches(of: /"(\/test\/assets\/[^"]+)"/).map { String($0.output.1) }
-            #expect(icons.count == 3 && named.count >= 4 && !String(buffer: worker.body).contains("[[asset"))
-            for address in icons + named { #expect(try await read(address).status == .ok, "\(address)") }
         }
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 @testable import Web
@@ -25,11 +26,14 @@ import Testing
     }
 
     @Test("Every sheet names the same order of layers, and no identifier that would outweigh one") func written() throws {
-        let folder = URL(fileURLWithPath: #filePath).appendingPathComponent("../../../Shared/Web/Assets").standardized
-        let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(".css") }
-        #expect(names.contains("zvonok.css"))
+        let names = try ["Shared", "Services"].flatMap { folder in
+            try FileManager.default.subpathsOfDirectory(atPath: Repository.file(folder).path)
+                .filter { $0.hasSuffix(".css") }.map { "\(folder)/\($0)" }
+        }
+        #expect(names.contains("Shared/Web/Assets/zvonok.css"))
+        #expect(names.contains("Services/Canteen/Views/assets/till.css"))
         for name in names {
-            let sheet = Assets.compact(try String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8))
+            let sheet = Assets.compact(try String(contentsOf: Repository.file(name), encoding: .utf8))
             #expect(sheet.hasPrefix("@layer tokens,base,layout,parts,states,print;"), "\(name)")
             #expect(sheet.firstMatch(of: /#[^{};]*\{/) == nil, "\(name)")
         }

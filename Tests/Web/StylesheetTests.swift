@@ -7,8 +7,8 @@ import Testing
 @Suite("The stylesheet") struct StylesheetTests {
     private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    private static func files(_ ends: String, in folders: [String] = ["Shared/Web", "Services"]) throws -> [(path: String, text: String)] {
-        try folders.flatMap { folder in
+    private static func files(_ ends: String) throws -> [(path: String, text: String)] {
+        try ["Shared/Web", "Services"].flatMap { folder in
             let paths = FileManager.default.enumerator(atPath: root.appendingPathComponent(folder).path)?.compactMap { $0 as? String } ?? []
             return try paths.filter { $0.hasSuffix(ends) }.sorted().map {
                 ($0, try String(contentsOf: root.appendingPathComponent("\(folder)/\($0)"), encoding: .utf8))
@@ -22,16 +22,17 @@ import Testing
     }
 
     /// What every page loads; the other sheets are for some pages alone.
-    private static func sheet(_ name: String = "zvonok.css") throws -> String {
-        try String(contentsOf: root.appendingPathComponent("Shared/Web/Assets/\(name)"), encoding: .utf8)
-            .replacing(/\/\*[\s\S]*?\*\//, with: "")
+    private static func sheet() throws -> String {
+        uncommented(try String(contentsOf: root.appendingPathComponent("Shared/Web/Assets/zvonok.css"), encoding: .utf8))
     }
+
+    private static func uncommented(_ sheet: String) -> String { sheet.replacing(/\/\*[\s\S]*?\*\//, with: "") }
 
     /// The classes that the sheets have rules for.
     private static func known() throws -> Set<String> {
         var known: Set<String> = []
-        let names = try files(".css", in: ["Shared/Web/Assets"]).map(\.path).filter { $0 != "letter.css" }
-        for rule in try names.map(sheet).joined().matches(of: /([^{};]+)\{/) {
+        let sheets = try files(".css").filter { !$0.path.hasSuffix("/letter.css") }.map { uncommented($0.text) }
+        for rule in sheets.joined().matches(of: /([^{};]+)\{/) {
             for name in rule.output.1.matches(of: /\.([a-zA-Z][\w-]*)/) { known.insert(String(name.output.1)) }
         }
         return known
@@ -61,7 +62,7 @@ import Testing
         var words: Set<String> = []
         // A pattern is compiled each time its literal is reached.
         let (literal, word, attribute) = (/"((?:[^"\\\n]|\\.)*)"/, /[a-zA-Z][\w-]*/, /class="([^"]*)"/)
-        for (_, text) in try files(".swift") + files(".js", in: ["Shared/Web"]) {
+        for (_, text) in try files(".swift") + files(".js") {
             for literal in text.matches(of: literal) {
                 for word in literal.output.1.matches(of: word) { words.insert(String(word.output)) }
             }

@@ -1,10 +1,11 @@
+import Foundation
 import Web
 
 /// The sheet `letter.css` as mail programs need it: the cabinet links to the sheet, and a letter carries the same rules in `style` attributes.
 ///
 /// Outside `@media` the sheet has only rules for single classes; of two that say the same, the later one holds.
 struct LetterStyles: Sendable {
-    static let shared = Result { LetterStyles(try Assets.sheet("letter.css")) }
+    static let shared = Result { LetterStyles(try Assets.sheet("letter.css", in: .module)) }
 
     private typealias Declaration = (property: Substring, value: Substring)
 
@@ -14,7 +15,7 @@ struct LetterStyles: Sendable {
     /// The classes that `conditional` names; the letter needs no others.
     private let kept: Set<Substring>
 
-    /// - Parameter sheet: as ``Assets/sheet(_:)`` gives it, with its rules in one layer and `@media` at the end.
+    /// - Parameter sheet: as ``Assets/sheet(_:in:)`` gives it, with its rules in one layer and `@media` at the end.
     init(_ sheet: String) {
         let layer = sheet.drop { $0 != "{" }.dropFirst().dropLast()
         let media = layer.firstRange(of: "@media")?.lowerBound ?? layer.endIndex

@@ -7,10 +7,10 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
 
 // A block, because names in there would be names in here.
 {
-  // With the sheets of all pages that are kept: one may never have been opened on this telephone.
+  // What the frame of every page needs. A kept page names its further sheets itself: they may be another service's.
   const files = [
-    "[[asset:zvonok.css]]", "[[asset:frame.css]]", "[[asset:home.css]]", "[[asset:journal.css]]", "[[asset:money.css]]", "[[asset:attendance.css]]",
-    "[[asset:close.css]]", "[[asset:app.js]]", "[[asset:stay.js]]", "[[asset:pocket.js]]", "[[asset:bell.svg]]",
+    "[[asset:zvonok.css]]", "[[asset:frame.css]]", "[[asset:app.js]]", "[[asset:stay.js]]", "[[asset:pocket.js]]",
+    "[[asset:bell.svg]]",
   ];
   const [shell, pocket] = [`shell ${files.join(" ")}`, "pocket"];
   // The staff's roll call has a store of its own, which roll-call-keeping.js fills.
@@ -28,6 +28,7 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     const wanted = [...files, new Request(nowhere, { credentials: "omit", headers: { accept: "text/html" } })];
     // A failure of the network is a TypeError, and the browser installs again later. A full telephone gets the worker without its files.
     await caches.open(shell).then((cache) => cache.addAll(wanted)).catch((error) => { if (error instanceof TypeError) throw error; });
+    await keepSheetsOfCopy().catch(ignore);
     await skipWaiting();
   })()));
   addEventListener("activate", (event) => event.waitUntil((async () => {
@@ -89,6 +90,20 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     return text;
   }
 
+  // A page that is kept may never have been opened on this telephone, so nothing else has fetched its sheets.
+  async function keepSheets(text) {
+    for (const [, address] of text.matchAll(/<link rel="stylesheet" href="([^"]+)"/g)) {
+      const name = assetName(address);
+      if (name) await file(address, name).catch(ignore);
+    }
+  }
+
+  // A new worker has a new store of files, and the pages that the earlier one has kept need their sheets in it.
+  async function keepSheetsOfCopy() {
+    const own = await held();
+    for (const answer of own ? await own.cache.matchAll() : []) await keepSheets(await answer.text());
+  }
+
   // The pages as they are now, with what other services put into them. What is away at this moment stays as it was.
   async function fill(pages, own) {
     const asked = [...pages];
@@ -105,6 +120,7 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
       if (own.person !== person) return erase();
       isHeard = true;
       const text = await keep(own.cache, answer.url, answer);
+      await keepSheets(text);
       if (answer.redirected) await own.cache.put(address, Response.redirect(answer.url, 303));
       for (const [, part] of text.matchAll(/ data-fragment="([^"]+)"/g)) {
         const inside = part.replaceAll("&amp;", "&");
@@ -164,7 +180,12 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
     }
   }
 
-  // Every service has the same files under its own address, and their names say what is in them.
+  // Every service has the shared files under its own address. A file's name says what is in it, so it is stored once.
+  function assetName(pathname) {
+    const [, name] = pathname.match(/^\/\w+\/assets\/([^/]+\.[0-9a-f]{12}\.\w+)$/) || [];
+    return name && `/notifier/assets/${name}`;
+  }
+
   async function file(request, name) {
     const cache = await caches.open(shell).catch(ignore), found = (await cache?.match(name, anyway).catch(ignore)) || (await ofRollCall(request));
     if (found) return found;
@@ -243,8 +264,8 @@ if ("[[asset:push.js]]") importScripts("[[asset:push.js]]");
       if (pathname === "/identity/sign-out") event.waitUntil(Promise.all([erase(), caches.delete(rollCall)]));
       else if (request.mode === "navigate" && /^\/journal\/children\/[^/]+\/absence$/.test(pathname)) event.respondWith(tell(request));
     } else if (request.method === "GET") {
-      const [, name] = pathname.match(/^\/\w+\/assets\/([^/]+\.[0-9a-f]{12}\.\w+)$/) || [];
-      if (name) event.respondWith(file(request, `/notifier/assets/${name}`));
+      const name = assetName(pathname);
+      if (name) event.respondWith(file(request, name));
       else if (pathname.startsWith("/fonts/")) event.respondWith(file(request, pathname));
       else if (request.mode === "navigate" && pathname === rollCallPage) event.respondWith(rollCallFirst(event));
       else if (request.mode === "navigate" || request.headers.get("accept")?.includes("text/html")) event.respondWith(page(event));
