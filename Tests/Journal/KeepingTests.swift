@@ -79,7 +79,7 @@ import Web
         #expect(report.bad == [])
     }
 
-    @Test("§ 5: a lesson counts for who held it, and not when it was cancelled, on a holiday or today") func fairLessons() async throws {
+    @Test("a lesson counts for who held it, and not when it was cancelled, on a holiday or today") func fairLessons() async throws {
         try await school.open()
         #expect(lessons(try await keeping().teachers[school.biologist]) == [5, 5, 5])
         try await school.database.transaction { [school] tx in
@@ -130,7 +130,7 @@ import Web
         #expect(late?.map(\.day.iso) == ["2026-11-13", "2026-11-25"] && late?.last?.lateMarks?.iso == "2026-12-26")
     }
 
-    @Test("§ 5: grade 1, a class's hour, a subject without a teacher, and teachers who change in the quarter") func fairGradebooks()
+    @Test("grade 1, a class's hour, a subject without a teacher, and teachers who change in the quarter") func fairGradebooks()
         async throws
     {
         try await school.open()
@@ -163,7 +163,7 @@ import Web
         #expect(kept.whole.count(.results) == 4)
     }
 
-    @Test("§ 5: each group answers for its own pupils; marks count as a proposal counts them") func marks() async throws {
+    @Test("each group answers for its own pupils; marks count as a proposal counts them") func marks() async throws {
         try await divided.open()
         try await school.serve { [self] client in
             let teacher = try await school.reader(school.biologist, client)
@@ -193,7 +193,7 @@ import Web
         #expect(few(divided.ivanova) == ["Английский язык Егор 0"] && kept.whole.count(.results) == 7)
     }
 
-    @Test("§ 5: what is due opens only its own lines, while the table counts all") func dueLines() async throws {
+    @Test("what is due opens only its own lines, while the table counts all") func dueLines() async throws {
         try await school.open()
         try await school.serve(at: Self.lastWeek) { [self] client in
             let teacher = try await school.reader(school.biologist, client)
@@ -211,7 +211,7 @@ import Web
         }
     }
 
-    @Test("§ 5: every figure opens a list whose lines open, on page and paper, within the statements of a page") func lists() async throws {
+    @Test("every figure opens a list whose lines open, on page and paper, within the statements of a page") func lists() async throws {
         try await divided.open()
         try await school.serve(at: Self.lastWeek) { [self] client in
             let (head, teacher) = (try await school.reader(school.director, client), try await school.reader(school.biologist, client))
@@ -249,7 +249,7 @@ import Web
         }
     }
 
-    @Test("§ 5: a teacher is reminded once, until the work is done or the period is closed") func reminders() async throws {
+    @Test("a teacher is reminded once, until the work is done or the period is closed") func reminders() async throws {
         try await school.open()
         try await bringLessons(of: "Биология", weekdays: [3, 5], but: ["2026-12-16"])
         try await bringLessons(of: "История", weekdays: [5])

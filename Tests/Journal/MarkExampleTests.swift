@@ -17,7 +17,7 @@ import Web
     private var card: String { "/journal/children/\(school.masha.text)/results" }
     private var cell: String { "cell-\(school.masha.text)" }
 
-    @Test("§ 8: 9 of 12 points are 75 %, a 4; a 5 begins with 86 %, a 4 with 71 %, a 3 with 51 %") func points() {
+    @Test("9 of 12 points are 75 %, a 4; a 5 begins with 86 %, a 4 with 71 %, a 3 with 51 %") func points() {
         for (typed, mark) in [
             ("9/12", "4"), ("86/100", "5"), ("85/100", "4"), ("71/100", "4"), ("70/100", "3"), ("51/100", "3"), ("50/100", "2"),
             ("0/20", "2"),
@@ -30,7 +30,7 @@ import Web
         }
     }
 
-    @Test("§ 2: зач and points: what has passed is in no average, what has points is; the family reads both") func passes() async throws {
+    @Test("зач and points: what has passed is in no average, what has points is; the family reads both") func passes() async throws {
         try await school.story { [school, card, cell] client in
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
@@ -78,7 +78,7 @@ import Web
         }
     }
 
-    @Test("§ 2: the first grade has no marks; homework is looked at all the same") func firstGrade() async throws {
+    @Test("the first grade has no marks; homework is looked at all the same") func firstGrade() async throws {
         try await school.open()
         try await school.database.transaction { [school] tx in
             let first = ClassChanged(classID: school.schoolClass, schoolID: school.school, version: 2, grade: 1, letter: "Б", ended: false)

@@ -80,7 +80,7 @@ import Web
         }
     }
 
-    @Test("§ 5: a report says which marks it lacks, and «н/а» weighs 7 in the class's СОУ") func reports() async throws {
+    @Test("a report says which marks it lacks, and «н/а» weighs 7 in the class's СОУ") func reports() async throws {
         try await school.story { [school, home, masha, egor] client in
             let teacher = try await school.reader(school.biologist, client)
             let classTeacher = try await school.reader(school.classTeacher, client)

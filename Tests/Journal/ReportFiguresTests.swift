@@ -19,7 +19,7 @@ import Web
 
     private func day(_ text: String) throws -> Day { try #require(Day(text)) }
 
-    @Test("§ 5: 6 fives, 11 fours, 8 threes, a two, «н/а» and «осв» make 92.59 %, 62.96 % and 59.81: on pages, in lists and on paper")
+    @Test("6 fives, 11 fours, 8 threes, a two, «н/а» and «осв» make 92.59 %, 62.96 % and 59.81: on pages, in lists and on paper")
     func example() async throws {
         try await reported.open()
         let others = (0..<26).map { _ in ReportedSchool.Pupil(id: .v7(), stays: [(school.schoolClass, nil, nil)]) }
@@ -62,7 +62,7 @@ import Web
         let pupils: [ReportedSchool.Pupil]
         let results: [Result]
 
-        /// By the words of § 5: «успеваемость», «качество» and «СОУ» as the page writes them, and how many have fives alone.
+        /// Returns «успеваемость», «качество» and «СОУ» as the page writes them, and how many have fives alone.
         ///
         /// - Parameter quarter: 0 for the year.
         func figures(of classes: Set<UUID>, year: Int, quarter: Int, on day: Day) -> (shares: [String], fives: Int) {
@@ -120,7 +120,7 @@ import Web
         return History(grades: grades, names: names, pupils: pupils, results: results)
     }
 
-    @Test("§ 5: classes, parallels and the school agree with a plain count, and every figure with its list", arguments: [41, 42])
+    @Test("classes, parallels and the school agree with a plain count, and every figure with its list", arguments: [41, 42])
     func plainCount(seed: Int) async throws {
         try await reported.open()
         let history = try await history(seed: seed)

@@ -37,7 +37,7 @@ import Testing
         ])
     }
 
-    @Test("§ 0: a teacher has his own groups, a class teacher his class, a head the school; no filter gives anybody more") func rights()
+    @Test("a teacher has his own groups, a class teacher his class, a head the school; no filter gives anybody more") func rights()
         async throws
     {
         try await open()
@@ -147,7 +147,7 @@ import Testing
         }
     }
 
-    @Test("§ 5: a closing keeps a copy that no correction changes, a second one another; an erasure reaches both") func copies()
+    @Test("a closing keeps a copy that no correction changes, a second one another; an erasure reaches both") func copies()
         async throws
     {
         try await open()

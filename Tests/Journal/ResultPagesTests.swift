@@ -267,7 +267,7 @@ import Web
         }
     }
 
-    @Test("§ 5: the reports of class and teacher follow from the marks of the period, on the page and in the file") func reports()
+    @Test("the reports of class and teacher follow from the marks of the period, on the page and in the file") func reports()
         async throws
     {
         try await school.story { [school, results] client in

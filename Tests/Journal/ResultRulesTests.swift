@@ -22,7 +22,7 @@ import Web
         marks.reduce(into: Average([])) { $0.add($1.0, tenths: $1.1) }
     }
 
-    @Test("§ 2: an answer of 5 and a control work of 4 that weighs three times as much are 4,25, and the page says how")
+    @Test("an answer of 5 and a control work of 4 that weighs three times as much are 4,25, and the page says how")
     func weights() {
         let marks = [Self.mark("5"), Self.mark("4", tenths: 30)]
         #expect(Average(marks).text(.russian) == "4,25" && Average(marks).text(.english) == "4.25")
@@ -163,14 +163,14 @@ import Web
         #expect(norms(4).objections(to: "История", key("2026-11-25", 3)) == [], "planned anew, it is no second one")
     }
 
-    @Test("§ 5: 6 fives, 11 fours, 8 threes, a two, one not assessed and one released are 92,59 %, 62,96 % and 59,81") func figures() {
+    @Test("6 fives, 11 fours, 8 threes, a two, one not assessed and one released are 92,59 %, 62,96 % and 59,81") func figures() {
         let values = [("5", 6), ("4", 11), ("3", 8), ("2", 1), ("н/а", 1), ("осв", 1)].flatMap { Array(repeating: $0.0, count: $0.1) }
         let figures = Figures(values)
         #expect(figures.total == 27 && figures.passed == 9259 && figures.quality == 6296 && figures.degree == 5981)
         #expect(Figures(["осв", "зач"]).passed == nil && Figures([String]()).mean == nil)
     }
 
-    @Test("§ 5: who has fives alone, one four, one three, and who fails") func standings() {
+    @Test("who has fives alone, one four, one three, and who fails") func standings() {
         for (values, standing) in [
             (["5", "5", "зач"], .allFives), (["5", "4", "5"], .oneFour), (["4", "4", "5"], .fours), (["4", "3", "5"], .oneThree),
             (["3", "3", "5"], .threes), (["5", "2"], .failing), (["5", "н/а"], .failing), (["осв"], nil), ([], nil),

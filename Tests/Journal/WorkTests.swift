@@ -131,7 +131,7 @@ import Web
         #expect(all.marks * weights == sum * all.weights && (all.weights > 0) == (weights > 0))
     }
 
-    @Test("§ 2: «точка» is nothing until its day, and the lowest mark after it where the school says so") func owed() async throws {
+    @Test("«точка» is nothing until its day, and the lowest mark after it where the school says so") func owed() async throws {
         try await school.open()
         let begin = try #require(Day("2026-09-28"))
         for (day, title, tenths, typed) in [(0, "Ответ", 10, "5"), (1, "Контрольная", 30, "4"), (2, "Самостоятельная", 20, ". 10.10")] {

@@ -12,7 +12,7 @@ import Testing
 @testable import Ledger
 @testable import Notifier
 
-/// Design §4: the queue `unrouted` must stay empty, so every fact has a listener or is known to have none.
+/// The queue `unrouted` must stay empty, so every fact has a listener or is known to have none.
 @Suite struct HeardTests {
     @Test("every fact is heard by somebody, or stands on the list of those that nobody hears yet; every command has its service", .database(LedgerService.migrations))
     func heard() async throws {

@@ -2,7 +2,7 @@ import Foundation
 import Messaging
 import Postgres
 
-/// What hardware says is kept as it was said, and then understood (design §5, «A passage»).
+/// Stores the readings of devices as they arrived, and then makes passages of them.
 enum WhenReadingArrives {
     /// - Parameter report: is told of the batch once it is committed.
     static func react(to messages: [RawMessage], in transaction: borrowing Transaction, outbox: Outbox, report: ReadingReport? = nil) throws {

@@ -23,7 +23,7 @@ extension Transaction {
 }
 
 /// Sets a lunch's price aside for every child of a school who can pay it, for one day, so that a till without a
-/// connection may sell it (design §5).
+/// connection may sell it.
 ///
 /// What is set aside lies within the balance and within the daily limit, so settling it can never break either.
 /// Asking again for the same day changes nothing.

@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The accounts of organisations that a school's movements need (design §7).
+/// The accounts of organisations that a school's movements need.
 enum OrganisationAccount: String, CaseIterable {
     case supplier, cashDesk, acquiring, terminal, bankRegister, payouts, municipality
 

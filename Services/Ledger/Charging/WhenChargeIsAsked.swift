@@ -4,7 +4,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// When Canteen asks for the price of sales, each is posted or declined with a reason, and said (design §5).
+/// When Canteen asks for the price of sales, each is posted or declined with a reason, and said.
 ///
 /// A repeat is answered with how the attempt ended the first time. A repeat with other contents is parked: somebody
 /// is wrong about money, and an operator must see both.
