@@ -23,7 +23,7 @@ class Unknown(Exception):
 
 def modules(names: str, others: Iterable[str] = ()) -> list[str]:
     """The modules of a list with commas, as their folders are spelt. `others` are what else a misspelt name may have meant."""
-    known = {folder.name.lower(): folder.name for folder in TESTS.iterdir() if any(folder.glob("*Tests.swift"))}
+    known = {folder.name.lower(): folder.name for folder in TESTS.iterdir() if any(folder.rglob("*Tests.swift"))}
     for name in names.split(","):
         if name.lower() not in known:
             raise Unknown("module with tests", name, [*known.values(), *others])
