@@ -27,7 +27,8 @@ import Testing
         #expect(own.intersection(Self.shared) == [])
     }
 
-    @Test("a shared sheet or script is used by a shared template or by several services") func sharedBySeveral() throws {
+    @Test("a shared sheet or script is used by a shared template or by several services")
+    func sharedBySeveral() throws {
         let bySharedTemplates = try Self.named(below: "Shared")
         #expect(bySharedTemplates.subtracting(Self.shared) == [])
         let byServices = try SourceTree.services.map { try Self.named(below: "Services/\($0)") }

@@ -11,7 +11,8 @@ from playwright.sync_api import expect
 KEPT = "async () => (await (await caches.open('pocket')).keys()).map((one) => new URL(one.url).pathname)"
 #: The style sheets of the open page that have not arrived.
 UNSTYLED = """() => [...document.querySelectorAll('link[rel=stylesheet]')]
-    .filter((link) => { try { return !link.sheet.cssRules.length; } catch { return true; } }).map((link) => link.href)"""
+    .filter((link) => { try { return !link.sheet.cssRules.length; } catch { return true; } })
+    .map((link) => link.href)"""
 #: The same as if so many days had passed.
 AGE = """async (days) => {
     const cache = await caches.open('pocket'), known = await (await cache.match('/pocket/owner')).json();

@@ -23,7 +23,7 @@ import Testing
 
     /// What every page loads; the other sheets are for some pages alone.
     private static func sheet() throws -> String {
-        uncommented(try String(contentsOf: root.appendingPathComponent("Shared/Web/Assets/zvonok.css"), encoding: .utf8))
+        uncommented(try String(contentsOf: root.appending(path: "Shared/Web/Assets/zvonok.css"), encoding: .utf8))
     }
 
     private static func uncommented(_ sheet: String) -> String { sheet.replacing(/\/\*[\s\S]*?\*\//, with: "") }
