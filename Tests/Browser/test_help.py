@@ -36,3 +36,16 @@ def test_instructions_lead_to_pages_that_open_and_videos_play(visitor, who):
     for video in videos:
         assert one.page.request.get(video.get_attribute("poster")).status == 200
         assert video.evaluate("async video => { video.muted = true; await video.play(); video.pause(); return video.duration; }") > 10
+
+
+@pytest.mark.parametrize(("who", "guides"), [
+    ("guardian", []),
+    ("guard", ["roll-call"]),
+    ("accountant", ["meal-month", "certificates"]),
+    ("curator", ["year-change", "orders", "roll-call"]),
+    ("director", ["year-change", "orders", "meal-month", "archive", "roll-call"]),
+    ("registerKeeper", ["certificates"]),
+])
+def test_each_role_finds_the_guides_to_its_work(visitor, who, guides):
+    links = visitor(who, PHONE).go("/notifier/help").locator("[aria-labelledby=guides] a")
+    assert links.evaluate_all("links => links.map(link => link.pathname.split('/').pop())") == guides

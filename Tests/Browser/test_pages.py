@@ -79,7 +79,9 @@ PAGES = {
     "authorisedBody": ["/", "/ledger/certificate-terms", "/ledger/schools/{register}/certificate-registers/{palace}",
                        "/identity/municipal-staff", "/identity/municipalities/{register}/staff/new"],
     None: ["/identity/sign-in", "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
-           "/notifier/schools", "/notifier/schools/{school}", "/notifier/help"],
+           "/notifier/schools", "/notifier/schools/{school}", "/notifier/help",
+           *(f"/notifier/help/guides/{guide}"
+             for guide in ("year-change", "orders", "meal-month", "certificates", "archive", "roll-call"))],
 }
 
 # What a reader with a keyboard or a screen reader would stumble over.

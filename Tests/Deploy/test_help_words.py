@@ -9,7 +9,7 @@ ROOT = Path(__file__).resolve().parents[2]
 def test_what_the_help_names_is_called_so_on_the_pages():
     catalogues = [*ROOT.glob("Services/*/Views/ru.po"), ROOT / "Shared/Web/Views/ru.po"]
     pairs = {pair for file in catalogues for pair in re.findall(r'msgid "(.+)"\nmsgstr "(.+)"', file.read_text())}
-    written = "".join(file.read_text() for file in ROOT.glob("Services/Notifier/Views/help/*.mustache"))
+    written = "".join(file.read_text() for file in ROOT.glob("Services/Notifier/Views/help/**/*.mustache"))
     sentences = set(re.findall(r"\[\[(.+?)\]\]", written))
     # A single letter is a sign of the register.
     names = re.compile("«([^»]{2,})»")

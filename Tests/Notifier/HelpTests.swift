@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import HTTPTypes
 import Hummingbird
@@ -21,6 +22,52 @@ import Testing
             }
             #expect(pupil.contains("Как пройти тест") && !mother.contains("Как пройти тест"))
             #expect(!pupil.contains("замечани") && !mother.contains("Как заполнить урок"))
+        }
+    }
+
+    @Test("SE-23: the instructions link to the guides to the reader's own work") func guidesOfAReader() async throws {
+        let school = TalkingSchool(seed: 25)
+        try await school.story { browsers in
+            let readers: [(browser: Browser, guides: [Guide])] = [
+                (try await browsers.of(school.mother(0)), []),
+                (try await browsers.of(school.person(.gateGuard), sections: ["gate", "roll-call"]), [.rollCall]),
+                (try await browsers.of(school.person(.secretary), sections: ["people", "orders"]), [.orders]),
+                (
+                    try await browsers.of(school.person(.accountant), sections: ["month", "certificate-money"]),
+                    [.mealMonth, .certificates]
+                ),
+                (
+                    try await browsers.of(school.person(.director), sections: ["periods", "year-change"]),
+                    [.yearChange, .archive]
+                ),
+            ]
+            for reader in readers {
+                let page = try await reader.browser.get("/notifier/help").body
+                #expect(Guide.allCases.filter { page.contains("href=\"\($0.address)\"") } == reader.guides)
+                #expect(page.contains("Подробные руководства") == !reader.guides.isEmpty)
+            }
+        }
+    }
+
+    @Test("SE-23: each guide has its own words, in Russian and in English") func guidesInBothLanguages() async throws {
+        let topics: [Guide: [String: String]] = [
+            .yearChange: ["ru": "Девять шагов", "en": "The nine steps"],
+            .orders: ["ru": "Как отменить приказ или строку", "en": "Cancelling an order or a line"],
+            .mealMonth: ["ru": "Что находит проверка", "en": "What the check finds"],
+            .certificates: ["ru": "Как оплачивается договор", "en": "How a contract is paid"],
+            .archive: ["ru": "Исправления и редакции", "en": "Corrections and editions"],
+            .rollCall: ["ru": "Как подготовить телефон", "en": "Prepare each telephone"],
+        ]
+        try await TalkingSchool(seed: 26).story { browsers in
+            for guide in Guide.allCases {
+                for language in ["ru", "en"] {
+                    let answer = try await browsers.client.execute(
+                        uri: guide.address, method: .get, headers: [.accept: "text/html", .acceptLanguage: language])
+                    let page = String(buffer: answer.body)
+                    let found = topics.filter { page.contains($0.value[language, default: "no such language"]) }
+                    #expect(Array(found.keys) == [guide], "\(guide.address) in \(language)")
+                }
+            }
         }
     }
 

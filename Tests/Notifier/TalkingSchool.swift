@@ -180,11 +180,11 @@ struct Browsers: Sendable {
     let client: TestClient
     let keys: JWTKeyCollection
 
-    func of(_ person: TalkingSchool.Person, closed: Set<Topic> = []) async throws -> Browser {
+    func of(_ person: TalkingSchool.Person, closed: Set<Topic> = [], sections: [String] = []) async throws -> Browser {
         let kids = person.children.map { SessionToken.Kid(id: $0.id, name: "Маша", accent: "sea") }
         let token = SessionToken(
             person: person.id, session: .v7(), rights: person.isPupil ? 0 : 1, name: person.name.full, kids: kids, isPupil: person.isPupil,
-            closed: closed)
+            sections: sections, closed: closed)
         return Browser(client: client, token: try await keys.sign(token, kid: JWKIdentifier(string: school.keyID.text)))
     }
 }

@@ -91,6 +91,7 @@ struct HelpPage: Page {
     let isVideos: Bool
     let isQuestions: Bool
     let about: Subjects
+    let guides: [LinkRow.Link]
 
     init(_ part: Part, for visit: Visit) {
         title = part.title(for: visit)
@@ -99,5 +100,6 @@ struct HelpPage: Page {
         isVideos = part == .videos
         isQuestions = part == .questions
         about = Subjects(for: visit)
+        guides = Guide.all(for: visit.menuSections).map { LinkRow.Link($0.title(for: visit), $0.address) }
     }
 }

@@ -10,6 +10,9 @@ enum HelpRoutes {
         for part in HelpPage.Part.allCases {
             book.open(.get, part.address) { .page(HelpPage(part, for: $0)) }
         }
+        for guide in Guide.allCases {
+            book.open(.get, guide.address) { .page(GuidePage(guide, for: $0)) }
+        }
         let folder = NotifierService.bundle.bundleURL.appendingPathComponent("Views/help/videos")
         let names = Set((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
         book.open(.get, "/notifier/help/videos/{file}") { visit in

@@ -1,0 +1,66 @@
+import Web
+
+/// A guide to one long job of the staff. Its words stand in `Views/help/guides`.
+enum Guide: CaseIterable, Sendable {
+    case yearChange, orders, mealMonth, certificates, archive, rollCall
+
+    /// Returns the guides to the work that is done in these sections of the menu.
+    static func all(for menu: Set<String>) -> [Guide] { allCases.filter { !menu.isDisjoint(with: $0.sections) } }
+
+    var address: String {
+        switch self {
+        case .yearChange: "/notifier/help/guides/year-change"
+        case .orders: "/notifier/help/guides/orders"
+        case .mealMonth: "/notifier/help/guides/meal-month"
+        case .certificates: "/notifier/help/guides/certificates"
+        case .archive: "/notifier/help/guides/archive"
+        case .rollCall: "/notifier/help/guides/roll-call"
+        }
+    }
+
+    func title(for visit: Visit) -> String {
+        switch self {
+        case .yearChange: visit.tr("The change of year, step by step")
+        case .orders: visit.tr("Orders and the alphabetical book")
+        case .mealMonth: visit.tr("A month of meals, from rates to payment")
+        case .certificates: visit.tr("Certificates: the register and the money")
+        case .archive: visit.tr("Keeping the archive of journals")
+        case .rollCall: visit.tr("The roll call after an alarm")
+        }
+    }
+
+    /// The sections of the menu in which the guide's work is done.
+    private var sections: Set<String> {
+        switch self {
+        case .yearChange: ["year-change"]
+        case .orders: ["orders"]
+        case .mealMonth: ["month"]
+        case .certificates: ["certificate-desk", "certificate-money", "certificate-terms", "applications"]
+        case .archive: ["periods"]
+        case .rollCall: ["roll-call"]
+        }
+    }
+}
+
+/// The page of one guide. The instructions link to it for those who do its work; anybody may open its address.
+struct GuidePage: Page {
+    static let template: String = "help/guide"
+    let title: String
+    let section: String = ""
+    let isYearChange: Bool
+    let isOrders: Bool
+    let isMealMonth: Bool
+    let isCertificates: Bool
+    let isArchive: Bool
+    let isRollCall: Bool
+
+    init(_ guide: Guide, for visit: Visit) {
+        title = guide.title(for: visit)
+        isYearChange = guide == .yearChange
+        isOrders = guide == .orders
+        isMealMonth = guide == .mealMonth
+        isCertificates = guide == .certificates
+        isArchive = guide == .archive
+        isRollCall = guide == .rollCall
+    }
+}
