@@ -22,6 +22,14 @@ def test_every_link_resolves(page: Path) -> None:
         assert not section or section in anchors(target), f"{target.name} has no section #{section}"
 
 
+@pytest.mark.parametrize("page", files("*.md"), ids=lambda page: str(page.relative_to(ROOT)))
+def test_every_table_has_its_head_and_rows_of_one_width(page: Path) -> None:
+    for table in re.findall(r"(?m)(?:^ *\|.*\n)+", prose(page)):
+        rows = table.splitlines()
+        assert len(rows) > 1 and re.fullmatch(r"[ |:-]+", rows[1]), f"no head above {rows[0]}"
+        assert len({len(re.findall(r"(?<!\\)\|", row)) for row in rows}) == 1, f"rows of several widths below {rows[0]}"
+
+
 def test_the_manual_lists_all_its_pages() -> None:
     index = MANUAL / "README.md"
     assert set(MANUAL.glob("*.md")) - {index} - {target for target, _ in links(index)} == set()
