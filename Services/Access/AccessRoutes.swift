@@ -26,7 +26,7 @@ struct AccessRoutes {
         }
         book.live("/access/children/{child}/attendance/live", .seeAttendance, about: .child(parameter: "child")) { visit in
             let child = try visit.uuid("child")
-            return Self.live(visit, "attendance/today", pages) { try await ChildToday(of: child, for: visit, database) }
+            return GateNews.live(visit, "attendance/today", pages) { try await ChildToday(of: child, for: visit, database) }
         }
         PassageForm(database: database, outbox: outbox).add(to: &book)
         GuardRoutes(parts: parts).add(to: &book)
@@ -44,32 +44,5 @@ struct AccessRoutes {
         book.kept(WhatIsKept.book, of: "access", in: parts.database)
         book.askAgain(before: .get, "/access/schools/{school}/export.zip")
         return book
-    }
-
-    /// A fragment that is sent anew whenever somebody passed; at most a few times a second.
-    ///
-    /// - Parameter school: whose news alone wake it. It is then also sent at once, for what happened while the page had no stream.
-    static func live<Fragment: Encodable & Sendable>(
-        _ visit: Visit, _ template: String, _ pages: Pages, of school: UUID? = nil,
-        _ read: @escaping @Sendable () async throws -> Fragment
-    ) -> AsyncStream<ServerEvent> {
-        let heard = AccessService.passagesHeard.changes(of: school, beginsNow: school != nil)
-        return AsyncStream { continuation in
-            let task = Task {
-                var last = ""
-                for await _ in heard {
-                    if let fragment = try? await read(),
-                        let html = pages.render(fragment, template: template, language: visit.language), html != last
-                    {
-                        last = html
-                        continuation.yield(ServerEvent("change", html))
-                    }
-                    // Passages come in bursts; a page need not be drawn more often than one can look.
-                    if (try? await Task.sleep(for: .milliseconds(250))) == nil { break }
-                }
-                continuation.finish()
-            }
-            continuation.onTermination = { _ in task.cancel() }
-        }
     }
 }

@@ -20,9 +20,6 @@ import Web
     static let name = "access"
     static let bundle = Bundle.module
 
-    /// Wakes the live pages.
-    static let passagesHeard = CommittedChanges(channel: "access_passages")
-
     private static let owedReplies = ModeReplies.Owed()
     private static let questionsHeard = AnswerQuestions.Watch()
 
@@ -56,7 +53,7 @@ import Web
             WhenStatusArrives.hearing(replies: owedReplies),
             Hearing(
                 queue: "access.edge", exchange: .edge, order: .single, prefetch: 600, batch: 300,
-                afterBatch: { await passagesHeard.tell($0) },
+                afterBatch: { await GateNews.passagesHeard.tell($0) },
                 [.raw(routingKey: "device.*.reading") { try WhenReadingArrives.react(to: $0, in: $1, outbox: $2, report: report) }]),
         ]
     }
@@ -83,7 +80,7 @@ import Web
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         var work: [any ServiceLifecycle.Service] = [
-            HearingChanges(passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
+            HearingChanges(GateNews.passagesHeard, parts.database), ForgetLists(parts.database, logger: parts.logger),
             AnswerQuestions(parts: parts, watch: questionsHeard), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
             NoticeSilentDevices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             SweepWaitingCards(database: parts.database, logger: parts.logger),

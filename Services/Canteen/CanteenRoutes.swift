@@ -74,18 +74,18 @@ struct CanteenRoutes {
             "/canteen/classes/{class}/rations", .requestClassMeals, about: .schoolClass(parameter: "class"), inputs: RationsForm.inputs,
             again: { try await ClassRationsPage(for: $0, database, errors: $1) }
         ) { try await rations.choose($0) }
-        requests(in: &book)
+        RequestRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
         let ofSchool = RouteSubject.school(parameter: "school")
         book.page("/canteen/schools/{school}/today", .seeSchoolToday, about: ofSchool) { try await SchoolMealsPage(for: $0, database) }
         book.page("/canteen/schools/{school}/today/line", .seeSchoolToday, about: ofSchool) { try await SchoolMealsLine(for: $0, database) }
-        drafts(in: &book)
-        offline(in: &book)
-        federal(in: &book)
-        diets(in: &book)
-        categories(in: &book)
-        month(in: &book)
-        purchases(in: &book)
-        yearChange(in: &book)
+        KitchenRoutes(database: database, outbox: outbox).add(to: &book)
+        OfflineRoutes(database: database, outbox: outbox).add(to: &book)
+        FederalRoutes(database: database, outbox: outbox).add(to: &book)
+        DietRoutes(database: database).add(to: &book)
+        CategoryRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
+        MonthRoutes(database: database).add(to: &book)
+        PurchaseRoutes(database: database, outbox: outbox).add(to: &book)
+        YearChangeRoutes(database: database).add(to: &book)
         let export = ExportCanteen(database: database)
         book.file("/canteen/schools/{school}/export.zip", .exportSchool, about: ofSchool, holding: .schoolData) { try await export.answer($0) }
         book.kept(WhatIsKept.book, of: "canteen", in: database)

@@ -18,12 +18,6 @@ import Web
     static let name = "canteen"
     static let bundle = Bundle.module
 
-    /// Wakes the tills that wait for the end of a sale.
-    static let salesEnded = CommittedChanges(channel: "canteen_sales")
-
-    /// Wakes the pages on which a kitchen sees how much to cook, by school.
-    static let ordersChanged = CommittedChanges(channel: "canteen_orders")
-
     static let settings = [SweepMealDocuments.term.setting]
 
     static let borrowedMigrations = [ListTables.migrations]
@@ -39,14 +33,14 @@ import Web
                 queue: "canteen.subsidies",
                 [.each(SubsidyChanged.self) { heard, tx, _ in try KnownSubsidy.remember(heard, in: tx) }.kept(in: "known_subsidy")]),
             Hearing(
-                queue: "canteen.absences", afterBatch: { await ordersChanged.tell($0) },
+                queue: "canteen.absences", afterBatch: { await CanteenNews.ordersChanged.tell($0) },
                 [.each(AbsenceNoteChanged.self) { try WhenChildIsAway.react(to: $0, in: $1, $2) }]),
             Hearing(
                 queue: "canteen.cards",
                 [.batch(CardChanged.self) { changes, tx, _ in try KnownCard.remember(changes, in: tx) }.kept(in: "known_card")]),
             Hearing(
                 queue: "canteen.ledger",
-                afterBatch: { await salesEnded.tell($0) },
+                afterBatch: { await CanteenNews.salesEnded.tell($0) },
                 [
                     .batch(ChargeAccepted.self) { answers, tx, outbox in
                         try WhenLedgerAnswers.accepted(answers, in: tx, outbox: outbox)
@@ -94,7 +88,7 @@ import Web
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         [
-            HearingChanges(salesEnded, parts.database), HearingChanges(ordersChanged, parts.database),
+            HearingChanges(CanteenNews.salesEnded, parts.database), HearingChanges(CanteenNews.ordersChanged, parts.database),
             MeasureSales(database: parts.database, logger: parts.logger),
             GivingUpForgotten(database: parts.database, outbox: parts.outbox, logger: parts.logger),
             ReturnDoubleCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),

@@ -19,8 +19,8 @@ extension LedgerRoutes {
         addCashOuts(to: &book)
         addSubsidies(to: &book)
         addCertificates(to: &book)
-        addRegister(to: &book)
-        addServices(to: &book)
+        RegisterRoutes(database: database, outbox: outbox).add(to: &book)
+        PaidServiceRoutes(database: database, outbox: outbox).add(to: &book)
         book.page("/ledger/settlement", .topUpAtDesk, about: .anySchool) { try await SettlementPage(for: $0, database) }
         book.file("/ledger/settlement.xlsx", .topUpAtDesk, about: .anySchool, holding: .noNames) { try await SettlementPage.sheet($0, database) }
     }

@@ -52,10 +52,10 @@ struct LedgerRoutes {
         book.kiosk("/ledger/kiosk") { try await KioskBalancePage(for: $0, $1, database) }
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)
-        addSupplier(to: &book)
+        SupplierRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
-        addMealMonth(to: &book)
-        addFunding(to: &book)
+        MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
+        FundingRoutes(database: database).add(to: &book)
         addDeskDays(to: &book)
         addReceipts(to: &book)
         addLeaversAndExport(to: &book)

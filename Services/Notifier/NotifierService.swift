@@ -19,7 +19,10 @@ import Web
 
     static let settings: [Setting] = MailSettings.settings + PushService.settings + Gateway.settings + [SweepNotices.term.setting]
 
-    static func hearings(_ parts: Parts) -> [Hearing] { NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone)) }
+    static func hearings(_ parts: Parts) -> [Hearing] {
+        NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone))
+            + [WhatIsKept.hearing, WhenYearChanges.hearing]
+    }
 
     static func routes(_ parts: Parts) -> RouteBook { NotifierRoutes(parts: parts).book }
 

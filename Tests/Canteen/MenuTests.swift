@@ -89,7 +89,7 @@ import Testing
         try await bring(try NamedRows(Data(text.utf8), name: "menu.csv", as: MenuLists.menu))
     }
 
-    private func meals(_ day: String) async throws -> [ImportMenu.Meal] {
+    private func meals(_ day: String) async throws -> [PublishedMeal] {
         let day = try #require(Day(day))
         return try await canteen.database.read { [canteen] in try MenuOfDay.meals(school: canteen.school, day: day, in: $0) }
     }

@@ -63,7 +63,7 @@ struct Counter: Sendable {
     func accepting(_ sale: UUID) async throws {
         try await eventually { try await canteen.sale(sale) != nil }
         try await canteen.accept(sale)
-        await CanteenService.salesEnded.tell(canteen.database)
+        await CanteenNews.salesEnded.tell(canteen.database)
     }
 }
 

@@ -33,7 +33,7 @@ import Web
 
     private func served(_ meals: [(MealKind, String, String)]) -> [MenuOfDay.Served] {
         meals.map { kind, ration, shift in
-            MenuOfDay.Served(id: .v7(), meal: ImportMenu.Meal(kind: kind, ration: ration, shift: shift, dishes: []))
+            MenuOfDay.Served(id: .v7(), meal: PublishedMeal(kind: kind, ration: ration, shift: shift, dishes: []))
         }
     }
 

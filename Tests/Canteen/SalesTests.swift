@@ -93,7 +93,7 @@ import Testing
         async let sold = SellAndWait(database: canteen.database, outbox: canteen.outbox, patience: .seconds(300)).run(canteen.selling(id), now: canteen.now)
         try await eventually { try await canteen.sale(id) != nil }
         try await canteen.accept(id)
-        await CanteenService.salesEnded.tell(canteen.database)
+        await CanteenNews.salesEnded.tell(canteen.database)
         #expect(try await sold.state == .completed)
     }
 

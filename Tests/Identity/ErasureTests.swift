@@ -221,7 +221,7 @@ import Testing
         for text in [stays.surname, stays.login, stays.phone, stays.newEmail] { #expect(try await !places(of: text).isEmpty, "\(text)") }
         // Everybody is told that they have ended, without a name; the account number stays for the books.
         let said = try await database.read { try PeopleFacts.people(.ids(ids), in: $0) }
-        #expect(said.count == 3 && said.allSatisfy { $0.ended && $0.name.surname == ErasePerson.surname && $0.rosterNumber == nil })
+        #expect(said.count == 3 && said.allSatisfy { $0.ended && $0.name.surname == ErasedName.surname && $0.rosterNumber == nil })
         #expect(try await database.read { try PeopleFacts.rights(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.roles.isEmpty && $0.children.isEmpty })
         #expect(try await database.read { try PeopleFacts.contacts(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.email == nil && $0.phone == nil && $0.newEmail == nil })
         #expect(try await school.said(PersonChanged.name) == 3)

@@ -94,7 +94,7 @@ struct Bridge: Sendable {
     /// Sends a status unless it was just sent. The call does not depend on it, and waits only a moment.
     func report(_ problem: BridgeProblem?, list: Int64? = nil, readerProtocol: String? = nil, of device: BridgedDevice, at now: Date) async
     {
-        let deviceType = problem == .accessControlMode ? ZKTecoPush.accessControlType : nil
+        let deviceType = problem == .accessControlMode ? ZKTecoTerminal.accessControlType : nil
         let status = GateStatus(list: list, problem: problem?.text, readerProtocol: readerProtocol, deviceType: deviceType)
         guard link.statuses.claim(status, of: device.name, at: now) else { return }
         let sending = Task {

@@ -9,7 +9,7 @@ enum CardHands {
     /// Until this transaction ends no other one decides whose a number is. Its commit wakes the sender of allow-lists.
     static func wait(in transaction: borrowing Transaction) throws {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('access.card'))")
-        SendLists.wake(after: transaction)
+        ListSenders.wake(after: transaction)
     }
 
     /// Suspends people's own cards while they have a temporary one, and opens them afterwards (D-11); a lost one stays blocked.

@@ -4,6 +4,9 @@ import Postgres
 
 /// A school names its devices as it likes; at the broker and the bridge each needs a name that no other school's has.
 extension Device {
+    /// The guard's desk stands among a school's devices, as one that no hardware can be.
+    static func desk(of school: UUID) -> UUID { .derived(from: school, "passages by hand") }
+
     /// A command names a device that several schools have.
     struct Ambiguous: Error, Equatable, CustomStringConvertible {
         let name: String

@@ -15,7 +15,7 @@ extension Device {
     /// The number in our list that one of its user numbers would be. A ZKTeco terminal has the list's users apart from its own.
     func listUser(_ user: String) -> Int? {
         guard settings.keepsList, let number = Int32(user).map(Int.init) else { return nil }
-        return settings.make == .zkTeco ? ZKTecoPush.listUser(ofPIN: number) : number
+        return settings.make == .zkTeco ? ZKTecoTerminal.listUser(ofPIN: number) : number
     }
 
     /// Where some devices stand, each place once; nil for none.

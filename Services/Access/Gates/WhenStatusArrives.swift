@@ -48,7 +48,7 @@ enum WhenStatusArrives {
             update device set settings = jsonb_set(settings, '{cards,bits}', '24')
             where id = (select id from device where id = \(device.id) and version = \(device.version) for no key update skip locked)
             """)
-        SendLists.wake(after: tx)
+        ListSenders.wake(after: tx)
     }
 }
 
@@ -80,6 +80,6 @@ extension ReadStatus: Decodable {
         status.readerProtocol = value(of: .readerProtocol)
         status.deviceType = value(of: .deviceType)
         status.refusedCall = value(of: .refusedCall)
-        if fault == .reportsProblem, status.deviceType == ZKTecoPush.accessControlType { fault = .accessControlMode }
+        if fault == .reportsProblem, status.deviceType == ZKTecoTerminal.accessControlType { fault = .accessControlMode }
     }
 }

@@ -18,7 +18,7 @@ struct GuardRoutes {
             try await InsidePage(for: $0, database)
         }
         book.live("/access/schools/{school}/inside/live", .seeWhoIsInside, about: school, inputs: GuardDesk.who) { visit in
-            AccessRoutes.live(visit, "guard/desk", pages, of: try visit.uuid("school")) { try await GuardDesk(for: visit, database) }
+            GateNews.live(visit, "guard/desk", pages, of: try visit.uuid("school")) { try await GuardDesk(for: visit, database) }
         }
         book.page("/access/schools/{school}/log", .seeWhoIsInside, about: school, inputs: GateLogPage.query) {
             try await GateLogPage(for: $0, database)

@@ -21,7 +21,7 @@ struct Passage: Sendable, Equatable {
     /// It counts no more, and lies in `ended_passage`.
     var isEnded = false
 
-    var isByHand: Bool { deviceID == EnterByHand.desk(of: schoolID) }
+    var isByHand: Bool { deviceID == Device.desk(of: schoolID) }
 
     var recorded: PassageRecorded {
         PassageRecorded(

@@ -36,22 +36,6 @@ struct Reading: Sendable, Equatable {
     enum Slip: Sendable { case unknownNotation, unreadableTime, unknownResult, unknownDirection }
 }
 
-/// Which way somebody went.
-enum Direction: String, Sendable, Codable {
-    case entered, left
-
-    /// The words and abbreviations that hardware uses.
-    init?(sent text: String) {
-        switch text.lowercased() {
-        case "in", "entry", "enter", "entered", "0": self = .entered
-        case "out", "exit", "leave", "left", "1": self = .left
-        default: return nil
-        }
-    }
-
-    var opposite: Direction { self == .entered ? .left : .entered }
-}
-
 /// A message of one device: one reading, or a batch that it stored while the network was down.
 struct ReadingMessage: Sendable, Equatable {
     let readings: [Reading]

@@ -57,7 +57,7 @@ struct Stretch {
                 receivedAt: row["received_at"], direction: Direction(rawValue: row["direction"]), isTimeRepaired: row["is_time_repaired"])
             return try (row["person_id"], touch, row["place"], row["outcome"])
         }
-        let desks = Set(Set(rows.map(\.touch.schoolID)).map(EnterByHand.desk))
+        let desks = Set(Set(rows.map(\.touch.schoolID)).map(Device.desk))
         for row in rows {
             var touch = row.touch
             touch.isByHand = desks.contains(touch.deviceID)

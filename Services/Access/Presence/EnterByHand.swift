@@ -19,14 +19,11 @@ struct EnterByHand: Sendable {
     /// What families read beside the time.
     let place: String
 
-    /// The guard's desk stands among a school's devices, as one that no hardware can be.
-    static func desk(of school: UUID) -> UUID { .derived(from: school, "passages by hand") }
-
     /// - Parameters:
     ///   - time: when he passed.
     ///   - now: when it is written down: later, where the guard had only paper for a while.
     func run(at time: Date, writtenAt now: Date, in tx: borrowing Transaction, outbox: Outbox) throws -> Outcome {
-        let desk = Self.desk(of: school)
+        let desk = Device.desk(of: school)
         try tx.execute(
             """
             insert into device (id, school_id, name, place, password_hash, ended)

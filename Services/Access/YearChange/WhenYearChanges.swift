@@ -48,13 +48,4 @@ enum WhenYearChanges {
                 and (l.class_id = step.former or l.year_change_id = \(change.changeID))
             """)
     }
-
-    /// The day on which a school's pupils will go to their new classes; nil unless a change waits for its day.
-    static func awaited(at school: UUID, in tx: borrowing Transaction) throws -> Day? {
-        try tx.first(
-            """
-            select day from year_change where school_id = \(school) and state = \(YearChangeState.scheduled.rawValue) and day is not null
-            order by day desc limit 1
-            """, as: Day.self)
-    }
 }

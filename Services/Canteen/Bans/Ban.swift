@@ -12,13 +12,8 @@ struct Ban: Sendable, Equatable {
     let scope: BanScope
     let name: String
 
-    /// The same name whatever its letters' size and the spaces around and within it.
-    static func key(_ name: String) -> String {
-        name.split(whereSeparator: \.isWhitespace).joined(separator: " ").lowercased()
-    }
-
     /// The one row of this ban of a child's.
-    func id(of child: UUID) -> UUID { .derived(from: child, "ban \(scope.rawValue) \(Self.key(name))") }
+    func id(of child: UUID) -> UUID { .derived(from: child, "ban \(scope.rawValue) \(FoodName.key(name))") }
 }
 
 /// All that a child's parents have banned, to be held against a basket.
@@ -29,20 +24,20 @@ struct Bans: Sendable, Equatable {
     static let none = Bans([])
 
     init(_ bans: [Ban]) {
-        products = Set(bans.filter { $0.scope == .product }.map { Ban.key($0.name) })
-        groups = Set(bans.filter { $0.scope == .group }.map { Ban.key($0.name) })
+        products = Set(bans.filter { $0.scope == .product }.map { FoodName.key($0.name) })
+        groups = Set(bans.filter { $0.scope == .group }.map { FoodName.key($0.name) })
     }
 
     /// Whether a product is banned; by itself, or with its group. A product without a group is banned by itself alone.
     func ban(on product: Product) -> BannedGood? {
-        if products.contains(Ban.key(product.name)) { return BannedGood(item: product.id, name: product.name) }
+        if products.contains(FoodName.key(product.name)) { return BannedGood(item: product.id, name: product.name) }
         guard takeIn(group: product.group) else { return nil }
         return BannedGood(item: product.id, name: product.name, group: product.group)
     }
 
     /// Whether everything in a group is banned.
     func takeIn(group: String) -> Bool {
-        let key = Ban.key(group)
+        let key = FoodName.key(group)
         return !key.isEmpty && groups.contains(key)
     }
 }

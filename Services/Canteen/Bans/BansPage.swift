@@ -112,7 +112,7 @@ extension BansPage {
         _ products: [Product], _ bans: Bans, _ listed: [Standing], _ diets: [Diet], mayChange: Bool, _ visit: Visit
     ) -> [Shelf] {
         func lifting(_ scope: BanScope, _ name: String) -> String? {
-            listed.first { $0.scope == scope && Ban.key($0.name) == Ban.key(name) }?.liftAddress
+            listed.first { $0.scope == scope && FoodName.key($0.name) == FoodName.key(name) }?.liftAddress
         }
         // They come by their groups.
         var groups: [(name: String, products: [Product])] = []
@@ -176,7 +176,7 @@ struct BansForm {
                 if form["product"] != nil {
                     goods.first { $0.id == product }.map { Ban(scope: .product, name: $0.name) }
                 } else {
-                    goods.first { !group.isEmpty && Ban.key($0.group) == Ban.key(group) }.map { Ban(scope: .group, name: $0.group) }
+                    goods.first { !group.isEmpty && FoodName.key($0.group) == FoodName.key(group) }.map { Ban(scope: .group, name: $0.group) }
                 }
             guard let ban else { throw wrong }
             do {

@@ -1,11 +1,17 @@
 import Directory
 import Lists
+import Messaging
+import Postgres
 import Service
 import Web
 
-extension CanteenRoutes {
-    /// Categories of free meals and who has them (SM-2, SM-3).
-    func categories(in book: inout RouteBook) {
+/// Categories of free meals and who has them (SM-2, SM-3).
+struct CategoryRoutes {
+    let database: Database
+    let outbox: Outbox
+    let pages: Pages
+
+    func add(to book: inout RouteBook) {
         let database = database
         let (form, documents) = (CategoryForm(database: database, outbox: outbox), DocumentForm(database: database, outbox: outbox))
         let school = RouteSubject.school(parameter: "school")

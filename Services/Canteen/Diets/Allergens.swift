@@ -9,7 +9,7 @@ protocol Food {
     var allergens: String { get }
 }
 
-extension ImportMenu.Dish: Food {}
+extension PublishedDish: Food {}
 extension Product: Food {}
 
 extension Food {

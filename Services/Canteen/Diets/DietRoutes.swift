@@ -3,9 +3,11 @@ import Foundation
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// Diets and allergies (BY-07).
-    func diets(in book: inout RouteBook) {
+/// Diets and allergies (BY-07).
+struct DietRoutes {
+    let database: Database
+
+    func add(to book: inout RouteBook) {
         let database = database
         let form = DietForm(database: database)
         let child = RouteSubject.child(parameter: "child")

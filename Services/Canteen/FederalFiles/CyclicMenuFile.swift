@@ -7,7 +7,7 @@ struct CyclicMenuFile: Sendable {
     let school: String
     let group: FoodGroup
     /// By the number of the day.
-    let days: [Int: [ImportMenu.Meal]]
+    let days: [Int: [PublishedMeal]]
     /// Who approved it, and from when it holds, as the school says.
     let answers: FoodIndex
 
@@ -104,11 +104,11 @@ struct CyclicMenuFile: Sendable {
 
 extension DraftMeal {
     /// The meal with zero for every missing price: a cyclic menu may have none.
-    fileprivate var asIs: ImportMenu.Meal {
-        ImportMenu.Meal(
+    fileprivate var asIs: PublishedMeal {
+        PublishedMeal(
             kind: kind, ration: ration, shift: shift,
             dishes: dishes.map {
-                ImportMenu.Dish(
+                PublishedDish(
                     name: $0.name, yieldGrams: $0.yieldGrams, kilocalories: $0.kilocalories, protein: $0.protein, fat: $0.fat,
                     carbohydrates: $0.carbohydrates, recipe: $0.recipe, price: $0.price ?? .zero, section: $0.section ?? "")
             })

@@ -6,7 +6,7 @@ import Spreadsheet
 struct DailyMenuFile: Sendable {
     let school: String
     let day: Day
-    let meals: [ImportMenu.Meal]
+    let meals: [PublishedMeal]
 
     /// «90/30» is a portion with its sauce: the forms want one number.
     static func grams(_ written: String) -> Double? {

@@ -34,7 +34,7 @@ struct FederalForm {
                 .init(first: days.lowerBound, last: days.upperBound), for: school, by: visit.viewer.personID, in: tx, at: visit.now)
             try WhenMealDaysChange.react(school, at: visit.now, in: tx, outbox)
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return .seeOther(Routes.address("/canteen/kitchen/federal", query: ["saved": 1]))
     }
 
@@ -45,7 +45,7 @@ struct FederalForm {
             try MealCalendar.end(from: day, for: school, in: tx)
             try WhenMealDaysChange.react(school, at: visit.now, in: tx, outbox)
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return .seeOther(FederalPage.path)
     }
 

@@ -1,12 +1,16 @@
 import Directory
 import Foundation
 import HTTPTypes
+import Messaging
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// What the federal monitoring reads, and the kitchen's page about it.
-    func federal(in book: inout RouteBook) {
+/// What the federal monitoring reads, and the kitchen's page about it.
+struct FederalRoutes {
+    let database: Database
+    let outbox: Outbox
+
+    func add(to book: inout RouteBook) {
         let database = database
         let form = FederalForm(database: database, outbox: outbox)
         let again: @Sendable (Visit, FieldErrors) async throws -> FederalPage = { try await FederalPage(for: $0, database, errors: $1) }

@@ -27,5 +27,5 @@ enum FoodGroup: String, Sendable, CaseIterable {
     }
 
     /// The served meals that pupils of this group eat.
-    func meals(of served: [MenuOfDay.Served]) -> [ImportMenu.Meal] { Eater(grade: grade).meals(of: served).map(\.meal) }
+    func meals(of served: [MenuOfDay.Served]) -> [PublishedMeal] { Eater(grade: grade).meals(of: served).map(\.meal) }
 }

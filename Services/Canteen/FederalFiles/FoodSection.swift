@@ -19,7 +19,7 @@ enum FoodSection {
     static let usual = Set(words.flatMap { [$0.section, $0.atBreakfast] } + ["2 блюдо"]).sorted()
 
     /// The school's own section, or else a guess from the dish's name.
-    static func of(_ dish: ImportMenu.Dish, in meal: MealKind) -> String { dish.section.isEmpty ? of(dish.name, in: meal) : dish.section }
+    static func of(_ dish: PublishedDish, in meal: MealKind) -> String { dish.section.isEmpty ? of(dish.name, in: meal) : dish.section }
 
     static func of(_ dish: String, in meal: MealKind) -> String {
         let dish = dish.lowercased()

@@ -14,7 +14,7 @@ enum WhenMealDaysChange {
             daysChanged: { schools, tx, outbox in
                 for school in schools.sorted() { try react(school, at: Date(), in: tx, outbox) }
             })
-        return Hearing(queue: directory.queue, afterBatch: { await CanteenService.ordersChanged.tell($0) }, directory.subscriptions)
+        return Hearing(queue: directory.queue, afterBatch: { await CanteenNews.ordersChanged.tell($0) }, directory.subscriptions)
     }
 
     /// Publishes the coming menus again, those of days off as ended, and withdraws the reminder of a menu that is no longer needed.
@@ -25,7 +25,7 @@ enum WhenMealDaysChange {
         {
             try RemindOfMenu.settle(school, day: due, in: tx, outbox)
         }
-        CanteenService.ordersChanged.note([school])
+        CanteenNews.ordersChanged.note([school])
     }
 }
 

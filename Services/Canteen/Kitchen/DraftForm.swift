@@ -82,7 +82,7 @@ struct DraftForm {
             case .unfinished: throw FieldErrors(["form": visit.tr("Not published: a dish has no price yet. A day is published whole.")])
             }
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "published": "1"]))
     }
 
@@ -98,7 +98,7 @@ struct DraftForm {
         } catch WithdrawMenu.Refused.isSold {
             throw Problem(.conflict, "Meals of this day are sold already: its menu can be corrected, but not withdrawn.")
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return .seeOther(Routes.address("/canteen/kitchen/day", query: ["day": day, "withdrawn": "1"]))
     }
 

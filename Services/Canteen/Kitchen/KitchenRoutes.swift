@@ -6,9 +6,12 @@ import Paper
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// Writing, publishing, printing and withdrawing menus.
-    func drafts(in book: inout RouteBook) {
+/// Writing, publishing, printing and withdrawing menus.
+struct KitchenRoutes {
+    let database: Database
+    let outbox: Outbox
+
+    func add(to book: inout RouteBook) {
         let database = database
         let draft = DraftForm(database: database, outbox: outbox)
         let files = MenuFileForms(database: database)

@@ -30,11 +30,11 @@ struct KnownDishes: Sendable {
         }
         let planned = cycle.days.sorted { $0.key < $1.key }.flatMap { $0.value.flatMap(\.dishes) }
         // What was served last is what is known best.
-        dishes = Dictionary((planned + served).map { (Ban.key($0.name), $0) }, uniquingKeysWith: { $1 })
+        dishes = Dictionary((planned + served).map { (FoodName.key($0.name), $0) }, uniquingKeysWith: { $1 })
         names = dishes.values.map(\.name).sorted()
         var sections: [[String]: String] = [:]
         for meal in cycle.days.sorted(by: { $0.key < $1.key }).flatMap(\.value) {
-            for dish in meal.dishes where dish.section != nil { sections[[meal.kind.rawValue, Ban.key(dish.name)]] = dish.section }
+            for dish in meal.dishes where dish.section != nil { sections[[meal.kind.rawValue, FoodName.key(dish.name)]] = dish.section }
         }
         let named = try transaction.rows(
             """
@@ -42,13 +42,13 @@ struct KnownDishes: Sendable {
             from \(recent) where section <> ''
             order by meal.meal, dish.name, day desc, meal.position
             """, as: String.self, String.self, String.self)
-        for (meal, name, section) in named { sections[[meal, Ban.key(name)]] = section }
+        for (meal, name, section) in named { sections[[meal, FoodName.key(name)]] = section }
         self.sections = sections
     }
 
-    func dish(named name: String) -> DraftDish? { dishes[Ban.key(name)] }
+    func dish(named name: String) -> DraftDish? { dishes[FoodName.key(name)] }
 
-    func section(of name: String, in meal: MealKind) -> String? { sections[[meal.rawValue, Ban.key(name)]] }
+    func section(of name: String, in meal: MealKind) -> String? { sections[[meal.rawValue, FoodName.key(name)]] }
 }
 
 extension DraftDish {
@@ -94,7 +94,4 @@ extension DraftDish {
 
     /// Reads grams or kilocalories, with a comma or a point; nil for what is no possible figure.
     static func amount(_ text: String) -> Double? { possible(Double(text.replacing(",", with: "."))) }
-
-    /// Nil for a figure that is negative or too large for any dish.
-    static func possible(_ figure: Double?) -> Double? { figure.flatMap { $0 >= 0 && $0 < 100_000 ? $0 : nil } }
 }

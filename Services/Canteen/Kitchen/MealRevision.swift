@@ -19,9 +19,10 @@ struct MealRevision {
         var (meal, isDishReplaced) = (typed, false)
         meal.dishes = zip(typed.dishes, rows).map { sent, row in
             let shown = row < before.count ? before[row] : nil
-            let own = before.first { Ban.key($0.name) == Ban.key(sent.name) }
+            let own = before.first { FoodName.key($0.name) == FoodName.key(sent.name) }
             let record = own ?? known.dish(named: sent.name)
-            if let shown, Ban.key(shown.name) == Ban.key(sent.name) || record == nil && Self.isRespelt(shown.name, as: sent.name) {
+            if let shown, FoodName.key(shown.name) == FoodName.key(sent.name) || record == nil && Self.isRespelt(shown.name, as: sent.name)
+            {
                 return Self.edited(sent, was: shown)
             }
             var dish = sent

@@ -66,7 +66,7 @@ struct MenuWeekForm {
                 }
             }
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return .seeOther(Routes.address("/canteen/kitchen/week", query: ["day": day, "published": 1]))
     }
 }

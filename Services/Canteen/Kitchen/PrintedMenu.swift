@@ -40,7 +40,7 @@ enum PrintedMenu {
         return Paper.Signature(title, name: names.count == 1 ? names.joined() : "")
     }
 
-    private static func table(of meals: [ImportMenu.Meal], _ visit: Visit) -> Paper.Table {
+    private static func table(of meals: [PublishedMeal], _ visit: Visit) -> Paper.Table {
         let blocks = meals.sorted { $0.kind.position < $1.kind.position }.flatMap { meal -> [Paper.Row] in
             let dishes = meal.dishes.map { dish -> Paper.Row in
                 let head: [Paper.Cell] = [.text(dish.name), .text(dish.yieldGrams)]
@@ -62,13 +62,13 @@ enum PrintedMenu {
     }
 
     /// In whole grams; empty if a portion is not given by weight.
-    private static func weight(of dishes: [ImportMenu.Dish]) -> Paper.Cell {
+    private static func weight(of dishes: [PublishedDish]) -> Paper.Cell {
         let known = dishes.compactMap { DraftDish.possible(DailyMenuFile.grams($0.yieldGrams)) }
         return known.count == dishes.count ? .number(Int(known.reduce(0, +).rounded())) : .empty
     }
 
     /// Proteins, fats, carbohydrates, kilocalories and price of some dishes together. What none of them names stays empty.
-    private static func figures(of dishes: [ImportMenu.Dish]) -> [Paper.Cell] {
+    private static func figures(of dishes: [PublishedDish]) -> [Paper.Cell] {
         func sum(_ column: [Double?], times scale: Double, as cell: (Int) -> Paper.Cell) -> Paper.Cell {
             let known = column.compactMap(DraftDish.possible)
             return known.isEmpty ? .empty : cell(known.reduce(0) { $0 + Int(($1 * scale).rounded()) })

@@ -23,6 +23,6 @@ struct PublishMenu {
         guard !meals.isEmpty, meals.count == draft.meals.count else { throw Refused.unfinished }
         try ImportMenu.save(day, meals, school: school, in: transaction, outbox: outbox)
         try MenuDraft.drop(school, on: day, in: transaction)
-        CanteenService.ordersChanged.note([school])
+        CanteenNews.ordersChanged.note([school])
     }
 }

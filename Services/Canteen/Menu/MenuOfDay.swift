@@ -10,7 +10,7 @@ enum MenuOfDay {
     /// A meal with the identifier under which it is sold.
     struct Served: Sendable, Equatable {
         let id: UUID
-        let meal: ImportMenu.Meal
+        let meal: PublishedMeal
     }
 
     static func served(school: UUID, day: Day, in transaction: borrowing Transaction) throws -> [Served] {
@@ -49,14 +49,14 @@ enum MenuOfDay {
             order by day, meal.position, dish.position
             """
         ) { row in
-            let dish = try ImportMenu.Dish(
+            let dish = try PublishedDish(
                 name: row["name"], yieldGrams: row["yield_grams"], kilocalories: DraftDish.possible(row["kilocalories"]),
                 protein: DraftDish.possible(row["protein_grams"]), fat: DraftDish.possible(row["fat_grams"]),
                 carbohydrates: DraftDish.possible(row["carbohydrate_grams"]), recipe: row["recipe"], price: row["price_kopecks"],
                 allergens: row["allergens"], section: row["section"])
             return try DishOfMeal(dish, row: row)
         }
-        var dishesOf: [UUID: [ImportMenu.Dish]] = [:]
+        var dishesOf: [UUID: [PublishedDish]] = [:]
         for row in rows { dishesOf[row.mealID, default: []].append(row.dish) }
         var served: [UUID: [Day: [Served]]] = [:]
         for row in rows {
@@ -82,7 +82,7 @@ enum MenuOfDay {
             order by day, meal.position
             """
         ) { row in
-            let dish = try ImportMenu.Dish(
+            let dish = try PublishedDish(
                 name: "", yieldGrams: "", kilocalories: DraftDish.possible(row["kilocalories"]),
                 protein: DraftDish.possible(row["protein_grams"]), fat: DraftDish.possible(row["fat_grams"]),
                 carbohydrates: DraftDish.possible(row["carbohydrate_grams"]), recipe: "", price: .zero)
@@ -93,7 +93,7 @@ enum MenuOfDay {
         return served
     }
 
-    static func meals(school: UUID, day: Day, in transaction: borrowing Transaction) throws -> [ImportMenu.Meal] {
+    static func meals(school: UUID, day: Day, in transaction: borrowing Transaction) throws -> [PublishedMeal] {
         try served(school: school, day: day, in: transaction).map(\.meal)
     }
 
@@ -115,7 +115,7 @@ enum MenuOfDay {
 
     /// The menu as everyone else hears of it; that of a day off has ended, and so has a withdrawn one, which has no meals.
     static func told(
-        _ menu: UUID, version: Int64, school: UUID, day: Day, meals: [ImportMenu.Meal], in transaction: borrowing Transaction
+        _ menu: UUID, version: Int64, school: UUID, day: Day, meals: [PublishedMeal], in transaction: borrowing Transaction
     ) throws -> MenuPublished {
         let zone = try Directory.zone(of: school, in: transaction)
         return MenuPublished(
@@ -163,9 +163,9 @@ private struct DishOfMeal {
     let kind: MealKind
     let ration: String
     let shift: String
-    let dish: ImportMenu.Dish
+    let dish: PublishedDish
 
-    init(_ dish: ImportMenu.Dish, row: DatabaseRow) throws {
+    init(_ dish: PublishedDish, row: DatabaseRow) throws {
         schoolID = try row["school_id"]
         day = try row["day"]
         mealID = try row["id"]
@@ -176,7 +176,7 @@ private struct DishOfMeal {
     }
 
     /// Its meal, made of these dishes.
-    func served(_ dishes: [ImportMenu.Dish]) -> MenuOfDay.Served {
-        MenuOfDay.Served(id: mealID, meal: ImportMenu.Meal(kind: kind, ration: ration, shift: shift, dishes: dishes))
+    func served(_ dishes: [PublishedDish]) -> MenuOfDay.Served {
+        MenuOfDay.Served(id: mealID, meal: PublishedMeal(kind: kind, ration: ration, shift: shift, dishes: dishes))
     }
 }

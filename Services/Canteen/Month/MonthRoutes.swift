@@ -4,9 +4,11 @@ import Paper
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// The sheets of the classes, the compensation at home, and what to look at before a month is closed.
-    func month(in book: inout RouteBook) {
+/// The sheets of the classes, the compensation at home, and what to look at before a month is closed.
+struct MonthRoutes {
+    let database: Database
+
+    func add(to book: inout RouteBook) {
         let (database, school, month) = (database, RouteSubject.school(parameter: "school"), SheetMonth.input)
         book.page("/canteen/schools/{school}/month/checks", .seeMealMonth, about: school, inputs: month) {
             try await MonthChecksPage(for: $0, database)

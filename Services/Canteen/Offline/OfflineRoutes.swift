@@ -7,9 +7,12 @@ import Messaging
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// What lets a till sell without the network: its supply beforehand, its sales afterwards. The cashier's page and tills of others use the same.
-    func offline(in book: inout RouteBook) {
+/// What lets a till sell without the network: its supply beforehand, its sales afterwards. The cashier's page and tills of others use the same.
+struct OfflineRoutes {
+    let database: Database
+    let outbox: Outbox
+
+    func add(to book: inout RouteBook) {
         let sales = OfflineSales(database: database, outbox: outbox)
         let presented: @Sendable (String, borrowing Transaction) throws -> UUID? = { try Till.presenting($0, in: $1)?.id }
         book.get("/canteen/till/supply", .sellAtTill, about: .anySchool) { try await sales.supply($0) }
@@ -96,7 +99,7 @@ struct OfflineSales {
 
     /// The part of the page that a browser stores and runs offline.
     static func worker() throws -> Data {
-        try Data(contentsOf: CanteenService.bundle.bundleURL.appendingPathComponent("Views/till/worker.js"))
+        try Data(contentsOf: Bundle.module.bundleURL.appendingPathComponent("Views/till/worker.js"))
     }
 
     private static func place(_ visit: Visit, in tx: borrowing Transaction) throws -> (SchoolRecord, Till?) {

@@ -1,12 +1,16 @@
 import Directory
 import Foundation
+import Messaging
 import Paper
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// A purchase by itself, what families complain of, and a day's purchases beside the books.
-    func purchases(in book: inout RouteBook) {
+/// A purchase by itself, what families complain of, and a day's purchases beside the books.
+struct PurchaseRoutes {
+    let database: Database
+    let outbox: Outbox
+
+    func add(to book: inout RouteBook) {
         let database = database
         book.page("/canteen/till/day", .sellAtTill, about: .anySchool, inputs: CanteenInputs.day) {
             try await DayReportPage(for: $0, .sellAtTill, database)

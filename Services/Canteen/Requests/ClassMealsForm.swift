@@ -56,7 +56,7 @@ struct ClassMealsForm {
                 throw closed
             }
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return .seeOther(
             Routes.address("/canteen/classes/{class}/meals", schoolClass, query: ["day": day, "saved": isStanding ? "all" : "day"]))
     }

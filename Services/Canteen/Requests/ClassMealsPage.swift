@@ -77,7 +77,7 @@ extension ClassMealsPage {
         let places = read.places
         title = visit.tr("%@: meals", read.record.name.text)
         address = Routes.address("/canteen/classes/{class}/meals", schoolClass)
-        days = MealsPage.pager(visit, read.day, read.neighbours)
+        days = Pager.ofMenuDays(visit, read.day, read.neighbours)
         day = read.day.iso
         let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
         self.isOpen = isOpen

@@ -32,7 +32,7 @@ extension ClassesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let read = try await database.read { tx in try Reading(visit, in: tx) }
         title = visit.tr("Class meals")
-        days = MealsPage.pager(visit, read.day, read.neighbours)
+        days = Pager.ofMenuDays(visit, read.day, read.neighbours)
         let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
         let closes = read.rules.closing(of: read.day, in: read.zone, visit)
         deadline = isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)

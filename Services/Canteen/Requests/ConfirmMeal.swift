@@ -62,7 +62,7 @@ struct ConfirmMeal {
         let meals = try describe(attempts, among: charged, school: record.schoolID, in: transaction)
         let charges = zip(attempts, meals).map { charge($0, $1, today: today, at: now) }
         try outbox.publish(charges, in: transaction)
-        CanteenService.ordersChanged.note([record.schoolID])
+        CanteenNews.ordersChanged.note([record.schoolID])
         return charges.count
     }
 

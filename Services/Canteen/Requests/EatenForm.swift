@@ -49,7 +49,7 @@ struct EatenForm {
             throw FieldErrors(["form": words])
         }
         if asked > 0 { try await waitForLedger(schoolClass, day) }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return Self.backToList(schoolClass, day, meal)
     }
 

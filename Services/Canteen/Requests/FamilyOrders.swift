@@ -151,7 +151,7 @@ struct FamilyOrderForm {
                 throw Problem(.conflict, "It is too late to change this day: the kitchen cooks already.")
             }
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return result
     }
 

@@ -31,7 +31,7 @@ struct FamilyWords: Sendable, Equatable {
                 choices: [.init(child: child.id, meal: meal, isWanted: isWanted)], by: by
             ).run(in: tx, at: now)
         }
-        CanteenService.ordersChanged.note([child.schoolID])
+        CanteenNews.ordersChanged.note([child.schoolID])
     }
 
     private static func rows(_ child: UUID, _ meal: MealKind, _ day: Day) -> SQL {

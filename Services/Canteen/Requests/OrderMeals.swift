@@ -49,6 +49,6 @@ struct OrderMeals {
             on conflict (person_id, meal, side, is_standing, from_on) do update set school_id = excluded.school_id,
                 is_wanted = excluded.is_wanted, said_by = excluded.said_by, said_at = excluded.said_at
             """)
-        CanteenService.ordersChanged.note([school])
+        CanteenNews.ordersChanged.note([school])
     }
 }

@@ -34,9 +34,9 @@ struct OrderRulesForm {
             if (before.closesAt, before.isDayBefore) != (rules.closesAt, rules.isDayBefore) {
                 try MenuOfDay.tellAgain(of: school.id, from: school.zone.day(of: visit.now), in: tx, outbox)
             }
-            CanteenService.ordersChanged.note([school.id])
+            CanteenNews.ordersChanged.note([school.id])
         }
-        await CanteenService.ordersChanged.tell(database)
+        await CanteenNews.ordersChanged.tell(database)
         return .seeOther(Routes.address("/canteen/kitchen/portions", query: ["saved": 1], fragment: "until"))
     }
 }

@@ -179,7 +179,7 @@ extension PortionsPage {
             )
         }
         title = visit.tr("Portions to cook")
-        days = MealsPage.pager(visit, day, neighbours)
+        days = Pager.ofMenuDays(visit, day, neighbours)
         now = portions
         livePath = Routes.address("/canteen/kitchen/portions/live", query: ["day": day])
         closesAt = form.field(inputs.closesAt, rules.closesAt)
@@ -197,7 +197,7 @@ extension PortionsPage {
         guard let school, let day = visit.query(CanteenInputs.day) else { throw Problem.notFound }
         let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self, bufferingPolicy: .bufferingNewest(1))
         let task = Task {
-            for await _ in CanteenService.ordersChanged.changes(of: school.id, beginsNow: true) {
+            for await _ in CanteenNews.ordersChanged.changes(of: school.id, beginsNow: true) {
                 let text = try? await database.read { tx -> String? in
                     // What the reader may see is decided anew each time.
                     guard

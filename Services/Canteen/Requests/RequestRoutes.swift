@@ -4,9 +4,13 @@ import Messaging
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// Routes for ordering meals, counting portions and confirming who ate.
-    func requests(in book: inout RouteBook) {
+/// Routes for ordering meals, counting portions and confirming who ate.
+struct RequestRoutes {
+    let database: Database
+    let outbox: Outbox
+    let pages: Pages
+
+    func add(to book: inout RouteBook) {
         let (database, pages) = (database, pages)
         let orders = ClassMealsForm(database: database)
         let eaten = EatenForm(database: database, outbox: outbox)

@@ -53,7 +53,7 @@ struct SellAndWait {
     private func awaitEnd(of sell: SellGoods, now: Date) async throws -> Sale {
         let outbox = outbox
         // Before the sale is asked for, so that an end that comes at once is not missed.
-        let ended = CanteenService.salesEnded.waiter(for: sell.saleID)
+        let ended = CanteenNews.salesEnded.waiter(for: sell.saleID)
         var sale = try await database.transaction { try sell.run(now: now, in: $0, outbox: outbox) }
         let end = ContinuousClock.now + patience
         while sale.state == .pending, ContinuousClock.now < end {

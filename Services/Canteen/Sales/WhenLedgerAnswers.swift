@@ -48,7 +48,7 @@ enum WhenLedgerAnswers {
             try BudgetParts.rememberLate(late, in: transaction)
         }
         guard !sales.isEmpty else { return }
-        CanteenService.salesEnded.note(sales.map(\.id))
+        CanteenNews.salesEnded.note(sales.map(\.id))
         let charge = Dictionary(answers.map { ($0.event.saleID, $0.event) }, uniquingKeysWith: { first, _ in first })
         try outbox.publish(
             sales.compactMap { sale in
@@ -106,7 +106,7 @@ enum WhenLedgerAnswers {
             update sale set state = 'undone' where id = \(sale) and state = 'completed' and undone_because is not null
             returning \(Sale.list)
             """, in: transaction)
-        CanteenService.salesEnded.note(undone.map(\.id))
+        CanteenNews.salesEnded.note(undone.map(\.id))
         try outbox.publish(
             undone.map {
                 SaleUndone(
@@ -133,7 +133,7 @@ enum WhenLedgerAnswers {
             where id = \(sale) and state = 'pending'
             returning \(Sale.list)
             """, in: transaction)
-        CanteenService.salesEnded.note(refused.map(\.id))
+        CanteenNews.salesEnded.note(refused.map(\.id))
         try outbox.publish(
             refused.map {
                 SaleRefused(

@@ -10,7 +10,7 @@ import Postgres
 /// Free meals go by each day's class (`entitled`), and bans, diets and orders are stored by child: they need nothing here.
 enum WhenYearChanges {
     static let hearing = Hearing(
-        queue: "canteen.years", afterBatch: { await CanteenService.ordersChanged.tell($0) },
+        queue: "canteen.years", afterBatch: { await CanteenNews.ordersChanged.tell($0) },
         [.each(YearChangeChanged.self) { try react(to: $0, in: $1, $2, at: Date()) }])
 
     static func react(to heard: Received<YearChangeChanged>, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
@@ -39,7 +39,7 @@ enum WhenYearChanges {
             if application > 0, isAnother || !heard.isRepublished {
                 try apply(heard, firstApplied: firstApplied, withClasses: isAnother, in: tx, at: now)
             }
-            CanteenService.ordersChanged.note([change.schoolID])
+            CanteenNews.ordersChanged.note([change.schoolID])
         }
         if let part { try outbox.publish(CanteenFollowedYear(part: part), cause: heard.cause, in: tx) }
     }

@@ -3,9 +3,11 @@ import Foundation
 import Postgres
 import Web
 
-extension CanteenRoutes {
-    /// Routes for what a change of year leaves to the kitchen (MV-13).
-    func yearChange(in book: inout RouteBook) {
+/// Routes for what a change of year leaves to the kitchen (MV-13).
+struct YearChangeRoutes {
+    let database: Database
+
+    func add(to book: inout RouteBook) {
         let (database, ofSchool) = (database, RouteSubject.school(parameter: "school"))
         book.page("/canteen/schools/{school}/year-change", .editMenu, about: ofSchool) { try await NewYearPage(for: $0, database) }
         book.post("/canteen/schools/{school}/year-change", .editMenu, about: ofSchool) { visit in

@@ -35,7 +35,7 @@ struct BookEntry: Sendable {
             """
             select b.letter as file_letter, b.number as file_number, b.address, b.is_provisional, p.id, p.surname, p.given_name, p.patronymic,
                 p.gender, p.birth_on, coalesce(not u.ended, false) as is_present, k.grade, k.letter,
-                coalesce(u.ended and p.surname <> \(ErasePerson.surname), false) as may_return,
+                coalesce(u.ended and p.surname <> \(ErasedName.surname), false) as may_return,
                 case when s.first_end is not null then s.first_on else coalesce(u.since_on, c.effective_on) end as came_on,
                 co.number as came_number, co.signed_on as came_signed_on, c.elsewhere as came_from,
                 case when u.ended is not false then coalesce(w.effective_on, s.last_on + 1) end as left_on,

@@ -25,7 +25,7 @@ struct CorrectEntry: Sendable {
                 throw FieldErrors(inputs.file, visit.tr("Write a letter and a number, like К-41."))
             }
             // Nothing is written down again about somebody who was erased.
-            let address = reader.has(inputs.address) && entry.name.surname != ErasePerson.surname ? typed : entry.address
+            let address = reader.has(inputs.address) && entry.name.surname != ErasedName.surname ? typed : entry.address
             guard file != entry.file || address != entry.address else { return }
             try tx.execute("update book_entry set address = \(address) where person_id = \(pupil) and school_id = \(school)")
             if file != entry.file { try renumber(entry, to: file, address: address, of: school, outbox, in: tx) }

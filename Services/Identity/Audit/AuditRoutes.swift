@@ -7,7 +7,7 @@ import Web
 
 /// The log of changes, for whoever administers a school.
 struct AuditRoutes: Sendable {
-    let cabinet: Cabinet
+    let database: Database
 
     func add(to book: inout RouteBook) {
         book.page("/identity/audit", .administer, about: .anySchool) { visit in
@@ -29,7 +29,7 @@ struct AuditRoutes: Sendable {
             if let first, let last, last < first { wrong["to"] = visit.tr("The period ends before it begins.") }
             let (zone, viewer, after) = (visit.zone, visit.viewer.personID, visit.query("after").flatMap { UUID(uuidString: $0) })
             let (isWrong, asked) = (!wrong.isEmpty, filter)
-            let found = try await cabinet.database.read { transaction -> ([AuditLog.Entry], PersonName?, Bool) in
+            let found = try await database.read { transaction -> ([AuditLog.Entry], PersonName?, Bool) in
                 var log = AuditLog(schools: try SchoolsOf.keeper(viewer, Role.administering, in: transaction))
                 log.directed = try SchoolsOf.keeper(viewer, [.director], in: transaction)
                 log.kind = asked.kind

@@ -26,7 +26,7 @@ enum WhenCertificateChanges {
                 \(accounts.map(\.request?.number)), \(accounts.map(\.request?.day)), \(accounts.map(\.declined?.reason)),
                 \(accounts.map(\.declined?.day)), \(accounts.map { JSON($0.claims) }), \(accounts.map(\.isNumberShared))
             ) as s (child_id) join person p on p.id = s.child_id
-            where not (p.ended and p.surname = \(ErasePerson.surname))
+            where not (p.ended and p.surname = \(ErasedName.surname))
             order by s.child_id
             on conflict (child_id) do update set
                 version = excluded.version, number = excluded.number, state = excluded.state, last_day = excluded.last_day,

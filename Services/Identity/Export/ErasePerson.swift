@@ -10,9 +10,6 @@ import Postgres
 /// states with empty contents, so that every service forgets with us: Canteen, Access, Journal and Notifier by their own lists
 /// (`WhatIsKept`). Ledger's books stay, for they name nobody.
 struct ErasePerson: Sendable {
-    static let surname = "—"
-    static let givenName = "—"
-
     let personID: UUID
     let now: Date
 
@@ -58,7 +55,7 @@ struct ErasePerson: Sendable {
         try transaction.execute("update role_held set ended = true, subject = null where person_id = \(personID)")
         try transaction.execute(
             """
-            update person set surname = \(Self.surname), given_name = \(Self.givenName), patronymic = null, birth_on = null, room = null,
+            update person set surname = \(ErasedName.surname), given_name = \(ErasedName.givenName), patronymic = null, birth_on = null, room = null,
                 roster_number = null, roster_line = '', ended = true, version = version + 1
             where id = \(personID)
             """)

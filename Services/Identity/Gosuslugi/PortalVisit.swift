@@ -10,23 +10,13 @@ struct PortalVisit: Sendable, Equatable {
     static let cookie = "__Host-gosuslugi"
     static let seconds = 15 * 60
 
-    private let secret: Data
+    let secret: Data
     /// Where the person wants to go afterwards, a path of ours; nil for his first page.
     let to: String?
 
     init(to: String?) {
         secret = Data(RandomToken.bytes(32))
         self.to = to
-    }
-
-    /// From the cookie; nil when it is none of ours.
-    init?(cookie: String?) {
-        guard let parts = cookie?.split(separator: ".", omittingEmptySubsequences: false), parts.count == 2,
-            let secret = Data(base64URL: String(parts[0])), secret.count == 32,
-            let path = Data(base64URL: String(parts[1]))
-        else { return nil }
-        self.secret = secret
-        to = SignInRoutes.local(String(decoding: path, as: UTF8.self))
     }
 
     var cookieValue: String { "\(secret.base64URL).\(Data((to ?? "").utf8).base64URL)" }

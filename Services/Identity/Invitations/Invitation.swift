@@ -2,26 +2,6 @@ import Foundation
 import Kernel
 import Postgres
 
-/// For whom a code is (ID-06): pupils and guardians get different ones.
-enum InvitationKind: String, Sendable, Codable, CaseIterable {
-    case pupil, guardian, staff
-    /// From a parent to another adult (ID-30).
-    case family
-
-    /// Whether it makes somebody a guardian.
-    var isForGuardian: Bool { self == .guardian || self == .family }
-
-    /// English; the catalogue has the Russian. Stands in the top right corner of the sheet (ID-06).
-    var text: String {
-        switch self {
-        case .pupil: "pupil"
-        case .guardian: "parent"
-        case .staff: "staff"
-        case .family: "second adult"
-        }
-    }
-}
-
 /// An invitation as its code finds it.
 ///
 /// A code does one of three things: it proves that somebody is the person it was printed for, it adds a child to a guardian who is

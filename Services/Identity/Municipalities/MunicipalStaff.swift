@@ -35,14 +35,6 @@ struct MunicipalStaff: Sendable {
         }
         return MunicipalStaff(id: id, name: name, members: members, offers: try RoleOffer.waiting(at: [id], now: now, in: transaction))
     }
-
-    /// Whether somebody works at a municipality, and has nothing to do with any school.
-    static func worksNowhereElse(_ personID: UUID, in transaction: borrowing Transaction) throws -> Bool {
-        let places = try SchoolsOf.person(personID, in: transaction)
-        let isSo = try transaction.first(
-            "select coalesce(bool_and(is_municipality), false) from school where id = any(\(places))", as: Bool.self)
-        return isSo ?? false
-    }
 }
 
 /// Takes a role at a municipality away. With the last one its holder is dismissed, and his invitation is void.

@@ -37,7 +37,7 @@ struct ListedLine: Sendable {
     }
 
     /// The condition for lines that wait for a number. Nobody writes an order about somebody who was erased.
-    static var waiting: SQL { "l.order_id is null and l.state in ('ahead', 'done') and p.surname <> \(ErasePerson.surname)" }
+    static var waiting: SQL { "l.order_id is null and l.state in ('ahead', 'done') and p.surname <> \(ErasedName.surname)" }
 }
 
 /// A line on a page, for the partial `orders/line`.

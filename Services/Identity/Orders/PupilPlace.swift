@@ -66,7 +66,7 @@ extension PupilPlace {
         if locking { try tx.execute("select from pupil where person_id = any(\(pupils)) order by person_id for update") }
         return try tx.records(
             """
-            select u.person_id, u.school_id, u.class_id, u.since_on, u.ended, p.surname = \(ErasePerson.surname) as is_erased,
+            select u.person_id, u.school_id, u.class_id, u.since_on, u.ended, p.surname = \(ErasedName.surname) as is_erased,
                 coalesce((select jsonb_agg(jsonb_build_object(
                         'schoolID', c.school_id, 'classID', c.class_id, 'from', c.from_on, 'until', c.until_on) order by c.until_on)
                     from past_class c where c.person_id = u.person_id), '[]'::jsonb) as past

@@ -188,6 +188,14 @@ enum SchoolsOf {
                 as: UUID.self))
     }
 
+    /// Whether somebody works at a municipality, and has nothing to do with any school.
+    static func areOnlyMunicipalities(_ personID: UUID, in transaction: borrowing Transaction) throws -> Bool {
+        let places = try person(personID, in: transaction)
+        let isSo = try transaction.first(
+            "select coalesce(bool_and(is_municipality), false) from school where id = any(\(places))", as: Bool.self)
+        return isSo ?? false
+    }
+
     /// The schools at which a person held a role that has ended.
     static func formerStaff(_ id: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
         try transaction.rows(

@@ -4,21 +4,6 @@ import Kernel
 import Messaging
 import Postgres
 
-/// A person is called differently from now on. Guardians do it themselves (ID-22).
-struct RenamePerson: Sendable {
-    let personID: UUID
-    let name: PersonName
-
-    func run(in transaction: borrowing Transaction) throws {
-        try transaction.execute(
-            """
-            update person set surname = \(name.surname), given_name = \(name.given), patronymic = \(name.patronymic),
-                version = version + 1
-            where id = \(personID)
-            """)
-    }
-}
-
 /// A guardian writes his own full name; a pupil's is the school's (ID-22), and so is that of its staff. A municipality has no
 /// curator, so its people write their own.
 struct ChangeOwnName: Sendable {
@@ -30,7 +15,7 @@ struct ChangeOwnName: Sendable {
     /// - Throws: ``ProfileRefused`` by field.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let kind = try transaction.first("select kind from person where id = \(personID)", as: String.self)
-        guard try kind == "guardian" || MunicipalStaff.worksNowhereElse(personID, in: transaction) else {
+        guard try kind == "guardian" || SchoolsOf.areOnlyMunicipalities(personID, in: transaction) else {
             throw ProfileRefused(fields: ["surname": "Your name is kept by the school."])
         }
         let name = PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed).withoutDash
@@ -147,34 +132,4 @@ struct ChangePassword: Sendable {
             try Audit.note(.passwordChanged, by: personID, about: personID, at: now, in: transaction)
         }
     }
-}
-
-/// The proof that whoever sits at an open session is its owner. Guesses count as at the sign-in.
-struct OwnPassword: Sendable {
-    let personID: UUID
-    let password: String
-    let now: Date
-
-    /// - Throws: ``ProfileRefused`` at `field` when the password is wrong or was guessed at too often.
-    func prove(_ database: Database, _ bench: HashingBench, field: String) async throws {
-        let subject = personID.text
-        let (hash, verdict) = try await database.transaction { transaction -> (String?, Guessing.Verdict) in
-            let hash = try transaction.first(
-                "select password_hash from login where person_id = \(personID)", as: String.self)
-            return (hash, try Guessing.countOwn(subject, now: now, in: transaction))
-        }
-        guard let hash, case .allowed = verdict else {
-            throw ProfileRefused(fields: [field: "Too many wrong passwords. Try again in a quarter of an hour."])
-        }
-        let password = password
-        guard try await bench.run({ PasswordHash.verify(password, against: hash) }) else {
-            throw ProfileRefused(fields: [field: "This is not your password."])
-        }
-        try await database.transaction { try Guessing.forgiveOwn(subject, in: $0) }
-    }
-}
-
-/// Fields of the profile that were not taken.
-struct ProfileRefused: Error, Equatable {
-    let fields: [String: FieldMessage]
 }

@@ -32,6 +32,9 @@ enum SecondStepRule: Sendable {
 
 /// What the rules of all his places of work demand of one person.
 struct StaffDemands: Sendable {
+    /// How long a proof, or the sign-in itself, lets him do grave acts.
+    static let proofLife: TimeInterval = 300
+
     private(set) var needsSecondStep = false
     private(set) var isAskedAgain = false
     /// Whether his session ends after a working day, however busy he is.

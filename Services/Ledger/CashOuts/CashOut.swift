@@ -186,13 +186,6 @@ extension Transaction {
         guard let account = try account(of: child, at: now) else { return }
         try outbox.publish(AccountChanged(account: account.state), in: self)
     }
-
-    /// Says what moved on a child's account; the others hear by ``tell(_:_:at:)`` how it stands.
-    func say(_ kind: MovementKind, _ movement: UUID, of child: UUID, _ amount: Money, by: UUID?, _ outbox: Outbox, at now: Date) throws {
-        guard let account = try account(of: child, at: now) else { return }
-        try outbox.publish(
-            MoneyMoved(movementID: movement, personID: child, kind: kind, amount: amount, by: by, at: now, account: account.state), in: self)
-    }
 }
 
 /// A request for money as it stands once its account is locked.

@@ -85,12 +85,7 @@ extension CertificatePage {
             regulation: Regulation.paragraphs(said.excerpt), hasRegulation: !said.excerpt.isEmpty,
             contact: Regulation.paragraphs(said.contact), hasContact: !said.contact.isEmpty,
             freeText: balance.flatMap { $0.reserved + $0.paid > .zero ? visit.money($0.free) : nil },
-            standing: certificate.flatMap { Self.standing(of: $0, on: today, visit) }, wholePath: Self.wholePath(of: child, for: visit))
-    }
-
-    /// The family's one page of the certificate, which is Journal's; nil where the reader has none.
-    static func wholePath(of child: UUID, for visit: Visit) -> String? {
-        visit.menuSections.contains("certificate") ? Routes.address("/journal/children/{child}/certificate", child) : nil
+            standing: certificate.flatMap { Self.standing(of: $0, on: today, visit) }, wholePath: visit.certificatePath(of: child))
     }
 
     private static func standing(of certificate: CertificateAccountChanged, on day: Day, _ visit: Visit) -> String? {

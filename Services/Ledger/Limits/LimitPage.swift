@@ -94,7 +94,3 @@ extension Money {
         return rest == 0 ? "\(kopecks / 100)" : "\(kopecks / 100),\(rest < 10 ? "0" : "")\(rest)"
     }
 }
-
-extension String {
-    var trimmed: String { trimmingCharacters(in: .whitespacesAndNewlines) }
-}

@@ -75,3 +75,14 @@ extension MonthBooks: Record {
             school: row["school_id"], supplier: row["supplier_id"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow)
     }
 }
+
+extension Transaction {
+    /// The rows of `meal_line`, as `l`, that stand in a school's accounting month.
+    static func monthOfMeals(_ month: Month, of school: UUID) -> SQL {
+        // The moment only lets the index find them: it lies before the month's beginning in every zone.
+        """
+        meal_line l where l.supplier_id = \(OrganisationAccount.supplier.id(of: school)) and l.month = \(month.first)
+            and l.made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
+        """
+    }
+}

@@ -95,7 +95,7 @@ extension Transaction {
                         select from service_due d
                         where d.service_id = u.service_id and d.account_id = u.account_id and d.state <> 'lapsed'
                             and d.period = case s.rhythm when 'month' then to_char(today.day, 'YYYY-MM') else 'once' end)
-                    and (\(now) at time zone b.time_zone)::time >= '00:30' and not \(WhenYearChanges.holdsMonths)
+                    and (\(now) at time zone b.time_zone)::time >= '00:30' and not \(Self.waitsForYearChange)
                     and coalesce(u.resumed_at < \(now - Double(ResumeSubscription.daysOfGrace) * 86_400), true)
                     and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200
                 """
@@ -139,4 +139,13 @@ extension Transaction {
             return try ChargeDue(due: id, by: nil, notesRefusal: false).run(in: self, outbox, at: now) == .paid
         }
     }
+
+    /// For a statement with a service `s` and its school's `today.day`: whether no month begins yet, because a change of year may still
+    /// make its subscribers leavers. That is so on the change's day and the two after it, and in the first week of September.
+    private static let waitsForYearChange: SQL = """
+        exists (
+            select from year_change y
+            where y.school_id = s.school_id and y.is_pending
+                and (today.day - y.day between 0 and 2 or today.day - make_date(y.year + 1, 9, 1) between 0 and 6))
+        """
 }

@@ -17,8 +17,6 @@ struct BankStatement {
         func accounts(of side: String) -> Set<String> { Set([self[side + "Счет"], self[side + "РасчСчет"]]).subtracting([""]) }
     }
 
-    /// The column by which the rows of a statement are known from a register's, also after they were kept for a preview.
-    static let numberKey = "statement_number"
     private static let read: Set = ["Номер", "Дата", "Сумма", "ДатаПоступило", "ДатаСписано", "НазначениеПлатежа", "РасчСчет", totalKey]
     private static let totalKey = "ВсегоПоступило"
 

@@ -86,8 +86,8 @@ struct PartnerRegister: Equatable, Sendable {
 
     private init(_ table: NamedRows) {
         var faults = table.damage.map { Fault(line: $0.line, why: $0.why) }
-        (isStatement, account) = (table.columns.contains(BankStatement.numberKey), table.account)
-        let numberKey = isStatement ? BankStatement.numberKey : "txn_id"
+        (isStatement, account) = (table.columns.contains(LedgerLists.statementNumberKey), table.account)
+        let numberKey = isStatement ? LedgerLists.statementNumberKey : "txn_id"
         let missing = Self.keys.filter { !table.columns.contains($0) }
         if !missing.isEmpty { faults.append(Fault(line: 0, why: Sentence("Columns are missing: %@.", missing.joined(separator: ", ")))) }
         var lines: [Line] = []

@@ -208,7 +208,7 @@ extension StatementPage {
         if read.mayTakeOut { add(visit.tr("Take money back"), Routes.address("/ledger/children/{child}/cash-outs", child)) }
         if read.seesCertificate {
             let own = Routes.address("/ledger/children/{child}/certificate", child)
-            add(visit.tr("Certificate of supplementary education"), visit.wantsJSON ? own : CertificatePage.wholePath(of: child, for: visit) ?? own)
+            add(visit.tr("Certificate of supplementary education"), visit.wantsJSON ? own : visit.certificatePath(of: child) ?? own)
         }
         return ways
     }

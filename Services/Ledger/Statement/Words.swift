@@ -86,39 +86,6 @@ extension Visit {
         }
     }
 
-    /// One or two sentences under the balance: for how many lunches it is enough, and what of it is held. Nil when
-    /// nothing can be said.
-    func howLongItLasts(_ account: Account, lunch: Money?) -> String? {
-        var sentences: [String] = []
-        if account.balance < .zero {
-            sentences.append(tr("The account is in debt: lunches were given out without a connection. The next top-up covers it."))
-        } else if account.balance == .zero {
-            sentences.append(tr("The account is empty."))
-        } else if !account.isOpen {
-            sentences.append(tr("The pupil has left the school. The family can ask for the rest to be paid back."))
-        } else if let lunch, lunch > .zero {
-            let count = Int(max(.zero, account.free).kopecks / lunch.kopecks)
-            sentences.append(
-                count == 0
-                    ? tr("Not enough for a lunch.") : trn(count, "Enough for one lunch.", "Enough for %d lunches."))
-        }
-        if let held = whatIsHeld(account) { sentences.append(held) }
-        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
-    }
-
-    /// What of the balance can be spent, and what the rest is held for; nil where nothing is held.
-    func whatIsHeld(_ account: Account) -> String? {
-        let holds = account.holds
-        var parts: [String] = []
-        if holds.cashOuts > .zero { parts.append(tr("%@ is held: the family has asked for it to be paid out", money(holds.cashOuts))) }
-        if holds.cardReturns > .zero { parts.append(tr("%@ is on its way back to a bank card", money(holds.cardReturns))) }
-        if holds.allowances > .zero {
-            parts.append(tr("%@ of it is kept for a lunch in case the canteen has no connection", money(holds.allowances)))
-        }
-        guard !parts.isEmpty else { return nil }
-        return tr("%@ can be spent; %@.", money(account.free), parts.joined(separator: "; "))
-    }
-
     /// What the picture of a month says aloud.
     func pictureWords(_ picture: MonthPicture, opening: Money, _ sums: MonthPicture.DaySums) -> MonthPicture.Words {
         var description = tr(

@@ -136,15 +136,6 @@ extension Transaction {
         }
     }
 
-    /// The rows of `meal_line`, as `l`, that stand in a school's accounting month.
-    static func monthOfMeals(_ month: Month, of school: UUID) -> SQL {
-        // The moment only lets the index find them: it lies before the month's beginning in every zone.
-        """
-        meal_line l where l.supplier_id = \(OrganisationAccount.supplier.id(of: school)) and l.month = \(month.first)
-            and l.made_at >= \(SchoolZone.moscow.start(of: month.first - 1))
-        """
-    }
-
     private static func mealLines(of school: UUID, in month: Month) -> SQL {
         """
         select l.*, case when l.purchase = 'collective' and l.portions is null then l.what end as class_meal,

@@ -44,15 +44,6 @@ enum WhenYearChanges {
         if let part { try outbox.publish(LedgerFollowedYear(part: part), cause: heard.cause, in: tx) }
     }
 
-    /// For a statement with a service `s` and its school's `today.day`: whether no month begins yet, because the change may still make
-    /// its subscribers leavers. That is so on the change's day and the two after it, and in the first week of September.
-    static let holdsMonths: SQL = """
-        exists (
-            select from year_change y
-            where y.school_id = s.school_id and y.is_pending
-                and (today.day - y.day between 0 and 2 or today.day - make_date(y.year + 1, 9, 1) between 0 and 6))
-        """
-
     /// Accounts follow their pupils by a queue of their own.
     private static func waitForAccounts(_ heard: Received<YearChangeChanged>, in tx: borrowing Transaction) throws {
         let pupils = heard.event.pupils

@@ -89,7 +89,7 @@ extension SubscriptionPage {
             let children = try Self.children(of: visit, in: tx)
             return (
                 children, try AlertChoices(of: [reader], in: tx), try QuietHours.of([reader], in: tx)[reader] ?? .usual,
-                try LetterForm.choice(of: reader, in: tx), try ConnectedModules.of(children.map(\.schoolID), in: tx),
+                try LetterChoice.of(reader, in: tx), try ConnectedModules.of(children.map(\.schoolID), in: tx),
                 try Self.sharings(of: visit, in: tx)
             )
         }

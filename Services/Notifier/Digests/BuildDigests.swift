@@ -101,7 +101,7 @@ extension Digests {
     private func takingOver(_ due: [DueGuardian], at now: Date, in tx: borrowing Transaction) throws -> [DueGuardian] {
         var late: [DigestKind: [UUID: Date]] = [:]
         for (kind, guardians) in Dictionary(grouping: due, by: \.kind) {
-            late[kind] = try Self.withdraw([kind], from: guardians.map(\.personID), in: tx)
+            late[kind] = try QueuedDigests.withdraw([kind], from: guardians.map(\.personID), in: tx)
         }
         return due.map { guardian in
             guard let since = late[guardian.kind]?[guardian.personID] else { return guardian }

@@ -17,12 +17,6 @@ struct LetterForm: Sendable {
     static let inputs = Fields()
     let database: Database
 
-    static func choice(of person: UUID, in tx: borrowing Transaction) throws -> LetterChoice {
-        try tx.record(
-            "select rhythm, with_weekly, send_at::text as send_at, weekday from letter_choice where person_id = \(person)"
-        ) { try LetterChoice(row: $0) } ?? .unchosen
-    }
-
     func choose(_ visit: Visit) async throws -> Answer {
         let (reader, inputs) = (try await visit.formReader(), Self.inputs)
         guard let rhythm = reader[inputs.rhythm], let at = reader[inputs.hour], let weekday = reader[inputs.weekday] else {
@@ -39,7 +33,7 @@ struct LetterForm: Sendable {
                 on conflict (person_id) do update set rhythm = excluded.rhythm, with_weekly = excluded.with_weekly, send_at = excluded.send_at,
                     weekday = excluded.weekday, changed_at = now()
                 """)
-            if rhythm == .never { try Digests.withdraw(from: [person], in: tx) }
+            if rhythm == .never { try QueuedDigests.withdraw(from: [person], in: tx) }
         }
         return .seeOther("/notifier/letters?saved=1")
     }

@@ -144,8 +144,3 @@ extension LetterSheet.Line {
         span = 1 + (said.time == nil ? 1 : 0) + (said.value.isEmpty ? 1 : 0)
     }
 }
-
-extension String {
-    /// With the empty ones.
-    var textLines: [String] { split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map(String.init) }
-}

@@ -45,7 +45,7 @@ extension LettersPage {
         let person = visit.viewer.personID
         let (choice, isSilent, missing, past, contact, stopped) = try await database.read { tx in
             (
-                try LetterForm.choice(of: person, in: tx), try LetterConsents(of: [person], in: tx).stop(lettersTo: person),
+                try LetterChoice.of(person, in: tx), try LetterConsents(of: [person], in: tx).stop(lettersTo: person),
                 try MissingConsent.all(for: visit, in: tx), try Self.past(of: visit, in: tx),
                 try tx.first(
                     "select \(ContactAddress.listed), case when not (email_confirmed or email_from_school) then email end, new_email from contact c where person_id = \(person)",

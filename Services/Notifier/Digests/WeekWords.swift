@@ -354,8 +354,3 @@ extension Words {
         return "\(names[day.weekday - 1]),\u{A0}\(day.day)"
     }
 }
-
-extension Array where Element: Equatable {
-    /// Each element where it stands first.
-    var withoutRepeats: [Element] { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
-}

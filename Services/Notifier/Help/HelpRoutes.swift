@@ -10,7 +10,7 @@ enum HelpRoutes {
         for part in HelpPage.Part.allCases {
             book.open(.get, part.address) { .page(HelpPage(part, for: $0)) }
         }
-        let folder = NotifierService.bundle.bundleURL.appendingPathComponent("Views/help/videos")
+        let folder = Bundle.module.bundleURL.appendingPathComponent("Views/help/videos")
         let names = Set((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
         book.open(.get, "/notifier/help/videos/{file}") { visit in
             let name = try visit.parameter("file")

@@ -99,7 +99,7 @@ struct LetterDelivery: Sendable {
         return LetterRound(
             database: database, worker: worker, width: width, clock: clock, logger: logger, send: { await send($0, at: clock()) },
             tell: { letters, now, tx in
-                try Digests.note(letters.filter { $0.letter.kind == .digest }, at: now, outbox, in: tx)
+                try QueuedDigests.note(letters.filter { $0.letter.kind == .digest }, at: now, outbox, in: tx)
                 try ReturnedAddresses.note(letters.compactMap(\.returned), at: now, in: tx)
             })
     }

@@ -32,7 +32,7 @@ struct Unsubscribing: Sendable {
             let people = try tx.rows(
                 "update letter_choice set rhythm = 'never', changed_at = now() where unsubscribe_token = \(token) returning person_id",
                 as: UUID.self)
-            try Digests.withdraw(from: people, in: tx)
+            try QueuedDigests.withdraw(from: people, in: tx)
             return !people.isEmpty
         }
         guard known else { throw Problem.notFound }

@@ -53,7 +53,7 @@ struct ZKTecoEndpoint {
 
     /// Whether only a terminal in access-control mode makes this call.
     private var isOfAccessControl: Bool {
-        call.query("DeviceType")?.lowercased() == ZKTecoPush.accessControlType || action == "registry" || action == "push"
+        call.query("DeviceType")?.lowercased() == ZKTecoTerminal.accessControlType || action == "registry" || action == "push"
             || table == "RTLOG" || table == "RTSTATE"
     }
 
@@ -106,7 +106,7 @@ struct ZKTecoEndpoint {
         guard memory.list.version > 0 else { return }
         if !memory.state.isKnown, users != 0 {
             let highest = min(100_000, max(0, memory.list.entries.map(\.user).max() ?? 0)) + strayMargin
-            for pin in (1...highest).compactMap(ZKTecoPush.pin) where memory.state.held[pin] == nil {
+            for pin in (1...highest).compactMap(ZKTecoTerminal.pin) where memory.state.held[pin] == nil {
                 memory.state.held[pin] = ControllerState.stray
             }
         }

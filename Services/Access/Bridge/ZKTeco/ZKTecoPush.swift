@@ -3,26 +3,16 @@ import Kernel
 
 /// The texts of ZKTeco's attendance PUSH: tabs between fields, a line for each record.
 enum ZKTecoPush {
-    /// The users of a list are numbered from here. Below are those enrolled at the terminal, its administrator among them, whom a user
-    /// of the same number would replace.
-    static let firstListUser = 900_000_000
     static let commandsInAnswer = 50
-    /// The `DeviceType` of a terminal that speaks the other dialect.
-    static let accessControlType = "acc"
     /// They hold settings, names, photographs and biometrics, and no passages.
     static let unwantedTables: Set<String> = [
         "OPTIONS", "OPERLOG", "ERRORLOG", "ATTPHOTO", "BIODATA", "BIOPHOTO", "IDCARD", "USERINFO", "USERPIC", "FINGERTMP", "FACE",
     ]
 
     static let dialect = CommandPlanner.Dialect(
-        slot: { user, number in pin(ofListUser: user).map { ($0, String(number)) } }, isController: false, commandSize: 0, additionSize: 1,
+        slot: { user, number in ZKTecoTerminal.pin(ofListUser: user).map { ($0, String(number)) } }, isController: false, commandSize: 0,
+        additionSize: 1,
         removalSize: 1)
-
-    /// A terminal's numbers have up to nine digits.
-    static func pin(ofListUser user: Int) -> String? { (1..<100_000_000).contains(user) ? String(firstListUser + user) : nil }
-
-    /// The list's number for a terminal's; nil for a user of the terminal's own.
-    static func listUser(ofPIN pin: Int) -> Int? { pin > firstListUser ? pin - firstListUser : nil }
 
     /// The answer to a terminal's first call.
     static func options(for device: BridgedDevice, now: Date) -> String {

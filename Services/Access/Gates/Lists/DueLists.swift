@@ -77,7 +77,7 @@ enum DueLists {
             if gate != known { changed.append(gate) }
         }
         try ListKeeper.save(changed, in: tx)
-        if changed.contains(where: { $0.delivery.dueAt != nil }) { SendLists.wake(after: tx) }
+        if changed.contains(where: { $0.delivery.dueAt != nil }) { ListSenders.wake(after: tx) }
     }
 
     /// After the database has gone back in time, gates hold versions and user numbers that it has forgotten.

@@ -10,27 +10,18 @@ import Synchronization
 struct SendLists: RepeatedWork {
     static let name = "allow-lists"
 
-    /// One for each sender in this process.
-    private static let signals = Mutex<[CommitSignal]>([])
-
     let database: Database
     let post: GatePost
     let logger: Logger
     let pause: Duration
     var itemRetryDelay: Duration { .seconds(30) }
-    private let signal = CommitSignal()
+    private let signal = ListSenders.newSignal()
 
     init(database: Database, post: GatePost, logger: Logger, pause: Duration = .seconds(2)) {
         self.database = database
         self.post = post
         self.logger = logger
         self.pause = pause
-        Self.signals.withLock { [signal] in $0.append(signal) }
-    }
-
-    /// Starts a round as soon as the transaction is committed.
-    static func wake(after transaction: borrowing Transaction) {
-        transaction.afterCommit { for signal in signals.withLock({ $0 }) { signal.fire() } }
     }
 
     func rest(_ pause: Duration) async {

@@ -30,8 +30,8 @@ struct BookFacts: Sendable, Equatable {
         case textbook, fiction, other
     }
 
-    /// The maximum length of a title or an author.
-    static let longest = 300
+    /// The maximum length of a title or an author, so that each fits the search field.
+    static let longest = Search.maximumLength
 
     var kind: Kind
     var title: String

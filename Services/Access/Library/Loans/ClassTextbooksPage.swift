@@ -89,7 +89,7 @@ extension ClassTextbooksPage {
                 loans: try Loan.open(of: pupils.map(\.id), at: record.schoolID, .textbook, in: tx),
                 due: try DueDays(school: record.schoolID, today: visit.today, in: tx)
                     .due(LoanRules.of(record.schoolID, in: tx).due(.textbook, from: visit.today), .textbook, for: record.id),
-                awaited: try WhenYearChanges.awaited(at: record.schoolID, in: tx))
+                awaited: try SchoolYear.awaitedChange(at: record.schoolID, in: tx))
         }
         guard let read else { throw Problem.notFound }
         let have = Dictionary(grouping: read.loans, by: \.bookID).mapValues { Set($0.map(\.personID)) }

@@ -7,11 +7,9 @@ import Postgres
 
 /// Keeps one errand per child and day for the class teacher while a meal with the class is unpaid.
 enum WhenMealIsNotPaid {
-    /// There is no money, or no account that it could be on.
-    static let reasons: Set<DeclineReason> = [.notEnoughMoney, .noAccount, .accountClosed]
-
     static func remember(_ refused: [Received<SaleRefused>], in tx: borrowing Transaction) throws {
-        let all = refused.filter { !$0.isHistory && $0.event.kind == .collective && reasons.contains($0.event.reason) }.map(\.event)
+        let all = refused.filter { !$0.isHistory }.map(\.event)
+            .filter { $0.kind == .collective && Notice.unpaidReasons.contains($0.reason) }
         guard !all.isEmpty else { return }
         // After a pause a refusal may be heard later than the payment that came after it.
         let paid = try paid(all.map(\.saleID), in: tx)
@@ -63,12 +61,5 @@ enum WhenMealIsNotPaid {
         let notices = Dictionary(sales.map { (WhenSomethingHappens.purchase(of: $0), $0) }, uniquingKeysWith: { $1 })
         let known = try tx.rows("select id from notice where id = any(\(Array(notices.keys))) and not ended", as: UUID.self)
         return Set(known.compactMap { notices[$0] })
-    }
-}
-
-extension Notice {
-    /// A meal with the class that the child has eaten and could not pay.
-    var isUnpaidMeal: Bool {
-        if case .refusal(_, .collective, let reason, _) = facts { WhenMealIsNotPaid.reasons.contains(reason) } else { false }
     }
 }

@@ -1,0 +1,47 @@
+import Foundation
+import Postgres
+import Web
+
+/// Wakes the guard's live pages of the schools where something happened, and of no others. Other live pages wake at any news.
+enum GateNews {
+    /// Wakes the live pages.
+    static let passagesHeard = CommittedChanges(channel: "access_passages")
+
+    /// Called after the commit.
+    static func tell(_ school: UUID, _ database: Database) async {
+        passagesHeard.note([school])
+        await passagesHeard.tell(database)
+    }
+
+    /// Notes the schools of a batch once it has committed; the hearing tells them after it.
+    static func note(_ schools: [UUID], in tx: borrowing Transaction) {
+        tx.afterCommit { passagesHeard.note(schools) }
+    }
+
+    /// A fragment that is sent anew whenever somebody passed; at most a few times a second.
+    ///
+    /// - Parameter school: whose news alone wake it. It is then also sent at once, for what happened while the page had no stream.
+    static func live<Fragment: Encodable & Sendable>(
+        _ visit: Visit, _ template: String, _ pages: Pages, of school: UUID? = nil,
+        _ read: @escaping @Sendable () async throws -> Fragment
+    ) -> AsyncStream<ServerEvent> {
+        let heard = passagesHeard.changes(of: school, beginsNow: school != nil)
+        return AsyncStream { continuation in
+            let task = Task {
+                var last = ""
+                for await _ in heard {
+                    if let fragment = try? await read(),
+                        let html = pages.render(fragment, template: template, language: visit.language), html != last
+                    {
+                        last = html
+                        continuation.yield(ServerEvent("change", html))
+                    }
+                    // Passages come in bursts; a page need not be drawn more often than one can look.
+                    if (try? await Task.sleep(for: .milliseconds(250))) == nil { break }
+                }
+                continuation.finish()
+            }
+            continuation.onTermination = { _ in task.cancel() }
+        }
+    }
+}

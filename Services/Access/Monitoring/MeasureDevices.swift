@@ -1,0 +1,28 @@
+import Foundation
+import Kernel
+import Logging
+import Metrics
+import Postgres
+import Service
+
+/// Shows each device in the metrics: its school, whether it is in service, and when any copy last heard it.
+struct MeasureDevices: RepeatedWork {
+    static let name = "devices measured"
+
+    let database: Database
+    let logger: Logger
+    var pause: Duration { .seconds(60) }
+
+    func round() async throws -> Int {
+        let report = ReadingReport(logger: logger)
+        for device in try await database.read({ try Device.all(in: $0) }) where device.id != Device.desk(of: device.schoolID) {
+            let labels = [("device", device.name), ("school", device.schoolID.text)]
+            Gauge(label: "access_device_in_service", dimensions: labels).record(device.isEnded ? 0 : 1)
+            guard !device.isEnded else { continue }
+            Gauge(label: "access_device_last_heard_timestamp_seconds", dimensions: labels)
+                .record(device.lastSeenAt?.timeIntervalSince1970 ?? 0)
+            report.expect(device: device.name)
+        }
+        return 0
+    }
+}

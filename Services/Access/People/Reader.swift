@@ -1,0 +1,52 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// Somebody who may hold a card or a book of a school: a pupil, also one who has left, or one of the staff.
+struct Reader: Sendable, Equatable {
+    let id: UUID
+    let name: PersonName?
+    let className: ClassName?
+    let isPupil: Bool
+    let accent: Accent?
+    let hasLeft: Bool
+
+    init(_ child: ChildRecord, at school: UUID) {
+        id = child.id
+        name = child.name
+        className = child.className
+        isPupil = true
+        accent = child.accent
+        hasLeft = child.hasLeft || child.schoolID != school
+    }
+
+    init(_ person: PersonRecord, hasLeft: Bool) {
+        id = person.id
+        name = person.name
+        className = nil
+        isPupil = false
+        accent = nil
+        self.hasLeft = hasLeft
+    }
+
+    /// These people, by identifier, wherever they are now.
+    static func these(_ ids: [UUID], at school: UUID, in tx: borrowing Transaction) throws -> [UUID: Reader] {
+        let children = try Directory.children(ids, in: tx).map { Reader($0, at: school) }
+        let others = Array(Set(ids).subtracting(children.map(\.id)))
+        let roles = try Directory.roles(of: Set(others), in: tx)
+        let staff = try Directory.people(others, in: tx).values.map { person in
+            Reader(person, hasLeft: !(roles[person.id] ?? []).contains { $0.schoolID == school })
+        }
+        return Dictionary((children + staff).map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    }
+
+    /// Whether somebody works at a school, or learns or has learned there.
+    static func isOrWas(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> Bool {
+        guard let child = try Directory.child(id, in: tx) else {
+            return try Directory.roles(of: id, in: tx).contains { $0.schoolID == school }
+        }
+        return try child.schoolID == school || Directory.pastClasses(of: id, in: tx).contains { $0.schoolID == school }
+    }
+}

@@ -1,0 +1,250 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The menu of any date (CA-01): what each of the reader's children eats, the other rations on request, and whom to ask (CA-10). Whoever
+/// works at a school reads all that it serves.
+struct MealsPage: Page {
+    struct Kid: Encodable, Sendable, Equatable {
+        let name: String
+        let accent: String
+        let purchases: String
+        /// Nil for whom the bans are no business of (BY-05).
+        let bans: String?
+        let diet: String
+    }
+
+    /// What one child eats.
+    struct Table: Encodable, Sendable, Equatable {
+        let id: String
+        /// Nil where there is one child only.
+        let name: String?
+        let accent: String
+        let meals: [MealOnPage]
+        /// Said where the menu has nothing for the child's class.
+        let isNone: Bool
+        /// Whether that is because the child's school has no menu for the day at all.
+        let isWithoutMenu: Bool
+        /// Said where the child's class has no lessons, while others have.
+        let isDayOff: Bool
+        /// What the week's meals give him, drawn; nil where the menu does not say.
+        let week: String?
+        let links: Kid
+        /// Until when his meals are ordered, where that differs between the children.
+        let deadline: String?
+    }
+
+    /// Whom to ask about meals (CA-10).
+    struct Contact: Encodable, Sendable, Equatable {
+        let question: String
+        let name: String
+        let phone: String?
+    }
+
+    static let template = "meals/show"
+    let title: String
+    let section = "meals"
+    let days: Pager
+    let dayField: Field
+    let kids: [Kid]
+    let hasKids: Bool
+    let tables: [Table]
+    let others: [MealOnPage]
+    let hasOthers: Bool
+    /// Whether the other rations are all there is to see.
+    let isOthersOpen: Bool
+    /// Everything that is served, for programs.
+    let meals: [MealOnPage]
+    let isEmpty: Bool
+    let noMenu: StateBlock
+    let contacts: [Contact]
+    let hasContacts: Bool
+    let path: String
+    /// Where it stands which diets wait for the nurse; nil for whoever is none.
+    let diets: String?
+    /// Until when the day's meals are ordered and cancelled; nil where the reader orders none, or each child has his own.
+    let deadline: String?
+    /// The next day with a menu, offered when today is closed.
+    let nextDay: String?
+}
+
+extension MealsPage {
+    init(for visit: Visit, children: [UUID]?, school chosen: UUID? = nil, _ database: Database) async throws {
+        let day = visit.day("day") ?? visit.today
+        let read = try await database.read(keepingPlans: true) { tx in try Reading(children, chosen, on: day, for: visit, in: tx) }
+        title = visit.tr("Meals")
+        days = Pager.ofMenuDays(visit, day, read.neighbours)
+        dayField = .day("day", visit.tr("Another day"), value: day.iso)
+        path = visit.path
+        diets = visit.sections.contains("diets") ? "/canteen/diets/waiting" : nil
+        kids = read.children.map { child in
+            Kid(
+                name: child.name?.given ?? child.pupilCode, accent: child.accent.rawValue,
+                purchases: Routes.address("/canteen/children/{child}/purchases", child.id),
+                bans: read.mayBan.contains(child.id) ? Routes.address("/canteen/children/{child}/bans", child.id) : nil,
+                diet: Routes.address("/canteen/children/{child}/diet", child.id))
+        }
+        hasKids = !kids.isEmpty
+        let deadlines = read.children.map { Self.deadline(of: $0, read, visit) }
+        let different = Set(deadlines.compactMap { $0?.words })
+        deadline = different.count == 1 ? different.first : nil
+        let next = day == visit.today && deadlines.contains { $0?.isOpen == false } ? read.neighbours.after : nil
+        nextDay = next.map { "\(visit.path)?day=\($0)" }
+        tables = read.served.isEmpty ? [] : Self.tables(read, kids, deadlines.map { different.count > 1 ? $0?.words : nil }, visit)
+        let own = Set(read.places.map(\.served.id))
+        others = read.served.filter { !own.contains($0.id) }.map { MealOnPage($0.meal, saysRation: true, visit) }
+        hasOthers = !others.isEmpty
+        isOthersOpen = own.isEmpty
+        meals = read.served.map { MealOnPage($0.meal, saysRation: true, visit) }
+        isEmpty = meals.isEmpty
+        noMenu =
+            read.isDayOff
+            ? .dayOff(visit) : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+        contacts = read.contacts.map { Contact(question: $0.question, name: $0.name, phone: $0.phone.isEmpty ? nil : $0.phone) }
+        hasContacts = !contacts.isEmpty
+    }
+
+    /// Nil where there is nothing that the reader could order for the child, and on a day that has passed.
+    private static func deadline(of child: ChildRecord, _ read: Reading, _ visit: Visit) -> (words: String, isOpen: Bool)? {
+        guard read.day >= visit.today, read.mayOrder.contains(child.id), read.places.contains(where: { $0.child.id == child.id }),
+            let rules = read.rules[child.schoolID]
+        else { return nil }
+        let zone = read.zones[child.schoolID] ?? visit.zone
+        let (closes, isOpen) = (rules.closing(of: read.day, in: zone, visit), rules.isOpen(read.day, at: visit.now, in: zone))
+        return (isOpen ? visit.tr("Order or cancel until %@", closes) : visit.tr("Ordering is closed since %@", closes), isOpen)
+    }
+
+    private static func tables(_ read: Reading, _ kids: [Kid], _ deadlines: [String?], _ visit: Visit) -> [Table] {
+        read.children.enumerated().map { index, child in
+            let places = read.places.filter { $0.child.id == child.id }
+            let isDayOff = places.isEmpty && read.calendars[child.schoolID]?.isDayOff(read.day, for: child.classID) == true
+            return Table(
+                id: "table-\(index)", name: read.children.count == 1 ? nil : child.name?.given ?? child.pupilCode,
+                accent: child.accent.rawValue,
+                meals: places.map { place in
+                    var meal = MealOnPage(
+                        place.served.meal, saysRation: false,
+                        state: place.state(read.day, read.rules[child.schoolID], hidesAbsence: read.hidesAbsence.contains(child.id), visit),
+                        order: read.mayOrder.contains(child.id)
+                            ? OrderButton(place, read.day, read.rules[child.schoolID], read.zones[child.schoolID] ?? visit.zone, visit)
+                            : nil,
+                        // What he must not eat is read by those who feed him, not by everybody who may read the menu.
+                        diets: read.mayOrder.contains(child.id) ? place.diets : [], visit)
+                    meal.row = OrderDone.row(of: child.id, place.meal)
+                    meal.shares = place.shares(visit)
+                    meal.done = OrderDone(place, read.day, meal.order, visit)
+                    return meal
+                }, isNone: places.isEmpty && !isDayOff, isWithoutMenu: !read.schoolsWithMenu.contains(child.schoolID),
+                isDayOff: isDayOff, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit),
+                links: kids[index], deadline: deadlines[index])
+        }
+    }
+
+    private struct Reading: Sendable {
+        let children: [ChildRecord]
+        let mayBan: Set<UUID>
+        let mayOrder: Set<UUID>
+        /// Of whom the reader sees the meals, and not the notes of absence.
+        let hidesAbsence: Set<UUID>
+        let served: [MenuOfDay.Served]
+        let schoolsWithMenu: Set<UUID>
+        let day: Day
+        /// Each child's own meals, with what is ordered.
+        let places: [Place]
+        let rules: [UUID: OrderRules]
+        let zones: [UUID: SchoolZone]
+        let neighbours: (before: Day?, after: Day?)
+        let contacts: [SchoolContact]
+        let weeks: [UUID: WeekOfFood]
+        /// By school, for the week of the day.
+        let calendars: [UUID: MealCalendar]
+
+        var isDayOff: Bool { !calendars.isEmpty && calendars.values.allSatisfy { $0.isDayOff(day) } }
+
+        init(_ asked: [UUID]?, _ chosen: UUID?, on day: Day, for visit: Visit, in tx: borrowing Transaction) throws {
+            let viewer = visit.viewer
+            // One look at the rights says what is to see, to ban and to order.
+            let asks: [Permission] = [.seeMenu, .seeBans, .orderMeals, .seeMeals, .seeAbsenceNotes]
+            let allowed: [[ChildRecord]] =
+                try viewer.isPupil ? asks.map { _ in [] } : Directory.children(of: viewer, asks, at: visit.now, in: tx)
+            let records: [ChildRecord] =
+                if let asked {
+                    try Directory.children(asked, in: tx)
+                } else if viewer.isPupil {
+                    try Directory.children([viewer.personID], in: tx)
+                } else {
+                    allowed[0]
+                }
+            let present = records.filter { !$0.hasLeft }
+            // The menu is everybody's; a child's ration and orders are for whom his meals are open.
+            var open = Set(viewer.isPupil ? [viewer.personID] : allowed[3].map(\.id))
+            for child in asked ?? [] where !open.contains(child) {
+                if try Directory.decide(viewer, .seeMeals, about: .child(child), on: visit.today, in: tx) == .allowed { open.insert(child) }
+            }
+            children = visit.chosenFirst(present.filter { open.contains($0.id) }, by: \.id)
+            hidesAbsence = Set(allowed[3].map(\.id)).subtracting(allowed[4].map(\.id))
+            mayBan = records.isEmpty ? [] : Set(allowed[1].map(\.id))
+            mayOrder = viewer.isPupil ? [viewer.personID] : Set(allowed[2].map(\.id))
+            // Whoever works at a school and has no child there reads what his school serves.
+            var schools: [UUID] = []
+            for school in present.map(\.schoolID) where !schools.contains(school) { schools.append(school) }
+            let first = try chosen ?? schools.first ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID
+            if schools.isEmpty, let first { schools = [first] }
+            let served = try MenuOfDay.served(schools: schools, from: day, until: day, in: tx).compactMapValues { $0[day] }
+            let kitchens = try KitchenWeek.of(schools, around: day, in: tx)
+            let calendars = kitchens.mapValues(\.calendar)
+            let eaters = try Eater.of(children, on: day, in: tx)
+            var places: [Place] = []
+            if !children.isEmpty, !served.isEmpty {
+                let recorded = try MealRecords(of: children.map(\.id), at: schools, on: day, in: tx)
+                for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
+                    places +=
+                        Places(
+                            of: own, school: school, on: day, served: served[school] ?? [], eaters: eaters,
+                            calendar: calendars[school] ?? MealCalendar(), records: recorded
+                        ).all
+                }
+            }
+            contacts = try Directory.schools(schools, in: tx).flatMap(\.contacts).filter(\.isAboutMeals)
+            (self.day, self.calendars, self.places, rules) = (day, calendars, places, kitchens.mapValues(\.rules))
+            zones = try Dictionary(uniqueKeysWithValues: schools.map { ($0, try Directory.zone(of: $0, in: tx)) })
+            // The menu of a day off is not offered; it is shown only beside what was charged from it.
+            self.served = schools.filter { school in calendars[school]?.isDayOff(day) != true || places.contains { $0.child.schoolID == school } }
+                .flatMap { served[$0] ?? [] }
+            weeks = try Self.weeks(of: children, eaters, calendars, around: day, in: tx)
+            schoolsWithMenu = Set(served.filter { !$0.value.isEmpty }.keys)
+            // The nearest days on which any of the children's schools has a menu.
+            let around = kitchens.values.map(\.neighbours)
+            neighbours = (before: around.compactMap(\.before).max(), after: around.compactMap(\.after).min())
+        }
+
+        /// What each child's own meals give him from Monday to Friday, and on Saturday where one eats then.
+        private static func weeks(
+            of children: [ChildRecord], _ eaters: [UUID: Eater], _ calendars: [UUID: MealCalendar], around day: Day,
+            in tx: borrowing Transaction
+        ) throws -> [UUID: WeekOfFood] {
+            guard !children.isEmpty else { return [:] }
+            let schools = Set(children.map(\.schoolID)).sorted()
+            let served = try MenuOfDay.nutrition(schools: schools, from: day.monday, until: day.monday + 5, in: tx)
+            var weeks: [UUID: WeekOfFood] = [:]
+            for child in children {
+                let eater = eaters[child.id] ?? Eater()
+                let eaten = served[child.schoolID, default: [:]].filter { calendars[child.schoolID]?.isDayOff($0.key, for: child.classID) != true }
+                let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
+                weeks[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
+            }
+            return weeks
+        }
+    }
+}
+
+extension SchoolContact {
+    /// Whether it answers questions about what children eat: schools call it «Питание», «Качество питания», «Столовая».
+    var isAboutMeals: Bool {
+        let question = question.lowercased()
+        return ["питани", "столов", "meal", "canteen"].contains { question.contains($0) }
+    }
+}

@@ -1,0 +1,205 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Lists
+import Postgres
+import Web
+
+/// The kitchen's page: what is served on any day (CA-01) and what the buffet sells.
+struct KitchenPage: Page {
+    struct Meal: Encodable, Sendable, Equatable {
+        let title: String
+        let dishes: String
+        let price: String
+    }
+
+    struct Row: Encodable, Sendable, Equatable {
+        let name: String
+        let group: String
+        let price: String
+        /// Nil until somebody has checked.
+        let allergens: String?
+        /// Where its price is changed, with everything else as it is.
+        let changeAddress: String
+        let endAddress: String
+        let returnAddress: String
+        /// Whether the reader has just put it on sale, changed it or taken it off.
+        let isChanged: Bool
+        /// Only the one that he has just taken off is listed, to be put back.
+        let isEnded: Bool
+    }
+
+    /// The product that a form has just changed.
+    static let changed = Input.identifier("changed").optional
+
+    static let template = "kitchen/show"
+    let title: String
+    let section = "menu"
+    let day: String
+    let days: Pager
+    let dayField: Field
+    let meals: [Meal]
+    let hasMeals: Bool
+    let noMenu: StateBlock
+    let products: [Row]
+    let hasProducts: Bool
+    let fields: [Field]
+    let menuLists: String
+    let priceLists: String
+    /// By how much a till without the network may lend.
+    let lend: Field
+    /// Said when a menu is missing that the federal monitoring reads soon.
+    let missing: String?
+    /// How many complaints wait for an answer.
+    let complaints: String?
+    /// Said when the day has a menu although nobody eats on it.
+    let dayOff: String?
+    /// How many products are on sale.
+    let count: Int
+    /// Which folds are open: those in which the reader is at work.
+    let isBuffetOpen: Bool
+    let isFormOpen: Bool
+    let isLendingOpen: Bool
+    /// Said when the sum that is lent has just been saved.
+    let saved: String?
+}
+
+extension KitchenPage {
+    init(for visit: Visit, _ database: Database, typed: Form? = nil, errors: FieldErrors = FieldErrors()) async throws {
+        let changed = visit.query(Self.changed)
+        let read = try await database.read { tx -> Reading in
+            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            let day = visit.day("day") ?? school.zone.day(of: visit.now)
+            return Reading(
+                school: school.id, day: day, served: try MenuOfDay.served(school: school.id, day: day, in: tx),
+                neighbours: try MenuOfDay.neighbours(school: school.id, day: day, in: tx),
+                products: try Product.all(of: school.id, and: changed, in: tx),
+                lend: try OfflineRules.of(school.id, in: tx).lend, next: try FederalDays.missing(for: school, at: visit.now, in: tx),
+                complaints: try Complaint.waiting(at: school.id, in: tx),
+                isDayOff: try MealCalendar.of(school.id, on: day, in: tx).isDayOff(day))
+        }
+        title = visit.tr("Menu")
+        day = read.day.iso
+        days = Pager.ofMenuDays(visit, read.day, read.neighbours)
+        dayField = .day("day", visit.tr("Another day"), value: read.day.iso)
+        meals = read.served.map { one in
+            Meal(
+                title: [visit.tr(one.meal.kind.title), one.meal.ration, one.meal.shift].filter { !$0.isEmpty }.joined(separator: ", "),
+                dishes: one.meal.dishes.map(\.name).joined(separator: ", "), price: visit.format.money(one.meal.price))
+        }
+        hasMeals = !meals.isEmpty
+        noMenu = .empty(visit.tr("No menu for this day"), visit.tr("Write it here, or bring it in as a file."))
+        products = read.products.map {
+            Row(
+                name: $0.name, group: $0.group, price: visit.format.money($0.price), allergens: $0.contents(visit),
+                changeAddress: Routes.address("/canteen/kitchen", query: ["product": $0.id], fragment: "new"),
+                endAddress: Routes.address("/canteen/kitchen/products/{product}/end", $0.id),
+                returnAddress: Routes.address("/canteen/kitchen/products/{product}/return", $0.id), isChanged: $0.id == changed,
+                isEnded: $0.isEnded)
+        }
+        hasProducts = !products.isEmpty
+        let chosen = typed == nil ? read.products.first { $0.id.text == visit.query("product")?.lowercased() } : nil
+        count = read.products.count { !$0.isEnded }
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        isBuffetOpen = changed != nil
+        isFormOpen = chosen != nil || errors.messages.keys.contains { $0 != "lend" }
+        isLendingOpen = saved != nil || errors["lend"] != nil
+        fields = [
+            .text(
+                "name", visit.tr("Product"), value: typed?["name"] ?? chosen?.name ?? "",
+                wrong: errors["name"], autocomplete: "off", most: 80, isRequired: true),
+            .text(
+                "group", visit.tr("Group"), value: typed?["group"] ?? chosen?.group ?? "",
+                hint: visit.tr("Goods of one group lie together at the till."), most: 80),
+            .money(
+                "price", visit.tr("Price"), value: typed?["price"] ?? chosen.map { visit.format.amount($0.price) } ?? "",
+                wrong: errors["price"], isRequired: true),
+            .text(
+                "allergens", visit.tr("Allergens"), value: typed?["allergens"] ?? chosen?.allergens ?? "",
+                hint: visit.tr("As on the label: milk, gluten. Write «none» if there are none. Empty leaves what was known."),
+                wrong: errors["allergens"], most: Product.longestAllergens),
+        ]
+        menuLists = ListDoor.menus.address(of: read.school)
+        priceLists = ListDoor.products.address(of: read.school)
+        lend = .money(
+            "lend", visit.tr("How much a child may buy beyond his money while there is no network"),
+            value: typed?["lend"] ?? visit.format.amount(read.lend), hint: visit.tr("0: nothing is sold on trust. It becomes a debt on his account."),
+            wrong: errors["lend"], isRequired: true)
+        missing = read.next.map { next in
+            visit.tr(
+                "There is no menu for %@ yet. The federal monitoring wants it until %@.", visit.format.longDate(next.day),
+                visit.format.moment(next.deadline, now: visit.now))
+        }
+        dayOff =
+            read.isDayOff && !read.served.isEmpty
+            ? visit.tr("This is a day without meals: requests do not count, and families do not see this menu.") : nil
+        complaints = read.complaints == 0 ? nil : visit.trn(read.complaints, "%d complaint waits for an answer", "%d complaints wait for an answer")
+    }
+
+    private struct Reading: Sendable {
+        let school: UUID
+        let day: Day
+        let served: [MenuOfDay.Served]
+        let neighbours: (before: Day?, after: Day?)
+        let products: [Product]
+        let lend: Money
+        let next: FederalDays.OneDay?
+        let complaints: Int
+        let isDayOff: Bool
+    }
+}
+
+struct KitchenForm {
+    let database: Database
+
+    func put(_ visit: Visit) async throws -> Answer {
+        let form = try await visit.form()
+        let name = (form["name"] ?? "").trimmingCharacters(in: .whitespaces)
+        let price = Money(form["price"] ?? "")
+        var errors = FieldErrors()
+        if name.isEmpty || name.count > 80 { errors["name"] = visit.tr("A name of up to 80 letters.") }
+        if price.map({ $0 <= .zero }) ?? true { errors["price"] = visit.tr("A price above zero.") }
+        let allergens = (form["allergens"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        if allergens.count > Product.longestAllergens { errors["allergens"] = visit.tr("Allergens are named in up to 120 letters.") }
+        try errors.throwIfAny()
+        guard let price else { throw errors }
+        let group = String((form["group"] ?? "").trimmingCharacters(in: .whitespaces).prefix(80))
+        let product = try await database.transaction { tx in
+            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            _ = try Product.put(name, group: group, price: price, allergens: allergens, school: school.id, in: tx)
+            return try Product.all(of: school.id, in: tx).first { $0.name.foldedLine == name.foldedLine }?.id
+        }
+        return Self.row(of: product)
+    }
+
+    /// What a till may do while nobody can be asked.
+    func lend(_ visit: Visit) async throws -> Answer {
+        guard let sum = Money(try await visit.form()["lend"] ?? ""), sum >= .zero, sum <= OfflineRules.maximumLend else {
+            throw FieldErrors(["lend": visit.tr("A sum from 0 to %@.", visit.format.money(OfflineRules.maximumLend))])
+        }
+        try await database.transaction { tx in
+            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            try OfflineRules(lend: sum).save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
+        }
+        return .seeOther(Routes.address("/canteen/kitchen", query: ["saved": 1], fragment: "trust"))
+    }
+
+    /// Takes a product off sale, or puts it back.
+    func set(isEnded: Bool, _ visit: Visit) async throws -> Answer {
+        let product = try visit.uuid("product")
+        try await database.transaction { tx in
+            guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
+            if isEnded {
+                try Product.end(product, school: school.id, in: tx)
+            } else if let known = try Product.all(of: school.id, and: product, in: tx).first(where: { $0.id == product }) {
+                _ = try Product.put(known.name, group: known.group, price: known.price, school: school.id, in: tx)
+            }
+        }
+        return Self.row(of: product)
+    }
+
+    private static func row(of product: UUID?) -> Answer {
+        .seeOther(Routes.address("/canteen/kitchen", query: ["changed": product], fragment: "changed"))
+    }
+}

@@ -1,0 +1,10 @@
+import Postgres
+
+/// Wakes those who wait for a change, in every copy of the service.
+enum CanteenNews {
+    /// Wakes the tills that wait for the end of a sale.
+    static let salesEnded = CommittedChanges(channel: "canteen_sales")
+
+    /// Wakes the pages on which a kitchen sees how much to cook, by school.
+    static let ordersChanged = CommittedChanges(channel: "canteen_orders")
+}

@@ -1,0 +1,188 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Tables
+
+/// A kitchen's daily menus: `ration,shift,date,meal,dish,yield_g,…,recipe_no,price_rub`, one dish a row, in the layout of
+/// appendix 8 to SanPiN 2.3/2.4.3590-20.
+///
+/// Repeatable: a day that is imported again is replaced as a whole if anything differs, and untouched if nothing does. A day is taken whole
+/// or not at all: without the line that cannot be read its lunch would be sold for less. The meal may stand in the first row of its block only.
+struct ImportMenu {
+    struct BadLine: Error, Equatable, Codable {
+        let line: Int
+        let why: Sentence
+        var reason: String { "\(why)" }
+
+        init(line: Int, why: Sentence) {
+            self.line = line
+            self.why = why
+        }
+
+        init(line: Int, reason: String) { self.init(line: line, why: Sentence(reason)) }
+    }
+
+    struct Report: Sendable, Equatable, Codable {
+        var days = 0
+        var unchangedDays = 0
+        var dishes = 0
+        var bad: [BadLine] = []
+    }
+
+    let school: UUID
+    /// The meals of each day, in the order of the file.
+    let days: [Day: [PublishedMeal]]
+    let bad: [BadLine]
+    /// The cells that are stored nowhere although their rows are not refused, and what was guessed.
+    let account: CellAccount
+
+    private init(school: UUID, days: [Day: [PublishedMeal]], bad: [BadLine], account: CellAccount) {
+        self.school = school
+        self.days = days
+        self.bad = bad
+        self.account = account
+    }
+
+    /// Without the days that are over: their menus stay as they were.
+    func beginning(_ first: Day) -> ImportMenu {
+        var account = account
+        for (day, meals) in days.sorted(by: { $0.key < $1.key }) where day < first {
+            account.skip(Self.place(day), cells: meals.flatMap(\.dishes).map(\.name), why: Sentence("The day is over; its menu stays as it was."))
+        }
+        return ImportMenu(school: school, days: days.filter { $0.key >= first }, bad: bad, account: account)
+    }
+
+    private static func place(_ day: Day) -> Sentence { Sentence("The menu of %@", CellValue.day.shown(day.iso)) }
+
+    /// - Parameter shift: days to add to every date, so that a menu of last spring can be served again.
+    init(_ table: NamedRows, school: UUID, movedBy shift: Int = 0) {
+        self.school = school
+        var days: [Day: [DraftMeal]] = [:]
+        var account = table.account
+        var bad = table.damage.map { BadLine(line: $0.line, why: $0.why) }
+        if let missing = ["date", "meal", "dish", "price_rub"].first(where: { !table.columns.contains($0) }) {
+            bad.append(BadLine(line: 1, why: Sentence("there is no column «%@»", missing)))
+        } else {
+            var held: Set<Day> = []
+            // The days on which the names of meals say their shifts.
+            var divided: Set<Day> = []
+            var last: (day: Day, ration: String, shift: String, meal: WrittenMeal)?
+            for row in table.rows {
+                let day = Day(row["date"])
+                do throws(BadLine) {
+                    let block = row["meal"].isEmpty && Self.isSame(row, day, last) ? last?.meal : nil
+                    let (day, meal) = try Self.meal(row, in: block)
+                    last = (day, row["ration"], row["shift"], meal)
+                    // A meal may be named in a row of its own above its dishes.
+                    if block == nil, MenuLists.ofDish.allSatisfy({ row[$0].isEmpty }) { continue }
+                    let dish = try Self.dish(row, noting: &account)
+                    let shiftName = try CycleDish.shift(row["shift"], of: meal, line: row.line)
+                    if shiftName != row["shift"] { divided.insert(day.adding(days: shift)) }
+                    days[day.adding(days: shift), default: []].add(dish, to: meal.kind, ration: row["ration"], shift: shiftName)
+                } catch {
+                    bad.append(error)
+                    // A line without a date belongs to the day around it.
+                    if let day = day ?? last?.day { held.insert(day.adding(days: shift)) }
+                }
+            }
+            // A row that could not be taken apart belongs to the days around it.
+            var next = 0
+            for line in table.damage.map(\.line).sorted() {
+                while next < table.rows.count, table.rows[next].line < line { next += 1 }
+                let around = [next - 1, next].filter(table.rows.indices.contains)
+                held.formUnion(around.compactMap { Day(table.rows[$0]["date"])?.adding(days: shift) })
+            }
+            for day in held.sorted() {
+                let dishes = days.removeValue(forKey: day)?.flatMap(\.dishes).map(\.name) ?? []
+                account.skip(Self.place(day), cells: dishes, why: Sentence("A day is loaded whole, and one of its rows is refused."))
+            }
+            for day in divided.sorted() { days[day] = days[day]?.spreadOverShifts(noting: &account) }
+        }
+        self.days = days.mapValues { $0.compactMap(\.served) }
+        self.bad = bad
+        self.account = account
+    }
+
+    private static func isSame(
+        _ row: Table.Row, _ day: Day?, _ last: (day: Day, ration: String, shift: String, meal: WrittenMeal)?
+    ) -> Bool {
+        last.map { $0.day == day && $0.ration == row["ration"] && $0.shift == row["shift"] } ?? false
+    }
+
+    /// - Parameter block: the meal of the rows before, where this one names none.
+    private static func meal(_ row: Table.Row, in block: WrittenMeal?) throws(BadLine) -> (Day, WrittenMeal) {
+        guard let day = Day(row["date"]) else { throw BadLine(line: row.line, why: Sentence("«%@» is no day: write it like 14.05.2026.", row["date"])) }
+        guard let meal = block ?? WrittenMeal(row["meal"]) else { throw BadLine(line: row.line, why: WrittenMeal.refusal(of: row["meal"])) }
+        return (day, meal)
+    }
+
+    private static func dish(_ row: Table.Row, noting account: inout CellAccount) throws(BadLine) -> DraftDish {
+        var dish = DraftDish(cells: { row[$0] }, row: row.line, noting: &account)
+        dish.price = WrittenPrice.read(row["price_rub"], noting: &account)
+        guard dish.hasPrice else {
+            throw BadLine(
+                line: row.line,
+                why: row["price_rub"].isEmpty
+                    ? Sentence("The dish has no price, so its day is not loaded.") : Sentence("«%@» is no price.", row["price_rub"]))
+        }
+        guard !dish.name.isEmpty else { throw BadLine(line: row.line, why: Sentence("The dish has no name.")) }
+        guard row["ration"].count <= 80 else {
+            throw BadLine(line: row.line, why: Sentence("A ration and a shift are named in up to 80 letters."))
+        }
+        return dish
+    }
+
+    func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Report {
+        var report = Report(bad: bad)
+        for (day, meals) in days.sorted(by: { $0.key < $1.key }) {
+            if try MenuOfDay.meals(school: school, day: day, in: transaction) == meals {
+                report.unchangedDays += 1
+                continue
+            }
+            try Self.save(day, meals, school: school, in: transaction, outbox: outbox)
+            report.days += 1
+            report.dishes += meals.reduce(0) { $0 + $1.dishes.count }
+        }
+        return report
+    }
+
+    /// Replaces what a day has.
+    static func save(_ day: Day, _ meals: [PublishedMeal], school: UUID, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        let saved = try transaction.first(
+            """
+            insert into menu (id, school_id, day) values (\(UUID.derived(from: school, "menu \(day)")), \(school), \(day))
+            on conflict on constraint menu_one_per_day do update set version = menu.version + 1
+            returning id, version
+            """, as: UUID.self, Int64.self)
+        guard let (menu, own) = saved else { return }
+        let version = try WithdrawMenu.resume(menu, in: transaction) ?? own
+        try transaction.execute("delete from meal where menu_id = \(menu)")
+        for (index, meal) in meals.enumerated() {
+            let id = UUID.derived(from: menu, "\(meal.kind.rawValue)/\(meal.ration)/\(meal.shift)")
+            try transaction.execute(
+                """
+                insert into meal (id, menu_id, meal, ration, shift, position)
+                values (\(id), \(menu), \(meal.kind.rawValue), \(meal.ration), \(meal.shift), \(index))
+                """)
+            try transaction.execute(
+                """
+                insert into dish (meal_id, position, name, yield_grams, kilocalories, protein_grams, fat_grams,
+                    carbohydrate_grams, recipe, price_kopecks, allergens, section)
+                select \(id), position, name, yield_grams, kilocalories, protein, fat, carbohydrates, recipe, price, allergens, section
+                from unnest(\(Array(meal.dishes.indices)), \(meal.dishes.map(\.name)), \(meal.dishes.map(\.yieldGrams)),
+                    \(meal.dishes.map(\.kilocalories)), \(meal.dishes.map(\.protein)), \(meal.dishes.map(\.fat)),
+                    \(meal.dishes.map(\.carbohydrates)), \(meal.dishes.map(\.recipe)), \(meal.dishes.map(\.price)),
+                    \(meal.dishes.map(\.allergens)), \(meal.dishes.map(\.section)))
+                    as served (position, name, yield_grams, kilocalories, protein, fat, carbohydrates, recipe, price, allergens, section)
+                """)
+        }
+        let told = try MenuOfDay.told(menu, version: version, school: school, day: day, meals: meals, in: transaction)
+        try RemindOfMenu.settle(school, day: day, in: transaction, outbox)
+        // What was served on an earlier day is history, and news to nobody.
+        let isHistory = try day < Directory.zone(of: school, in: transaction).day(of: Date())
+        if isHistory { try outbox.publish(history: [told], in: transaction) } else { try outbox.publish(told, in: transaction) }
+    }
+}

@@ -1,0 +1,111 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// A parent's note takes the child off the requests of the days that the kitchen has not begun to cook for, and the family reads what was
+/// saved by it and what was too late (BY-06).
+///
+/// Which of both a day is follows from when the parent said it, not from when it was heard here, and is decided once. A part of a day
+/// changes nothing: the child may well eat, and his teacher reads of it.
+enum WhenChildIsAway {
+    /// A note is cut off this many days after its first day.
+    static let maximumDays = 60
+
+    static func react(
+        to heard: Received<AbsenceNoteChanged>, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date = Date()
+    ) throws {
+        let note = heard.event
+        guard try remember(note, heard.version, in: transaction) else { return }
+        let zone = try Directory.zone(of: note.schoolID, in: transaction)
+        let rules = try OrderRules.of(note.schoolID, in: transaction)
+        let stored = try transaction.records(
+            "select day, note_id, is_in_time from absence where person_id = \(note.personID) order by day for update"
+        ) { try (day: $0["day", as: Day.self], note: $0["note_id", as: UUID.self], isInTime: $0["is_in_time", as: Bool.self]) }
+        let known = Set(stored.map(\.day))
+        let away = try days(of: note.personID, in: transaction)
+        // He comes after all: he eats wherever his meal was cooked anyway, or can still be ordered.
+        let back = stored.filter { away[$0.day] == nil && (!$0.isInTime || rules.isOpen($0.day, at: now, in: zone)) }.map(\.day)
+        let new = away.filter { !known.contains($0.key) }.sorted { $0.key < $1.key }
+        // Days that the note has given up pass to another note that covers them.
+        let passed = stored.compactMap { row -> (day: Day, note: UUID)? in
+            let isOwn = !note.ended && note.isWholeDays && note.from <= row.day && row.day <= note.until
+            guard row.note == note.noteID, !isOwn, let other = away[row.day] else { return nil }
+            return (row.day, other)
+        }
+        guard !back.isEmpty || !new.isEmpty || !passed.isEmpty else { return }
+        for (day, other) in passed {
+            try transaction.execute("update absence set note_id = \(other) where person_id = \(note.personID) and day = \(day)")
+        }
+        try transaction.execute("delete from absence where person_id = \(note.personID) and day = any(\(back))")
+        try transaction.execute(
+            """
+            insert into absence (person_id, day, note_id, is_in_time)
+            select \(note.personID), * from unnest(\(new.map(\.key)), \(new.map(\.value)),
+                \(new.map { rules.isOpen($0.key, at: note.at, in: zone) }))
+            on conflict (person_id, day) do nothing
+            """)
+        // Also the notes that took over days, or that had kept a day cancelled which is free now.
+        let changed = [note.noteID] + passed.map(\.note) + stored.filter { back.contains($0.day) }.map(\.note)
+        for (id, version, at) in try transaction.rows(
+            "select id, version, told_at from absence_note where id = any(\(changed)) order by id", as: UUID.self, Int64.self, Date.self)
+        {
+            try outbox.publish(told(id, version, at: at, about: note, in: zone, transaction), in: transaction)
+        }
+        CanteenNews.ordersChanged.note([note.schoolID])
+    }
+
+    /// - Returns: false for a version of the note that is known already.
+    private static func remember(
+        _ note: AbsenceNoteChanged, _ version: Int64, in transaction: borrowing Transaction
+    ) throws -> Bool {
+        try transaction.execute(
+            """
+            insert into absence_note as known
+                (id, person_id, from_on, until_on, away_from, away_until, is_whole, reason, told_at, ended, version)
+            values (\(note.noteID), \(note.personID), \(note.from), \(min(note.until, note.from + maximumDays)), \(note.awayFrom),
+                \(note.awayUntil), \(note.isWholeDays), \(note.reason.rawValue), \(note.at), \(note.ended), \(version))
+            on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, away_from = excluded.away_from,
+                away_until = excluded.away_until, is_whole = excluded.is_whole, reason = excluded.reason, told_at = excluded.told_at,
+                ended = excluded.ended, version = excluded.version
+            where excluded.version > known.version
+            """) == 1
+    }
+
+    /// The whole days on which a child is away, by all that his parents have written, each with a note that says so.
+    private static func days(of child: UUID, in transaction: borrowing Transaction) throws -> [Day: UUID] {
+        let notes = try transaction.rows(
+            "select id, from_on, until_on from absence_note where person_id = \(child) and is_whole and not ended order by told_at, id",
+            as: UUID.self, Day.self, Day.self)
+        return Dictionary(
+            notes.flatMap { id, from, until in from <= until ? (from...until).map { ($0, id) } : [] },
+            uniquingKeysWith: { first, _ in first })
+    }
+
+    /// What a note has saved and what came too late, of the days whose menu is known.
+    ///
+    /// - Parameter note: names the child and his school.
+    private static func told(
+        _ id: UUID, _ version: Int64, at: Date, about note: AbsenceNoteChanged, in zone: SchoolZone, _ transaction: borrowing Transaction
+    ) throws -> MealsCancelled {
+        var (saved, late): ([CancelledMeal], [CancelledMeal]) = ([], [])
+        if let child = try Directory.child(note.personID, in: transaction) {
+            let days = try transaction.rows(
+                """
+                select a.day, a.is_in_time from absence a join menu m on m.day = a.day and m.school_id = \(note.schoolID)
+                where a.person_id = \(note.personID) and a.note_id = \(id) order by a.day
+                """, as: Day.self, Bool.self)
+            for (day, isInTime) in days {
+                let meals = try Places(of: [child], school: note.schoolID, on: day, in: transaction).all.filter(\.order.isWanted).map {
+                    CancelledMeal(day: day, meal: $0.meal.rawValue, price: $0.served.meal.price)
+                }
+                if isInTime { saved += meals } else { late += meals }
+            }
+        }
+        return MealsCancelled(
+            noteID: id, version: version, personID: note.personID, schoolID: note.schoolID, at: at, day: zone.day(of: at),
+            saved: saved, late: late, ended: saved.isEmpty && late.isEmpty)
+    }
+}

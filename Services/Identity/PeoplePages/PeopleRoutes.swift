@@ -1,0 +1,113 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// The curator looks people up and helps those who lost their password (ID-18, D-04).
+struct PeopleRoutes: Sendable {
+    let cabinet: Cabinet
+
+    /// A pupil of the reader's schools, so that the look is written down (BY-10); of anybody else one of the schools he has to
+    /// do with that the reader looks after. None for strangers.
+    static let person = RouteSubject.resolved { visit, transaction in
+        let id = try visit.uuid("person")
+        let mine = try SchoolsOf.keeper(visit.viewer.personID, [.curator, .secretary], in: transaction)
+        guard let school = try SchoolsOf.person(id, in: transaction).first(where: { mine.contains($0) }) else { return nil }
+        let isPupil = try transaction.first(
+            "select exists (select from pupil where person_id = \(id) and not ended)", as: Bool.self)
+        return isPupil == true ? .child(id) : .school(school)
+    }
+
+    func add(to book: inout RouteBook) {
+        book.page("/identity/people", .managePeople, about: .anySchool) { visit in
+            let text = String((visit.query("q") ?? "").prefix(100))
+            let viewer = visit.viewer
+            return try await cabinet.database.read { transaction -> PeoplePage in
+                let schools = try SchoolsOf.keeper(viewer.personID, [.curator, .secretary], in: transaction)
+                let search = FindPeople(text: text, schools: schools)
+                let mayConnect = try !Directory.places(of: viewer, .connectModules, in: transaction).isEmpty
+                let isCurator = try !SchoolsOf.keeper(viewer.personID, [.curator], in: transaction).isEmpty
+                let administered = Set(try SchoolsOf.keeper(viewer.personID, Role.administering, in: transaction))
+                let kept = try transaction.rows(
+                    """
+                    select id, name, not exists (select from pupil where school_id = school.id) from school
+                    where id = any(\(schools)) and not ended order by name, id
+                    """, as: UUID.self, String.self, Bool.self
+                ).map { PeoplePage.School(id: $0, name: $1, mayEnterStaff: administered.contains($0), isNew: $2) }
+                return PeoplePage(
+                    visit, text: text, found: try search.run(in: transaction), limit: search.limit, schools: kept, mayConnect: mayConnect,
+                    isCurator: isCurator)
+            }
+        }
+        book.page("/identity/people/{person}", .managePeople, about: Self.person) { visit in
+            try await page(visit)
+        }
+        book.post("/identity/people/{person}/password", .managePeople, about: Self.person) { visit in
+            let id = try visit.uuid("person")
+            let command = SetOneTimePassword(personID: id, by: visit.viewer.personID, now: visit.now)
+            do {
+                let given = try await command.run(cabinet.database, cabinet.outbox, cabinet.bench)
+                let card = try await cabinet.database.read { try PersonCard.read(id, in: $0) }
+                let until = visit.zone.day(of: visit.now.addingTimeInterval(SetOneTimePassword.goodFor))
+                return .page(
+                    OneTimePasswordPage(
+                        title: visit.tr("One-time password"), id: id, name: card?.name.full ?? "", login: given.login,
+                        password: given.password,
+                        explanation: visit.tr(
+                            "Good for one sign-in until %@; then a new one has to be chosen.", visit.format.date(until)))
+                ).with(.cacheControl, "no-store")
+            } catch SetOneTimePassword.Refused.notYours {
+                return .page(
+                    try await page(visit, refusal: visit.tr("The curator may set this password only at another school, or not at all.")),
+                    .forbidden)
+            } catch SetOneTimePassword.Refused.notRegistered {
+                return .page(try await page(visit), .conflict)
+            }
+        }
+        book.post("/identity/people/{person}/second-factor/end", .managePeople, about: Self.person) { visit in
+            let command = ResetSecondFactor(personID: try visit.uuid("person"), by: visit.viewer.personID, now: visit.now)
+            let letters = cabinet.letters
+            do {
+                try await cabinet.database.transaction { try command.run(in: $0, letters) }
+            } catch SetOneTimePassword.Refused.notYours {
+                return .page(
+                    try await page(
+                        visit, refusal: visit.tr("The curator may reset this second step only at another school, or not at all.")),
+                    .forbidden)
+            }
+            return .seeOther(Routes.address("/identity/people/{person}", command.personID))
+        }
+    }
+
+    func page(_ visit: Visit, refusal: String? = nil) async throws -> PersonPage {
+        let id = try visit.uuid("person")
+        let viewer = visit.viewer.personID
+        let found = try await cabinet.database.read { transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?)? in
+            let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
+            guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
+            let safety = try PersonSafety.read(id, for: viewer, in: transaction)
+            let obstacle = try OutOfReach.of(id, for: viewer, in: transaction)
+            return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction))
+        }
+        guard let (card, obstacle, safety, orders) = found else { throw Problem.notFound }
+        let mayPassword = obstacle == nil && id != viewer
+        let shared =
+            obstacle == .shared && card.login != nil
+            ? visit.tr(
+                "Another school knows this person too. A one-time password would open that school's data as well, so neither school gives one. The person gets a new password by e-mail: «Forgotten the password?» on the sign-in page. If no letter comes, ask the operator of the system for a one-time password."
+            ) : nil
+        let above =
+            obstacle == .above && card.login != nil && id != viewer
+            ? visit.tr(
+                "A curator does not reset the password or second step of a director or an operator. They use «Forgotten the password?» and their recovery codes, or ask whoever runs the server."
+            ) : nil
+        var page = PersonPage(
+            visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? above ?? refusal,
+            hasPortal: cabinet.snils != nil && obstacle == nil)
+        page.orders = orders
+        return page
+    }
+}

@@ -1,0 +1,41 @@
+import Events
+import Foundation
+import Postgres
+import Web
+
+extension Visit {
+    /// The form of an order about one pupil.
+    func newOrder(_ kind: OrderKind, about pupil: UUID, at school: UUID) -> String {
+        Routes.address("/identity/schools/{school}/orders/new", school, query: ["kind": kind.rawValue, "pupil": pupil])
+    }
+
+    /// The two things that happen to a pupil in the course of a year.
+    func movements(of pupil: UUID, at school: UUID) -> [ProfileSafety.Link] {
+        [
+            .init(title: tr("Move into another class"), address: newOrder(.otherClass, about: pupil, at: school)),
+            .init(title: tr("Withdraw from the school"), address: newOrder(.leaving, about: pupil, at: school)),
+        ]
+    }
+}
+
+/// What a pupil's own page says of orders: the movements that are still open, and the ways to a new one.
+struct PupilOrders: Encodable, Sendable {
+    let acts: [ProfileSafety.Link]
+    let lines: [LineRow]
+    let entry: ProfileSafety.Link?
+
+    /// Nil for somebody who is no pupil of these schools.
+    init?(of pupil: UUID, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws {
+        let found = try tx.first(
+            """
+            select u.school_id, b.letter || '-' || b.number from pupil u left join book_entry b on b.person_id = u.person_id and b.school_id = u.school_id
+            where u.person_id = \(pupil) and u.school_id = any(\(schools)) and not u.ended
+            """, as: UUID.self, String?.self)
+        guard let (school, file) = found else { return nil }
+        acts = visit.movements(of: pupil, at: school)
+        let open: SQL = "l.person_id = \(pupil) and (l.state = 'ahead' or \(ListedLine.waiting))"
+        lines = try ListedLine.all(of: school, where: open, in: tx).map { LineRow($0, visit, namesOrder: true) }
+        let address = Routes.address("/identity/schools/{school}/alphabetical-book/{person}", school, pupil)
+        entry = file.map { ProfileSafety.Link(title: visit.tr("Personal file %@", $0), address: address) }
+    }
+}

@@ -1,0 +1,253 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+/// A session as its browser holds it.
+struct OpenedSession: Sendable, Equatable {
+    let id: UUID
+    let personID: UUID
+    let renewal: RandomToken
+    let expiresAt: Date
+    /// Until when grave acts need no new proof; nil where they never do.
+    let provedUntil: Date?
+}
+
+/// Someone has proved who he is: a session with its first renewal token.
+struct OpenSession: Sendable {
+    let personID: UUID
+    let address: String
+    let agent: String
+    /// The browser's token.
+    let device: RandomToken
+    let now: Date
+
+    func run(in transaction: borrowing Transaction) throws -> OpenedSession {
+        let id = UUID.v7(at: now)
+        let expiresAt = now.addingTimeInterval(try SessionLife.seconds(of: personID, in: transaction))
+        let token = RandomToken.new()
+        try transaction.execute(
+            """
+            insert into session (id, person_id, started_at, last_seen_at, expires_at, address, agent, device_hash)
+            values (\(id), \(personID), \(now), \(now), \(expiresAt), \(address), \(String(agent.prefix(300))), \(device.hash))
+            """)
+        try transaction.execute(
+            "insert into renewal (token_hash, session_id, issued_at) values (\(token.hash), \(id), \(now))")
+        let provedUntil = try StaffDemands(of: personID, in: transaction).isAskedAgain ? now + StaffDemands.proofLife : nil
+        return OpenedSession(id: id, personID: personID, renewal: token, expiresAt: expiresAt, provedUntil: provedUntil)
+    }
+}
+
+/// How long a session lives without being used.
+enum SessionLife {
+    /// Staff sit at shared computers: a working day. Families keep their own telephones: a month.
+    static let staff: TimeInterval = 12 * 3600
+    static let family: TimeInterval = 30 * 86_400
+
+    static func seconds(of personID: UUID, in transaction: borrowing Transaction) throws -> TimeInterval {
+        let isStaff = try transaction.first(
+            "select exists (select from role_held where person_id = \(personID) and not ended)", as: Bool.self)
+        return isStaff == true ? staff : family
+    }
+}
+
+/// A browser shows its renewal token: it gets the next one, and the shown one is good no more.
+///
+/// A token that comes a second time is in two hands, and nobody can say which of them is the thief's: the session
+/// ends. Only for half a minute a repeat is taken for what it mostly is, two tabs that woke together or an answer
+/// that got lost on the way, and gets a token of its own.
+struct RenewSession: Sendable {
+    static let grace: TimeInterval = 30
+
+    let token: String
+    let now: Date
+
+    enum Outcome: Sendable, Equatable {
+        case renewed(OpenedSession)
+        /// Unknown, expired or ended: sign in again.
+        case over
+        /// The token had been used before: the session was ended for both.
+        case reused
+    }
+
+    private struct Found {
+        let usedAt: Date?
+        let sessionID: UUID
+        let personID: UUID
+        let startedAt: Date
+        let provedAt: Date
+        let isOver: Bool
+    }
+
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> Outcome {
+        let found = try transaction.record(
+            """
+            select r.used_at, s.id, s.person_id, s.expires_at, s.ended_at is not null or p.ended as is_over,
+                s.started_at, coalesce(s.proved_at, s.started_at) as proved_at
+            from renewal r join session s on s.id = r.session_id join person p on p.id = s.person_id
+            where r.token_hash = \(RandomToken.hash(token))
+            for update of s, r
+            """
+        ) { row in
+            let isOver = try row["is_over", as: Bool.self] || row["expires_at", as: Date.self] <= now
+            return try Found(
+                usedAt: row["used_at"], sessionID: row["id"], personID: row["person_id"], startedAt: row["started_at"],
+                provedAt: row["proved_at"], isOver: isOver)
+        }
+        guard let found, !found.isOver else { return .over }
+        let (sessionID, personID) = (found.sessionID, found.personID)
+        if let usedAt = found.usedAt, now.timeIntervalSince(usedAt) > Self.grace {
+            try EndSessions.one(sessionID, of: personID, because: "reuse", now: now, in: transaction, outbox)
+            return .reused
+        }
+        // The school has begun to want a second step, or he has got a role that needs it: the next sign-in leads him to it.
+        if case .setUp = try SecondFactor.next(for: personID, in: transaction) {
+            try EndSessions.one(sessionID, of: personID, because: "second-factor", now: now, in: transaction, outbox)
+            return .over
+        }
+        let next = RandomToken.new()
+        let demands = try StaffDemands(of: personID, in: transaction)
+        let newExpiry = try (demands.signsInDaily ? found.startedAt : now) + SessionLife.seconds(of: personID, in: transaction)
+        guard newExpiry > now else {
+            try EndSessions.one(sessionID, of: personID, because: "working-day", now: now, in: transaction, outbox)
+            return .over
+        }
+        try transaction.execute(
+            "update renewal set used_at = coalesce(used_at, \(now)) where token_hash = \(RandomToken.hash(token))")
+        try transaction.execute(
+            "insert into renewal (token_hash, session_id, issued_at) values (\(next.hash), \(sessionID), \(now))")
+        try transaction.execute(
+            "update session set last_seen_at = \(now), expires_at = \(newExpiry) where id = \(sessionID)")
+        let provedUntil = demands.isAskedAgain ? found.provedAt + StaffDemands.proofLife : nil
+        return .renewed(OpenedSession(id: sessionID, personID: personID, renewal: next, expiresAt: newExpiry, provedUntil: provedUntil))
+    }
+}
+
+/// Sessions end: by signing out, by a new password, by leaving the school. Everyone hears it, because a token
+/// signed before may be valid for minutes more.
+enum EndSessions {
+    static func one(
+        _ id: UUID, of personID: UUID, because reason: String, now: Date = Date(), in transaction: borrowing Transaction,
+        _ outbox: Outbox
+    ) throws {
+        try end(
+            try transaction.rows(
+                """
+                update session set ended_at = \(now), end_reason = \(reason)
+                where id = \(id) and person_id = \(personID) and ended_at is null returning id, person_id
+                """,
+                as: UUID.self, UUID.self), now, in: transaction, outbox)
+    }
+
+    /// - Parameter keeping: the session that stays, of the person who does it.
+    static func of(
+        _ people: [UUID], because reason: String, keeping: UUID? = nil, now: Date = Date(),
+        in transaction: borrowing Transaction, _ outbox: Outbox
+    ) throws {
+        // Whoever stands between the two steps has a session as good as open.
+        try transaction.execute("delete from factor_ticket where person_id = any(\(people))")
+        let ended = try transaction.rows(
+            """
+            update session set ended_at = \(now), end_reason = \(reason)
+            where person_id = any(\(people)) and ended_at is null and id is distinct from \(keeping)
+            returning id, person_id
+            """,
+            as: UUID.self, UUID.self)
+        try end(ended, now, in: transaction, outbox)
+        // Also of who has no session open: what an earlier one was given outlives it.
+        let sessions = Dictionary(grouping: ended) { $0.1 }.mapValues { own in own.map { $0.0 } }
+        try outbox.publish(people.map { SignInsEnded(personID: $0, sessionIDs: sessions[$0] ?? [], at: now) }, in: transaction)
+    }
+
+    /// Forgets sessions that are over for longer than anybody asks about them.
+    static func sweep(now: Date, in transaction: borrowing Transaction) throws {
+        let old = now.addingTimeInterval(-35 * 86_400)
+        try transaction.execute("delete from session where least(ended_at, expires_at) < \(old)")
+        // Of a living session only tokens young enough to come back matter; a day's worth is kept.
+        try transaction.execute(
+            "delete from renewal where used_at < \(now.addingTimeInterval(-SessionLife.family))")
+        try transaction.execute("delete from password_ticket where expires_at < \(now)")
+        try transaction.execute("delete from factor_ticket where expires_at < \(now)")
+        try transaction.execute("delete from device where seen_at < \(now.addingTimeInterval(-365 * 86_400))")
+    }
+
+    private static func end(
+        _ ended: [(UUID, UUID)], _ now: Date, in transaction: borrowing Transaction, _ outbox: Outbox
+    ) throws {
+        guard !ended.isEmpty else { return }
+        try transaction.execute("delete from renewal where session_id = any(\(ended.map(\.0)))")
+        let facts = ended.map { SessionEnded(sessionID: $0.0, personID: $0.1, at: now) }
+        try outbox.publish(facts, in: transaction)
+        try Directory.apply(ended: facts, in: transaction)
+    }
+}
+
+/// Who a token speaks of: what the pages of all services show of a person without asking for more.
+struct SignedInPerson: Sendable, Equatable {
+    struct Child: Sendable, Equatable {
+        let id: UUID
+        let name: String
+        let accent: Accent
+    }
+
+    let id: UUID
+    let name: PersonName
+    let rightsNumber: Int64
+    let language: String
+    let isPupil: Bool
+    let children: [Child]
+    let roles: [Role]
+    /// Topics that nobody has opened to this guardian, about any child.
+    let closed: Set<Topic>
+    /// Those of his roles that he holds where certificates are kept: at a municipality, or at a school that lies in none.
+    var rolesAtRegisters: [Role] = []
+    /// Those that he holds at an organisation. It is known by having no classes, although it is past its founding: it has named its
+    /// modules, or was put into a municipality.
+    var rolesAtOrganisations: [Role] = []
+
+    static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> SignedInPerson? {
+        let children = try transaction.records(
+            """
+            select c.id, c.given_name, c.surname, c.accent,
+                case when g.source = 'family' then g.topics else array_append(g.topics, 'remarks') end as topics
+            from guardianship g join person c on c.id = g.child_id
+                left join pupil u on u.person_id = c.id left join school s on s.id = u.school_id
+            where g.guardian_id = \(id) and not g.ended and not c.ended
+              and (g.until_on is null or g.until_on >= (now() at time zone coalesce(s.time_zone, 'Europe/Moscow'))::date)
+            order by c.birth_on, c.given_name, c.id
+            """
+        ) { row in
+            try (
+                id: row["id", as: UUID.self], name: PersonName(surname: row["surname"], given: row["given_name"]),
+                accent: Accent(rawValue: row["accent"]) ?? .sea, topics: row.topics()
+            )
+        }
+        let open = Set(children.flatMap(\.topics))
+        let named = children.map { id, name, accent, _ in
+            // Two Annas in a family are told apart by the surname's letter.
+            let isTwice = children.count { $0.name.given == name.given } > 1
+            return Child(id: id, name: isTwice ? "\(name.given) \(name.surname.prefix(1))." : name.given, accent: accent)
+        }
+        let held: [(role: String, isAtRegister: Bool, isAtOrganisation: Bool)] = try transaction.rows(
+            """
+            select r.role, bool_or(s.municipality_id is null),
+                bool_or((s.modules <> '{}' or s.municipality_id is not null) and not exists (select from class c where c.school_id = s.id))
+            from role_held r join school s on s.id = r.school_id where r.person_id = \(id) and not r.ended group by r.role order by r.role
+            """, as: String.self, Bool.self, Bool.self)
+        return try transaction.record(
+            """
+            select p.surname, p.given_name, p.patronymic, p.rights_number, coalesce(c.language, 'ru') as language, p.kind = 'pupil' as is_pupil
+            from person p left join contact c on c.person_id = p.id where p.id = \(id) and not p.ended
+            """
+        ) { row in
+            try SignedInPerson(
+                id: id, name: row.name(), rightsNumber: row["rights_number"], language: row["language"], isPupil: row["is_pupil"],
+                children: named, roles: held.compactMap { Role(rawValue: $0.role) },
+                closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open),
+                rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
+                rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) })
+        }
+    }
+}

@@ -1,0 +1,15 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+
+extension Transaction {
+    /// Says what moved on a child's account; the others hear by ``tell(_:_:at:)`` how it stands.
+    func say(_ kind: MovementKind, _ movement: UUID, of child: UUID, _ amount: Money, by: UUID?, _ outbox: Outbox, at now: Date) throws {
+        guard let account = try account(of: child, at: now) else { return }
+        try outbox.publish(
+            MoneyMoved(movementID: movement, personID: child, kind: kind, amount: amount, by: by, at: now, account: account.state), in: self
+        )
+    }
+}

@@ -1,0 +1,54 @@
+import Tables
+
+/// What the columns of the lists that Ledger takes are called, by us and by schools, banks and terminals.
+enum LedgerLists {
+    static let subsidies = TableKind(
+        "subsidies",
+        [
+            .init("account", "лицевой счёт", "л/с", "идн", value: .number), .init("title", "название", "дотация", value: .line),
+            .init("certificate", "справка", "номер справки", value: .line), .init("issuer", "кем выдана", value: .line),
+            .init("valid_from", "действует с", "с", value: .day), .init("valid_until", "действует до", "действует по", "по", value: .day),
+            .init(
+                "pays_for", "на что", "назначение",
+                value: .word([
+                    ("collective", ["питаниекласса", "питаниесклассом", "горячеепитание"]), ("any", ["любоепитание", "любыепокупки"]),
+                ])),
+            .init("amount", "сумма", value: .decimal),
+            .init(
+                "every", "как часто", "периодичность",
+                value: .word([
+                    ("schoolDay", ["учебныйдень", "каждыйучебныйдень"]), ("month", ["месяц", "каждыймесяц"]),
+                    ("once", ["разово", "одинраз"]),
+                ])
+            ),
+        ])
+    private static let weekdays: [(word: String, written: [String])] = [
+        ("mon", ["пн", "понедельник"]), ("tue", ["вт", "вторник"]), ("wed", ["ср", "среда"]), ("thu", ["чт", "четверг"]),
+        ("fri", ["пт", "пятница"]), ("sat", ["сб", "суббота"]), ("sun", ["вс", "воскресенье"]),
+        ("holiday", ["выходной", "праздник", "каникулы"]),
+    ]
+    static let calendar = TableKind(
+        "calendar",
+        [
+            .init("date", "дата", "день", value: .day),
+            .init("works_as", "учимся как", "как учимся", "день недели", value: .word(weekdays)),
+            .init("name", "название", "причина"),
+        ])
+    /// The column by which the rows of a statement are known from a register's, also after they were kept for a preview.
+    static let statementNumberKey = "statement_number"
+    /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.
+    static let register = TableKind(
+        "register",
+        [
+            .init("txn_id", "номер платежа", "№ платежа", "номер операции", "id операции", value: .number, isRequired: true),
+            .init(statementNumberKey, "номер документа в выписке", value: .number, gives: ["txn_id"]),
+            .init("date", "дата", "дата платежа", "дата операции", value: .line, isRequired: true),
+            .init("account", "лицевой счёт", "л/с", "номер лицевого счёта", value: .number, isRequired: true),
+            .init("sum", "сумма", "сумма платежа", "сумма, руб.", value: .decimal, isRequired: true),
+        ])
+}
+
+extension LostZeros {
+    /// The number of an account has ten digits; a spreadsheet that takes it for a quantity leaves fewer.
+    static func account(_ written: String) -> String { candidates(written).last ?? written }
+}

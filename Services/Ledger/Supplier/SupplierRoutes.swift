@@ -1,0 +1,71 @@
+import Directory
+import Messaging
+import Paper
+import Postgres
+import Web
+
+/// The supplier's acts, the payments to him and the statement that reconciles both (SM-11, EX-9).
+struct SupplierRoutes {
+    let database: Database
+    let outbox: Outbox
+
+    func add(to book: inout RouteBook) {
+        let (database, school) = (database, RouteSubject.school(parameter: "school"))
+        book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: MealMonthForms.month) {
+            try await ActPage(ActPaper.of($0, database), $0)
+        }
+        book.report("/ledger/schools/{school}/supplier/statement", .seeMealMonth, about: school, inputs: SupplierStatement.query) {
+            try await SupplierStatementPage(SupplierStatement.of($0, database), $0)
+        }
+        for file in Paper.File.allCases {
+            book.file(
+                "/ledger/schools/{school}/act.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames,
+                inputs: MealMonthForms.month
+            ) {
+                try await ActPaper.of($0, database).paper($0).answer(file, $0)
+            }
+            book.file(
+                "/ledger/schools/{school}/supplier/statement.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames,
+                inputs: SupplierStatement.query
+            ) { try await SupplierStatement.of($0, database).paper($0).answer(file, $0) }
+        }
+        book.page("/ledger/schools/{school}/act/lines", .seeMealMonth, about: school, inputs: ActLines.query) {
+            try await ActLinesPage.days(for: $0, database)
+        }
+        let ofDay = ActLines.query.and(ActLines.day).and(LatestRows.page)
+        book.page("/ledger/schools/{school}/act/movements", .closeMealMonth, about: school, inputs: ofDay) {
+            try await ActLinesPage.movements(for: $0, database)
+        }
+        addSupplierPayments(to: &book)
+    }
+
+    private func addSupplierPayments(to book: inout RouteBook) {
+        let (database, school, form) = (database, RouteSubject.school(parameter: "school"), PaymentForm(database: database))
+        book.page("/ledger/schools/{school}/supplier", .closeMealMonth, about: school, inputs: SupplierPage.month) {
+            try await SupplierPage(for: $0, database)
+        }
+        book.page(
+            "/ledger/schools/{school}/supplier/details", .closeMealMonth, about: school, inputs: PartyForm.inputs.side.and(Input.saved)
+        ) {
+            try await PartyPage(for: $0, database)
+        }
+        book.form(
+            "/ledger/schools/{school}/supplier/details", .closeMealMonth, about: school, inputs: PartyForm.inputs,
+            again: { try await PartyPage(for: $0, database, errors: $1) }
+        ) { [outbox] in try await PartyForm.save($0, database, outbox) }
+        book.form(
+            "/ledger/schools/{school}/supplier/payments", .closeMealMonth, about: school, inputs: PaymentForm.fields,
+            again: { try await SupplierPage(for: $0, database, errors: $1) }
+        ) { try await form.record($0) }
+        book.page("/ledger/schools/{school}/supplier/payments/{order}", .closeMealMonth, about: school, inputs: Input.saved) {
+            try await SupplierPaymentPage(for: $0, database)
+        }
+        book.file("/ledger/schools/{school}/supplier/payments/{order}/order.txt", .closeMealMonth, about: school, holding: .noNames) {
+            try await form.order($0)
+        }
+        book.form(
+            "/ledger/schools/{school}/supplier/payments/{order}/reversal", .closeMealMonth, about: school, inputs: PaymentForm.reason,
+            again: { try await SupplierPaymentPage(for: $0, database, errors: $1) }
+        ) { try await form.reverse($0) }
+    }
+}

@@ -1,0 +1,111 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What a reader may know of a child: the topics granted to him, and whether he is the child himself.
+struct Sharing: Sendable, Equatable, Codable {
+    var isPupil = false
+    var diary = false
+    var remarks = false
+    var attendance = false
+    var meals = false
+    var purchases = false
+    var money = false
+    /// Nil in letters that were frozen before it was told of.
+    var certificate: Bool?
+    /// Whether he may tell the school of an absence; nil in letters, which do not offer it.
+    var tellsAbsence: Bool?
+    /// Whether he may read why the budget pays for meals; nil in letters, which never say it.
+    var benefitGrounds: Bool?
+
+    private static let ofGuardians: Set<Notice.Kind> = [.remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment]
+
+    func shows(_ notice: Notice) -> Bool { shows(notice.kind, audience: notice.audience, topic: notice.topic) }
+
+    func shows(_ kind: Notice.Kind, audience: Notice.Audience, topic: Topic) -> Bool {
+        // Twice on purpose: neither a wrong audience nor a wrong kind alone may show a remark to a pupil (JR-15).
+        if isPupil, audience == .guardians || Self.ofGuardians.contains(kind) { return false }
+        if !isPupil, audience == .pupil { return false }
+        if kind == .remark { return remarks }
+        switch topic {
+        case .diary: return diary
+        case .attendance: return attendance
+        case .meals: return meals
+        case .money: return money
+        case .certificate: return certificate ?? false
+        case .remarks: return remarks
+        case .messages, .portfolio: return false
+        }
+    }
+
+    /// A notice that he is shown, without what it says of a closed topic.
+    func told(_ notice: Notice) -> Notice {
+        var told = notice
+        switch notice.facts {
+        // What was taught in a missed lesson is the diary's.
+        case .attendance(var attendance) where !diary:
+            attendance.lessonTopic = nil
+            told.facts = .attendance(attendance)
+        // For which goods money came back is the meals'.
+        case .refund(let amount, _) where !purchases: told.facts = .refund(amount: amount, goods: "")
+        default: break
+        }
+        return told
+    }
+
+    /// Whether he can choose to be told of this at once; of nothing else he is.
+    func offers(_ kind: AlertKind) -> Bool {
+        switch kind {
+        case .passages, .absences: attendance
+        case .lessons, .marks, .books: diary
+        case .remarks: remarks || diary
+        case .meals: meals
+        case .money: money
+        case .contracts: certificate ?? false
+        case .messages, .announcements: true
+        }
+    }
+
+    func alerts(_ notice: Notice) -> Bool { shows(notice) && AlertKind(notice).map(offers) == true }
+
+    init(of viewer: Viewer, for child: UUID, on day: Day, in tx: borrowing Transaction) throws {
+        // Decisions about one child go by the day; the moment is not asked for.
+        let powers = try Directory.powers(of: viewer, about: [child], at: SchoolZone.moscow.start(of: day), on: day, in: tx)
+        self.init(of: viewer, for: child, by: powers)
+    }
+
+    /// Asked topic by topic of the one decision.
+    init(of viewer: Viewer, for child: UUID, by powers: Powers) {
+        isPupil = viewer.isPupil && viewer.personID == child
+        diary = powers.may(.seeDiary, child)
+        remarks = powers.may(.seeRemarks, child)
+        attendance = powers.may(.seeAttendance, child)
+        meals = powers.may(.seeMeals, child)
+        purchases = powers.may(.seePurchases, child)
+        money = powers.may(.seeMoney, child)
+        certificate = powers.may(.seeContracts, child)
+        tellsAbsence = powers.may(.sendAbsenceNotes, child)
+        benefitGrounds = powers.may(.seeBenefitGrounds, child)
+    }
+
+    /// Whether it opens everything that another one opened.
+    func covers(_ other: Sharing) -> Bool {
+        let topics: [KeyPath<Sharing, Bool>] = [\.diary, \.remarks, \.attendance, \.meals, \.purchases, \.money]
+        return isPupil == other.isPupil && (certificate == true || other.certificate != true)
+            && topics.allSatisfy { self[keyPath: $0] || !other[keyPath: $0] }
+    }
+
+    /// What a guardian's letter may tell.
+    init(guardianWith topics: Set<Topic>) {
+        diary = topics.contains(.diary)
+        remarks = topics.contains(.remarks)
+        attendance = topics.contains(.attendance)
+        meals = topics.contains(.meals)
+        purchases = meals
+        money = topics.contains(.money)
+        certificate = topics.contains(.certificate)
+    }
+}

@@ -1,0 +1,132 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Web
+
+extension KidView {
+    fileprivate var named: WaitsForReader.Child { .init(name: childName, accent: accent) }
+}
+
+extension WaitsForReader {
+    /// What cannot wait first: a child that the school misses, money that does not reach for tomorrow, an earlier absence without a note.
+    ///
+    /// - Parameter low: the sums below which the guardians wanted to be told, where an account has fallen below one lately.
+    static func all(
+        of children: some Sequence<(ChildDay, KidView)>, low: [UUID: Money], _ stopped: ReturnedAddresses.Stopped?, _ words: Words,
+        _ visit: Visit
+    ) -> [WaitsForReader] {
+        let kids = Array(children)
+        let missed = kids.compactMap { day, kid -> WaitsForReader? in
+            guard let address = kid.absencePath, day.isToday, day.isMissed else { return nil }
+            return WaitsForReader(
+                text: words.tr("%@: the school does not know why the child is not there.", kid.childName),
+                action: words.tr("Tell the school"), address: address, child: kid.named, headline: words.tr("not in class"),
+                detail: words.tr("the school does not know why"))
+        }
+        let silent = stopped.map {
+            WaitsForReader(text: $0.words(visit), action: words.tr("Look what to do"), address: "/notifier/letters")
+        }
+        return missed + kids.compactMap { money($0, $1, below: low[$0.child.id], words) } + kids.compactMap { unexplained($0, $1, words) }
+            + [silent].compactMap(\.self)
+    }
+
+    private static func money(_ day: ChildDay, _ kid: KidView, below: Money?, _ words: Words) -> WaitsForReader? {
+        guard let free = day.account?.free else { return nil }
+        func waits(_ note: String, _ headline: String, _ detail: String?) -> WaitsForReader {
+            WaitsForReader(
+                text: "\(kid.childName): \(note)", action: words.tr("Top up"), address: KidView.topUpPath(of: day.child.id),
+                child: kid.named, headline: headline, detail: detail)
+        }
+        if kid.isAlarm {
+            let overdrawn = words.tr("the account is overdrawn")
+            let note = kid.moneyNote.isEmpty ? overdrawn : kid.moneyNote
+            guard let meals = day.mealsOfDay, meals > .zero else { return waits(note, overdrawn, words.format.money(free)) }
+            let when = day.nextDayOfMeals.map { words.when($0, seenFrom: day.zone.day(of: day.now)) }
+            return waits(
+                note, words.tr("%@ short", words.format.money(meals - free)),
+                when.map { words.tr("for meals %@", $0) } ?? words.tr("for a day’s meals"))
+        }
+        guard let below, free < below else { return nil }
+        let (left, named) = (words.format.money(free), words.format.money(below))
+        return waits(
+            words.tr("%@ is left, less than the %@ of which you wanted to be told", left, named), words.tr("%@ is left", left),
+            words.tr("you asked to be told below %@", named))
+    }
+
+    /// The last of the days before on which lessons were missed, until there is a note or the teacher has given a reason.
+    private static func unexplained(_ day: ChildDay, _ kid: KidView, _ words: Words) -> WaitsForReader? {
+        let missed = day.earlier.filter { $0.attendance != nil }
+        guard kid.absencePath != nil, day.isToday, let last = missed.map(\.day).max() else { return nil }
+        let lessons = words.trn(missed.count { $0.day == last }, "%d lesson missed", "%d lessons missed")
+        let (headline, detail) = (words.tr("absent without a note"), "\(words.when(last, seenFrom: day.day)), \(lessons)")
+        return WaitsForReader(
+            text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Write a note"),
+            address: Routes.address("/journal/children/{child}/absence", day.child.id, query: ["day": last]), child: kid.named,
+            headline: headline, detail: detail)
+    }
+
+    /// Documents for free meals that end soon, the newest warning of each category. Notifier does not hear of the next document, so a
+    /// line stays through the last day.
+    static func documents(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {
+        var lines: [WaitsForReader] = []
+        for (day, kid) in children where day.isToday {
+            var categories: Set<String> = []
+            for notice in waiting.reversed() where notice.childID == day.child.id && notice.schoolID == day.child.schoolID {
+                guard case .documentEnds(let category, let lastDay) = notice.facts, day.sharing.shows(notice), day.modules.tells(notice),
+                    categories.insert(category).inserted
+                else { continue }
+                let headline = words.tr("the document for free meals ends")
+                let title = day.sharing.benefitGrounds == true ? "«\(category)», " : ""
+                let detail = title + words.tr("until %@: bring a new one if you have not yet", words.format.date(lastDay))
+                lines.append(
+                    WaitsForReader(
+                        text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Whom to ask about it"),
+                        address: Routes.address("/canteen/children/{child}/menu", day.child.id, fragment: "ask"), child: kid.named,
+                        headline: headline, detail: detail))
+            }
+        }
+        return lines
+    }
+
+    /// Contracts that wait for the family: a split without a parent's yes, and a prolongation that silence accepts (CE-7, SE-17).
+    static func contracts(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {
+        children.flatMap { day, kid in
+            waiting.filter { $0.childID == day.child.id && day.isToday && day.sharing.shows($0) }.compactMap { notice -> WaitsForReader? in
+                switch notice.facts {
+                case .certificate(.splitWaits(let programme, let parents, let contract)):
+                    let text = words.certificate(.splitWaits(programme: programme, parents: parents, contractID: contract))
+                    return WaitsForReader(
+                        text: "\(kid.childName). \(text).", action: words.tr("Answer"),
+                        address: Routes.address("/journal/children/{child}/contracts/{contract}", day.child.id, contract),
+                        child: kid.named, headline: words.tr("the contract waits for your yes"),
+                        detail: words.tr("«%@», you would pay %@", programme, words.format.money(parents)))
+                case .enrolment(.prolonged, let programme, let until?):
+                    let text = words.tr(
+                        "The contract for «%@» goes on by itself unless you refuse it until %@", programme, words.format.date(until))
+                    return WaitsForReader(
+                        text: "\(kid.childName). \(text).", action: words.tr("Open the contract"),
+                        address: Routes.address("/journal/contracts", query: ["tab": "waiting"]), child: kid.named,
+                        headline: words.tr("the contract goes on"),
+                        detail: words.tr("«%@», you can refuse until %@", programme, words.format.date(until)))
+                default: return nil
+                }
+            }
+        }
+    }
+}
+
+extension ChildDay {
+    /// The day itself while it has lessons ahead and no meal with the class is paid.
+    fileprivate var nextDayOfMeals: Day? {
+        let hasEaten = notices.contains { if case .purchase(_, .collective, _) = $0.facts { true } else { false } }
+        return next?.day == day && !hasEaten && !isExcused ? day : nextSchoolDay
+    }
+
+    /// Whether the latest lesson with an entry in the register was missed without a reason or note, and the child is not in the building.
+    fileprivate var isMissed: Bool {
+        guard let last = notices.compactMap(\.attendance).max(by: { $0.lessonNumber < $1.lessonNumber }) else { return false }
+        if case .inside = presence { return false }
+        return last.state == .absent && !absences.contains { $0.contains(last.lessonNumber) }
+    }
+}

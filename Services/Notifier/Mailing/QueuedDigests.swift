@@ -1,0 +1,57 @@
+import Events
+import Foundation
+import Messaging
+import Postgres
+
+/// Keeps the rows of `digest` in step with their letters in the queue.
+enum QueuedDigests {
+    /// Writes down which letters the mail server took, and which it never will.
+    static func note(_ ended: [TriedLetter], at now: Date, _ outbox: Outbox, in tx: borrowing Transaction) throws {
+        let sent = ended.filter { $0.outcome == .sent }.map(\.letter.id)
+        if !sent.isEmpty {
+            let settled = try tx.records(
+                """
+                update digest set state = 'sent', sent_at = \(now) where id = any(\(sent)) and state = 'queued'
+                returning id, person_id, day, rhythm, notices
+                """
+            ) { row in
+                try DigestSent(
+                    digestID: row["id"], guardianID: row["person_id"], day: row["day"],
+                    kind: row["rhythm", as: String.self] == Rhythm.weekly.rawValue ? .weekly : .daily, notices: row["notices"], sentAt: now)
+            }
+            try outbox.publish(settled, in: tx)
+        }
+        let refused = ended.filter { $0.outcome != .sent }.map(\.letter.id)
+        if !refused.isEmpty { try tx.execute("update digest set state = 'refused' where id = any(\(refused)) and state = 'queued'") }
+    }
+
+    /// Takes letters back that have not gone out: the next one tells what they would have told.
+    ///
+    /// - Returns: whose they were, and from when on they told.
+    @discardableResult
+    static func withdraw(
+        _ kinds: [DigestKind] = DigestKind.allCases, from people: [UUID], in tx: borrowing Transaction
+    ) throws -> [UUID: Date] {
+        let letters = try tx.rows(
+            """
+            select id from letter
+            where person_id = any(\(people)) and kind = \(LetterKind.digest.rawValue) and state = 'waiting' and not may_have_arrived
+                and split_part(name, '.', 3) <> all(\(DigestKind.allCases.filter { !kinds.contains($0) }.map(\.rawValue)))
+            for update
+            """, as: UUID.self)
+        guard !letters.isEmpty else { return [:] }
+        try LetterQueue.withdraw(letters, in: tx)
+        let withdrawn = try tx.rows(
+            "update digest set state = 'refused' where id = any(\(letters)) returning person_id, since", as: UUID.self, Date.self)
+        guard withdrawn.count < letters.count else { return Dictionary(withdrawn, uniquingKeysWith: min) }
+        // A letter to a further address has no row of its own, and the one to the first may have gone out.
+        let further = try tx.rows(
+            """
+            select person_id, max(since) from digest
+            where state = 'sent' and rhythm = any(\(kinds.map(\.rawValue))) and person_id in (
+                select l.person_id from letter l where l.id = any(\(letters)) and not exists (select from digest d where d.id = l.id))
+            group by person_id
+            """, as: UUID.self, Date.self)
+        return Dictionary(withdrawn + further) { ofFirst, _ in ofFirst }
+    }
+}
