@@ -13,7 +13,7 @@ enum HelpRoutes {
         for guide in Guide.allCases {
             book.open(.get, guide.address) { .page(GuidePage(guide, for: $0)) }
         }
-        let folder = NotifierService.bundle.bundleURL.appendingPathComponent("Views/help/videos")
+        let folder = Bundle.module.bundleURL.appendingPathComponent("Views/help/videos")
         let names = Set((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
         book.open(.get, "/notifier/help/videos/{file}") { visit in
             let name = try visit.parameter("file")
