@@ -137,6 +137,18 @@ private struct OutingInputs: Inputs {
         #expect(errors { _ = try reader(["kind": "too long"]).read(kind.explained(.verbatim("One"))) } == ["kind": "One"])
     }
 
+    @Test("a raw text is what was sent, and an empty one differs from none") func raw() {
+        let form = reader(["to": " a  b ", "again": ""])
+        #expect(form[Input.raw("to")] == " a  b ")
+        #expect(form[Input.raw("to", isTrimmed: true, cutTo: 3)] == "a  ")
+        #expect(form[Input.raw("again")] == "")
+        #expect(form[Input.raw("why")] == nil)
+    }
+
+    @Test("a line can keep the spaces within it") func spaces() {
+        #expect(read(Input.line("number", maximumLength: 10, keepsSpaces: true), " 17  A ") == "17  A")
+    }
+
     @Test("the rows of a table are found, and each has its own error") func rows() {
         let form = reader(["mark-a": "5", "mark-b": "6", "mark-c": "", "marker": "2"])
         var errors = FieldErrors()

@@ -45,11 +45,15 @@ extension Input {
 
 extension Input<String> {
     /// One line: spaces around it are dropped, and any run of spaces or line ends within it is one space.
-    public static func line(_ name: String, _ label: Phrase? = nil, maximumLength: Int, hint: Phrase? = nil) -> Input {
+    /// With `keepsSpaces` those within it stay, for a text that is compared with what is stored.
+    public static func line(
+        _ name: String, _ label: Phrase? = nil, maximumLength: Int, keepsSpaces: Bool = false, hint: Phrase? = nil
+    ) -> Input {
         let definition = InputDefinition(
             name: name, control: .line, label: label, hint: hint, missing: .tr("Fill this in."), summary: "a line of text",
             maximumLength: maximumLength)
-        return typed(definition, write: { text, _ in text }, read: { $0 })
+        let tidy: @Sendable (String) -> String = { keepsSpaces ? TypedText.lines($0) : TypedText.line($0) }
+        return typed(definition, tidy: tidy, write: { text, _ in text }, read: { $0 })
     }
 
     /// Several lines: spaces around them are dropped, and every line ends with a line feed alone.
@@ -66,6 +70,25 @@ extension Input<String> {
             name: name, control: .password, label: label, hint: hint, missing: .tr("Fill this in."), summary: "a secret",
             maximumLength: maximumLength)
         return typed(definition, tidy: { $0 }, write: { _, _ in "" }, read: { $0 })
+    }
+
+    /// A text as it was sent, for a command that checks it itself. An empty text is a value too, and none is refused.
+    ///
+    /// `isTrimmed` drops the spaces around it; `cutTo` then drops what stands behind so many characters.
+    public static func raw(
+        _ name: String, _ label: Phrase? = nil, isTrimmed: Bool = false, cutTo length: Int? = nil, hint: Phrase? = nil
+    ) -> Input {
+        let definition = InputDefinition(
+            name: name, control: .line, label: label, hint: hint, missing: .tr("Fill this in."), summary: "a text",
+            maximumLength: length, autocomplete: nil)
+        return Input(
+            definition: definition,
+            parse: { sent, _ in
+                guard let text = sent.texts.first else { return nil }
+                let kept = isTrimmed ? text.trimmingCharacters(in: .whitespacesAndNewlines) : text
+                return length.map { String(kept.prefix($0)) } ?? kept
+            },
+            write: { text, _ in text })
     }
 
     /// The number of an account or a document, however its digits are grouped: «1577-720-574», «№ 1577 720 574».
