@@ -54,14 +54,14 @@ struct CanteenRoutes {
         book.page("/canteen/kitchen", .editMenu, about: .anySchool) { try await KitchenPage(for: $0, database) }
         book.form(
             "/canteen/kitchen/products", .editMenu, about: .anySchool,
-            again: { visit, errors in try await KitchenPage(for: visit, database, typed: visit.form(), errors: errors) }
+            again: { try await KitchenPage(for: $0, database, errors: $1) }
         ) { try await kitchen.put($0) }
         book.post("/canteen/kitchen/products/{product}/end", .editMenu, about: .anySchool) { try await kitchen.set(isEnded: true, $0) }
         book.post("/canteen/kitchen/products/{product}/return", .editMenu, about: .anySchool) { try await kitchen.set(isEnded: false, $0) }
         for door in [ListDoor.menus, .products] { door.add(to: &book, database, outbox, pages) }
         book.form(
             "/canteen/kitchen/lending", .editMenu, about: .anySchool,
-            again: { visit, errors in try await KitchenPage(for: visit, database, typed: visit.form(), errors: errors) }
+            again: { try await KitchenPage(for: $0, database, errors: $1) }
         ) { try await kitchen.lend($0) }
         let rations = RationsForm(database: database)
         book.page("/canteen/rations", .editMenu, about: .anySchool, inputs: Input.saved) { try await RationsPage(for: $0, database) }

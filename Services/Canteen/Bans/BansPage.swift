@@ -150,17 +150,20 @@ extension BansPage {
 
 /// Banning and lifting, from the page or by a program.
 struct BansForm {
+    private static let product = Input.identifier("product")
+    private static let group = Input.raw("group", isTrimmed: true)
+
     let database: Database
     let outbox: Outbox
 
     /// `product` names one product on sale by its id, `group` a group of the buffet by its name.
     func set(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
-        let product = form["product"].flatMap { UUID(uuidString: $0) }
-        let group = (form["group"] ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
+        let form = try await visit.formReader()
+        let product = form[Self.product]
+        let group = form[Self.group] ?? ""
         let wrong =
-            if form["product"] != nil {
+            if form.has(Self.product) {
                 FieldErrors(["product": visit.tr("The buffet sells this no more.")])
             } else if !group.isEmpty {
                 FieldErrors(["group": visit.tr("The buffet has no such group.")])
@@ -173,7 +176,7 @@ struct BansForm {
             // Only what can be chosen: a ban of what is spelt otherwise at the till would be no ban.
             let goods = try Product.all(of: record.schoolID, in: tx)
             let ban: Ban? =
-                if form["product"] != nil {
+                if form.has(Self.product) {
                     goods.first { $0.id == product }.map { Ban(scope: .product, name: $0.name) }
                 } else {
                     goods.first { !group.isEmpty && Ban.key($0.group) == Ban.key(group) }.map { Ban(scope: .group, name: $0.group) }

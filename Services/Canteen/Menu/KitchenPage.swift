@@ -66,11 +66,12 @@ struct KitchenPage: Page {
 }
 
 extension KitchenPage {
-    init(for visit: Visit, _ database: Database, typed: Form? = nil, errors: FieldErrors = FieldErrors()) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
         let changed = visit.query(Self.changed)
         let read = try await database.read { tx -> Reading in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
-            let day = visit.day("day") ?? school.zone.day(of: visit.now)
+            let day = visit.query(CanteenInputs.day) ?? school.zone.day(of: visit.now)
             return Reading(
                 school: school.id, day: day, served: try MenuOfDay.served(school: school.id, day: day, in: tx),
                 neighbours: try MenuOfDay.neighbours(school: school.id, day: day, in: tx),
@@ -99,33 +100,19 @@ extension KitchenPage {
                 isEnded: $0.isEnded)
         }
         hasProducts = !products.isEmpty
-        let chosen = typed == nil ? read.products.first { $0.id.text == visit.query("product")?.lowercased() } : nil
+        let chosen = form.typed == nil ? read.products.first { $0.id == visit.query(KitchenInputs.product) } : nil
         count = read.products.count { !$0.isEnded }
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         isBuffetOpen = changed != nil
         isFormOpen = chosen != nil || errors.messages.keys.contains { $0 != "lend" }
         isLendingOpen = saved != nil || errors["lend"] != nil
         fields = [
-            .text(
-                "name", visit.tr("Product"), value: typed?["name"] ?? chosen?.name ?? "",
-                wrong: errors["name"], autocomplete: "off", most: 80, isRequired: true),
-            .text(
-                "group", visit.tr("Group"), value: typed?["group"] ?? chosen?.group ?? "",
-                hint: visit.tr("Goods of one group lie together at the till."), most: 80),
-            .money(
-                "price", visit.tr("Price"), value: typed?["price"] ?? chosen.map { visit.format.amount($0.price) } ?? "",
-                wrong: errors["price"], isRequired: true),
-            .text(
-                "allergens", visit.tr("Allergens"), value: typed?["allergens"] ?? chosen?.allergens ?? "",
-                hint: visit.tr("As on the label: milk, gluten. Write «none» if there are none. Empty leaves what was known."),
-                wrong: errors["allergens"], most: Product.longestAllergens),
+            form.field(KitchenInputs.name, chosen?.name), form.field(KitchenInputs.group, chosen?.group),
+            form.field(KitchenInputs.price, chosen?.price), form.field(KitchenInputs.allergens, chosen?.allergens),
         ]
         menuLists = ListDoor.menus.address(of: read.school)
         priceLists = ListDoor.products.address(of: read.school)
-        lend = .money(
-            "lend", visit.tr("How much a child may buy beyond his money while there is no network"),
-            value: typed?["lend"] ?? visit.format.amount(read.lend), hint: visit.tr("0: nothing is sold on trust. It becomes a debt on his account."),
-            wrong: errors["lend"], isRequired: true)
+        lend = form.field(KitchenInputs.lend, read.lend)
         missing = read.next.map { next in
             visit.tr(
                 "There is no menu for %@ yet. The federal monitoring wants it until %@.", visit.format.longDate(next.day),
@@ -154,17 +141,8 @@ struct KitchenForm {
     let database: Database
 
     func put(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let name = (form["name"] ?? "").trimmingCharacters(in: .whitespaces)
-        let price = Money(form["price"] ?? "")
-        var errors = FieldErrors()
-        if name.isEmpty || name.count > 80 { errors["name"] = visit.tr("A name of up to 80 letters.") }
-        if price.map({ $0 <= .zero }) ?? true { errors["price"] = visit.tr("A price above zero.") }
-        let allergens = (form["allergens"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        if allergens.count > Product.longestAllergens { errors["allergens"] = visit.tr("Allergens are named in up to 120 letters.") }
-        try errors.throwIfAny()
-        guard let price else { throw errors }
-        let group = String((form["group"] ?? "").trimmingCharacters(in: .whitespaces).prefix(80))
+        let (name, group, price, allergens) = try await visit.formReader()
+            .read(KitchenInputs.name, KitchenInputs.group, KitchenInputs.price, KitchenInputs.allergens)
         let product = try await database.transaction { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             _ = try Product.put(name, group: group, price: price, allergens: allergens, school: school.id, in: tx)
@@ -175,9 +153,7 @@ struct KitchenForm {
 
     /// What a till may do while nobody can be asked.
     func lend(_ visit: Visit) async throws -> Answer {
-        guard let sum = Money(try await visit.form()["lend"] ?? ""), sum >= .zero, sum <= OfflineRules.maximumLend else {
-            throw FieldErrors(["lend": visit.tr("A sum from 0 to %@.", visit.format.money(OfflineRules.maximumLend))])
-        }
+        let sum = try await visit.formReader().read(KitchenInputs.lend)
         try await database.transaction { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             try OfflineRules(lend: sum).save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)

@@ -73,7 +73,7 @@ struct MealsPage: Page {
 
 extension MealsPage {
     init(for visit: Visit, children: [UUID]?, school chosen: UUID? = nil, _ database: Database) async throws {
-        let day = visit.day("day") ?? visit.today
+        let day = visit.query(CanteenInputs.day) ?? visit.today
         let read = try await database.read(keepingPlans: true) { tx in try Reading(children, chosen, on: day, for: visit, in: tx) }
         title = visit.tr("Meals")
         days = Self.pager(visit, day, read.neighbours)

@@ -66,6 +66,10 @@ struct PurchasesPage: Page {
 }
 
 extension PurchasesPage {
+    /// `2026-11`, read as the first day of that month.
+    private static let askedMonth = Input.line("month", maximumLength: 7)
+        .converted(.tr("Choose one."), read: { Day($0 + "-01") }, written: { String($0.iso.prefix(7)) })
+
     private struct Reading: Sendable {
         let child: ChildRecord?
         let heading: String?
@@ -78,7 +82,7 @@ extension PurchasesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let child = try visit.uuid("child")
         let today = visit.today
-        let asked = visit.query("month").flatMap { Day($0 + "-01") } ?? today
+        let asked = visit.query(Self.askedMonth) ?? today
         let first = Day(year: asked.year, month: asked.month, day: 1) ?? today
         let next = Self.month(after: first)
         let viewer = visit.viewer

@@ -93,9 +93,9 @@ struct TillAPI {
     /// By `card`, by `person`, or, to `find` him, by surname, account number or pupil code.
     func buyer(_ visit: Visit) async throws -> Answer {
         let till = try await self.till(visit)
-        if let text = visit.query("find") { return try await find(text, at: till) }
-        let chosen = visit.query("person").flatMap(UUID.init(uuidString:))
-        let card = visit.query("card") ?? ""
+        if let text = visit.query(BuyerInputs.search) { return try await find(text, at: till) }
+        let chosen = visit.query(BuyerInputs.person)
+        let card = visit.query(BuyerInputs.card) ?? ""
         guard chosen != nil || CardHolder.isNumber(card) else { throw Problem(.unprocessableContent, "This is no card number") }
         let found = try await database.read { tx -> Buyer? in
             let found =

@@ -128,8 +128,8 @@ extension TillPage {
         for visit: Visit, _ database: Database, card: String? = nil, person: UUID? = nil, typed: Form? = nil, paid: String? = nil,
         refused: String? = nil, secondPortion: SecondPortion? = nil
     ) async throws {
-        let code = (card ?? visit.query("card") ?? "").trimmingCharacters(in: .whitespaces)
-        let chosen = person ?? (card == nil ? visit.query("person").flatMap(UUID.init(uuidString:)) : nil)
+        let code = (card ?? visit.query(BuyerInputs.card) ?? "").trimmingCharacters(in: .whitespaces)
+        let chosen = person ?? (card == nil ? visit.query(BuyerInputs.person) : nil)
         let read = try await database.read { tx -> Reading in
             guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first else { throw Problem.notFound }
             let day = school.zone.day(of: visit.now)
@@ -217,6 +217,7 @@ extension TillPage {
 
     /// The child's own meals, then the buffet; what others eat comes last.
     private static func shelves(_ read: Reading, _ typed: Form?, _ visit: Visit) -> [Shelf] {
+        let form = FormRenderer(for: visit, typed: typed)
         func tile(_ item: TillAPI.Goods.Item, _ name: String) -> Tile {
             let isBanned = read.banned.contains(item.item)
             let isMeal = read.served.contains { $0.id == item.item }
@@ -225,7 +226,7 @@ extension TillPage {
             return Tile(
                 item: item.item.text, name: name, price: visit.format.money(item.price), kopecks: item.price.kopecks,
                 // What may not be sold leaves the bill, so that the rest can be paid at once.
-                quantity: isBanned ? "" : typed?["item-\(item.item.text)"] ?? "",
+                quantity: isBanned ? "" : form.text(TillForm.quantity.row(item.item.text)),
                 ban: isBanned ? visit.tr("banned by the parents") : nil, care: care(for: item, read, visit),
                 unchecked: unchecked(in: item, read, visit),
                 served: isServed ? visit.tr("already had today") : nil, coveredMeal: isCovered ? item.group : nil)
@@ -338,18 +339,25 @@ struct AccountHint: Sendable, Equatable {
 
 /// Selling from the cashier's page.
 struct TillForm {
+    /// Any number is read: `SellGoods` refuses a wrong one with its own reason.
+    static let quantity = Input.whole("item-{row}", in: Int.min...Int.max)
+    private static let sale = Input.identifier("sale")
+    /// The meals of which a second portion is confirmed, with spaces between them.
+    private static let secondPortions = Input.raw("second")
+    private static let reason = Input.raw("reason", isTrimmed: true, cutTo: 80)
+    private static let till = Input.identifier("till")
+
     let database: Database
     let outbox: Outbox
 
     func sell(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let card = form["card"] ?? ""
-        let person = form["person"].flatMap(UUID.init(uuidString:))
+        let form = try await visit.formReader()
+        let card = form[BuyerInputs.card] ?? ""
+        let person = form[BuyerInputs.person]
         let buyer = person.map { SellGoods.Buyer.person($0) } ?? (CardHolder.isNumber(card) ? .card(card) : nil)
-        guard let buyer, let sale = form["sale"].flatMap(UUID.init(uuidString:)) else { throw Problem.badRequest }
-        let lines = form.values.compactMap { name, values -> Basket.Line? in
-            guard name.hasPrefix("item-"), let item = UUID(uuidString: String(name.dropFirst(5))),
-                let quantity = values.first.flatMap({ Int($0) }), quantity != 0
+        guard let buyer, let sale = form[Self.sale] else { throw Problem.badRequest }
+        let lines = form.rows(of: Self.quantity).compactMap { row -> Basket.Line? in
+            guard let item = UUID(uuidString: row), let quantity = form[Self.quantity.row(row)], quantity != 0
             else { return nil }
             return Basket.Line(item: item, quantity: quantity)
         }.sorted { $0.item.uuidString < $1.item.uuidString }
@@ -359,7 +367,8 @@ struct TillForm {
         }
         guard let (school, till) = place else { throw Problem.notFound }
         // The page always sends `second`, empty at first; a program that does not is never asked.
-        let confirmed = form.values["second"].map { Set($0.flatMap { $0.split(separator: " ") }.compactMap { MealKind(rawValue: String($0)) }) }
+        let confirmed = form.form.values[Self.secondPortions.name]
+            .map { Set($0.flatMap { $0.split(separator: " ") }.compactMap { MealKind(rawValue: String($0)) }) }
         let sell = SellGoods(
             saleID: sale, school: school, till: till, buyer: buyer, basket: Basket(lines: lines), kind: .personal, soldAt: nil,
             localSequence: nil, soldBy: visit.viewer.personID, secondPortions: confirmed)
@@ -369,27 +378,31 @@ struct TillForm {
             let isPaid = ended.state == .completed
             return .page(
                 try await TillPage(
-                    for: visit, database, card: isPaid ? "" : card, person: isPaid ? nil : person, typed: isPaid ? nil : form, paid: isPaid ? words : nil,
+                    for: visit, database, card: isPaid ? "" : card, person: isPaid ? nil : person,
+                    typed: isPaid ? nil : form.form, paid: isPaid ? words : nil,
                     refused: isPaid ? nil : words), isPaid ? .ok : .conflict)
         } catch SellGoods.Refused.alreadyServed(let servings) {
             let meals = ([TillAPI.mealNames(of: servings)] + (confirmed ?? []).map(\.rawValue).sorted()).joined(separator: " ")
             let words = visit.tr("Not sold: the child has had this meal today. For a second portion press the button under the bill.")
             return .page(
                 try await TillPage(
-                    for: visit, database, card: card, person: person, typed: form, refused: words, secondPortion: .init(meals: meals)),
+                    for: visit, database, card: card, person: person, typed: form.form, refused: words,
+                    secondPortion: .init(meals: meals)),
                 .conflict)
         } catch let refused as SellGoods.Refused {
             let problem = TillAPI.problem(refused)
             return .page(
-                try await TillPage(for: visit, database, card: card, person: person, typed: form, refused: visit.tr(problem.title)), problem.status)
+                try await TillPage(
+                    for: visit, database, card: card, person: person, typed: form.form,
+                    refused: visit.tr(problem.title)), problem.status)
         }
     }
 
     /// The last sale was a mistake: it is taken back, and says why.
     func undo(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let undo = UndoSale(
-            saleID: try visit.uuid("sale"), reason: String((form["reason"] ?? "").trimmingCharacters(in: .whitespaces).prefix(80)),
+            saleID: try visit.uuid("sale"), reason: form[Self.reason] ?? "",
             by: visit.viewer.personID)
         guard !undo.reason.isEmpty else { throw Problem(.unprocessableContent, "Say why it was a mistake") }
         do {
@@ -402,10 +415,10 @@ struct TillForm {
 
     /// Says which till this browser is; it is remembered there for a year.
     func choose(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let chosen = try await database.read { tx -> Till? in
             guard let school = try Directory.schools(of: visit.viewer, .sellAtTill, in: tx).first?.id else { return nil }
-            return try Till.all(of: school, in: tx).first { $0.id.text == form["till"]?.lowercased() }
+            return try Till.all(of: school, in: tx).first { $0.id == form[Self.till] }
         }
         guard let chosen else { throw Problem.notFound }
         return .seeOther("/canteen/till").settingCookie(TillPage.cookie, chosen.id.text, seconds: 365 * 86_400)
