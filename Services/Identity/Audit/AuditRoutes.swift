@@ -7,15 +7,23 @@ import Web
 
 /// The log of changes, for whoever administers a school.
 struct AuditRoutes: Sendable {
+    private static let search = Input.raw("q", cutTo: 100)
+    private static let firstDay = Input.raw("from", cutTo: 20)
+    private static let lastDay = Input.raw("to", cutTo: 20)
+    private static let person = Input.identifier("person")
+    private static let kind = Input.line("kind", maximumLength: 40)
+        .converted(.tr("Choose one."), read: { AuditKind(rawValue: $0) }, written: { $0.rawValue })
+    private static let after = Input.identifier("after")
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
         book.page("/identity/audit", .administer, about: .anySchool) { visit in
             var filter = AuditFilter(
-                text: String((visit.query("q") ?? "").prefix(100)), fromText: String((visit.query("from") ?? "").prefix(20)),
-                toText: String((visit.query("to") ?? "").prefix(20)))
-            filter.person = visit.query("person").flatMap { UUID(uuidString: $0) }
-            filter.kind = visit.query("kind").flatMap(AuditKind.init(rawValue:))
+                text: visit.query(Self.search) ?? "", fromText: visit.query(Self.firstDay) ?? "",
+                toText: visit.query(Self.lastDay) ?? "")
+            filter.person = visit.query(Self.person)
+            filter.kind = visit.query(Self.kind)
             var wrong: [String: String] = [:]
             func day(_ field: String, _ text: String) -> Day? {
                 guard !text.isEmpty else { return nil }
@@ -27,7 +35,7 @@ struct AuditRoutes: Sendable {
             }
             let (first, last) = (day("from", filter.fromText), day("to", filter.toText))
             if let first, let last, last < first { wrong["to"] = visit.tr("The period ends before it begins.") }
-            let (zone, viewer, after) = (visit.zone, visit.viewer.personID, visit.query("after").flatMap { UUID(uuidString: $0) })
+            let (zone, viewer, after) = (visit.zone, visit.viewer.personID, visit.query(Self.after))
             let (isWrong, asked) = (!wrong.isEmpty, filter)
             let found = try await cabinet.database.read { transaction -> ([AuditLog.Entry], PersonName?, Bool) in
                 var log = AuditLog(schools: try SchoolsOf.keeper(viewer, Role.administering, in: transaction))

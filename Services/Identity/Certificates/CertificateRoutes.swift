@@ -8,13 +8,17 @@ import Web
 
 /// «Сертификат» of a child: the e-mail for access, the consents, what applications need, and the certificate itself (ID-36 to ID-39).
 struct CertificateRoutes: Sendable {
+    private static let done = Input.raw("done")
+    private static let back = Input.raw("back")
+    private static let password = Input.raw("password")
+
     let cabinet: Cabinet
     let pages: Pages
 
     func add(to book: inout RouteBook) {
         let child = RouteSubject.child(parameter: "child")
         book.page("/identity/children/{child}/certificate", .keepParticulars, about: child) { visit in
-            try await page(visit, done: visit.query("done") == nil ? nil : visit.tr("The particulars are saved."))
+            try await page(visit, done: visit.query(Self.done) == nil ? nil : visit.tr("The particulars are saved."))
         }
         book.get("/identity/children/{child}/certificate/part", .keepParticulars, about: child) { visit in
             let text = pages.render(try await page(visit), template: "certificates/part", language: visit.language)
@@ -22,18 +26,18 @@ struct CertificateRoutes: Sendable {
         }
         book.form(
             "/identity/children/{child}/certificate/particulars", .keepParticulars, about: child,
-            again: { visit, errors in try await page(visit, typed: visit.form(), errors: errors) }
+            again: { visit, errors in try await page(visit, typed: visit.formReader(), errors: errors) }
         ) { visit in
-            let form = try await visit.form()
+            let form = try await visit.formReader()
             let (id, viewer, now) = (try visit.uuid("child"), visit.viewer.personID, visit.now)
             let particulars: Particulars
             do {
-                particulars = try Particulars { form[$0.rawValue] }
+                particulars = try Particulars { form[$0.input] }
             } catch let error as Particulars.TooLong {
                 throw FieldErrors([error.item.rawValue: visit.tr("That is longer than %@ characters.", Particulars.most)])
             }
             // The form of the family's one page says `back`. It has no address, which is chosen on that page, and it tells who sees the data.
-            let (isOfOnePage, outbox) = (form["back"] != nil, cabinet.outbox)
+            let (isOfOnePage, outbox) = (form.has(Self.back), cabinet.outbox)
             try await cabinet.database.transaction { transaction in
                 var values = particulars.values
                 if isOfOnePage { values[.address] = try Particulars.read(guardian: viewer, child: id, in: transaction)[.address] }
@@ -53,7 +57,7 @@ struct CertificateRoutes: Sendable {
         let id = try visit.uuid("child")
         let command = PrintCertificate(
             guardianID: visit.viewer.personID, sessionID: visit.viewer.sessionID,
-            password: (try await visit.form())["password"] ?? "", now: visit.now)
+            password: try await visit.formReader()[Self.password] ?? "", now: visit.now)
         let printed: PrintCertificate.Printed
         do {
             printed = try await command.run(cabinet.database, cabinet.outbox, cabinet.bench, cabinet.common)
@@ -108,7 +112,7 @@ struct CertificateRoutes: Sendable {
     }
 
     private func page(
-        _ visit: Visit, done: String? = nil, typed: Form? = nil, errors: FieldErrors = FieldErrors()
+        _ visit: Visit, done: String? = nil, typed: FormReader? = nil, errors: FieldErrors = FieldErrors()
     ) async throws -> CertificatePage {
         CertificatePage(visit, try await reading(visit), done: done, typed: typed, errors: errors)
     }

@@ -8,6 +8,14 @@ import Web
 
 /// Consents: decided by those they concern, read by the school, worded by those who administer it.
 struct ConsentRoutes: Sendable {
+    private static let done = Input.raw("done")
+    private static let isGiven = Input.choice("given", among: [("yes", true, nil), ("no", false, nil)])
+    /// A school's identifier, or `all` for the whole installation.
+    private static let school = Input.raw("school")
+    private static let textPurpose = Input.choice("purpose", of: ConsentPurpose.allCases)
+    private static let title = Input.raw("title", cutTo: 30_000)
+    private static let text = Input.raw("text", cutTo: 30_000)
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
@@ -53,13 +61,13 @@ struct ConsentRoutes: Sendable {
             return page
         }
         book.page("/identity/consent-texts", .administer, about: .anySchool) { visit in
-            try await texts(visit, typed: [:], wrong: [:])
+            try await texts(visit, typed: nil, wrong: [:])
         }
         book.post("/identity/consent-texts", .administer, about: .anySchool) { try await publish($0) }
     }
 
     private static func notice(_ visit: Visit) -> String? {
-        switch visit.query("done") {
+        switch visit.query(Self.done) {
         case "yes": visit.tr("Your decision is kept.")
         case "withdrawn": visit.tr("Your decision is kept, and what it changes holds from now on; it stands below.")
         case "changed": visit.tr("The text has changed meanwhile. Read it before you decide.")
@@ -79,12 +87,12 @@ struct ConsentRoutes: Sendable {
     }
 
     private func decide(_ visit: Visit, about person: UUID, child: UUID?) async throws -> Answer {
-        let form = try await visit.form()
-        guard let answer = form["given"], ["yes", "no"].contains(answer) else {
+        let form = try await visit.formReader()
+        guard let isGiven = form[Self.isGiven] else {
             return .page(try await page(visit, child: child, notice: visit.tr("Choose what you decide.")), .unprocessableContent)
         }
         let command = DecideConsent(
-            personID: person, textID: try visit.uuid("text"), isGiven: answer == "yes", by: visit.viewer.personID, now: visit.now)
+            personID: person, textID: try visit.uuid("text"), isGiven: isGiven, by: visit.viewer.personID, now: visit.now)
         let outbox = cabinet.outbox
         let outcome = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
         switch outcome {
@@ -109,7 +117,7 @@ struct ConsentRoutes: Sendable {
         return visit.tr("Version %@ of %@.", "\(version)", visit.format.date(visit.zone.day(of: publishedAt), thisYear: 0))
     }
 
-    private func texts(_ visit: Visit, typed: [String: String], wrong: [String: FieldMessage]) async throws -> ConsentTextsPage {
+    private func texts(_ visit: Visit, typed: FormReader?, wrong: [String: FieldMessage]) async throws -> ConsentTextsPage {
         let viewer = visit.viewer.personID
         let (schools, isOperator, texts) = try await cabinet.database.read { transaction -> ([(UUID, String)], Bool, [ConsentTextsPage.Text]) in
             let mine = try SchoolsOf.keeper(viewer, Role.administering, in: transaction)
@@ -131,35 +139,35 @@ struct ConsentRoutes: Sendable {
             }
             return (schools, try !SchoolsOf.keeper(viewer, [.operatorOfSystem], in: transaction).isEmpty, texts)
         }
-        var places = schools.map { id, name in Field.Choice(id.text, name, isChosen: typed["school"] == id.text) }
-        if isOperator { places.append(.init("all", visit.tr("The whole installation"), isChosen: typed["school"] == "all")) }
+        let chosen = typed?[Self.school]
+        var places = schools.map { id, name in Field.Choice(id.text, name, isChosen: chosen == id.text) }
+        if isOperator { places.append(.init("all", visit.tr("The whole installation"), isChosen: chosen == "all")) }
         func field(_ name: String) -> String? { wrong[name].map(visit.sentence) }
         return ConsentTextsPage(
-            title: visit.tr("Texts of consents"), done: visit.query("done") == nil ? nil : visit.tr("The text is published."),
+            title: visit.tr("Texts of consents"), done: visit.query(Self.done) == nil ? nil : visit.tr("The text is published."),
             texts: texts,
             school: .choice("school", visit.tr("For whom"), places, wrong: field("school")),
             purpose: .choice(
                 "purpose", visit.tr("What for"),
-                ConsentPurpose.allCases.filter(\.isAsked).map { .init($0.rawValue, visit.tr($0.text), isChosen: typed["purpose"] == $0.rawValue) },
+                ConsentPurpose.allCases.filter(\.isAsked)
+                    .map { .init($0.rawValue, visit.tr($0.text), isChosen: typed?[Self.textPurpose] == $0) },
                 wrong: field("purpose")),
             heading: .text(
-                "title", visit.tr("Title"), value: typed["title"] ?? "", wrong: field("title"), most: PublishConsentText.longestTitle,
-                isRequired: true),
+                "title", visit.tr("Title"), value: typed?[Self.title] ?? "", wrong: field("title"),
+                most: PublishConsentText.longestTitle, isRequired: true),
             body: .area(
-                "text", visit.tr("Text"), value: typed["text"] ?? "",
+                "text", visit.tr("Text"), value: typed?[Self.text] ?? "",
                 hint: visit.tr("Whoever agreed to the earlier wording is asked again."), wrong: field("text"),
                 most: PublishConsentText.longestText, isRequired: true))
     }
 
     private func publish(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        var typed: [String: String] = [:]
-        for field in ["school", "purpose", "title", "text"] { typed[field] = String((form[field] ?? "").prefix(30_000)) }
-        let (viewer, now, chosen) = (visit.viewer.personID, visit.now, typed["school"] ?? "")
-        let purpose = ConsentPurpose(rawValue: typed["purpose"] ?? "")
+        let form = try await visit.formReader()
+        let (viewer, now, chosen) = (visit.viewer.personID, visit.now, form[Self.school] ?? "")
+        let purpose = form[Self.textPurpose]
         let command = PublishConsentText(
-            purpose: purpose ?? .personalData, school: UUID(uuidString: chosen), title: typed["title"] ?? "", text: typed["text"] ?? "",
-            by: viewer, now: now)
+            purpose: purpose ?? .personalData, school: UUID(uuidString: chosen), title: form[Self.title] ?? "",
+            text: form[Self.text] ?? "", by: viewer, now: now)
         let isMine = try await cabinet.database.read { transaction -> Bool in
             guard let school = command.school else {
                 return try chosen == "all" && !SchoolsOf.keeper(viewer, [.operatorOfSystem], in: transaction).isEmpty
@@ -170,7 +178,7 @@ struct ConsentRoutes: Sendable {
         if !isMine { wrong["school"] = FieldMessage("Choose the school.") }
         if purpose == nil { wrong["purpose"] = FieldMessage("Choose what the consent is for.") }
         guard wrong.isEmpty else {
-            return .page(try await texts(visit, typed: typed, wrong: wrong), .unprocessableContent)
+            return .page(try await texts(visit, typed: form, wrong: wrong), .unprocessableContent)
         }
         _ = try await cabinet.database.transaction { try command.run(in: $0) }
         return .seeOther("/identity/consent-texts?done=yes")

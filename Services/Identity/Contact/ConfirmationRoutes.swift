@@ -85,7 +85,7 @@ struct ConfirmationRoutes: Sendable {
         return OwnAddressPage(
             title: visit.tr("Confirm your data"), login: profile.login ?? "", email: profile.newEmail ?? profile.email,
             waits: profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed), isSent: isSent,
-            next: SignInRoutes.local(visit.query("to")) ?? "/", notice: notice,
+            next: SignInRoutes.local(visit.query(SignInRoutes.returnPath)) ?? "/", notice: notice,
             hasCurator: visit.schools.isEmpty || !visit.schools.allSatisfy(\.isMunicipality))
     }
 }

@@ -25,7 +25,7 @@ struct ContractPage: Page {
     let guardian: Field
     let signedOn: Field
 
-    init(_ visit: Visit, _ facts: ContractFacts, typed: Form? = nil, errors: FieldErrors = FieldErrors()) {
+    init(_ visit: Visit, _ facts: ContractFacts, form: FormRenderer) {
         title = visit.tr("Contract")
         child = facts.childID
         name = facts.childName.full
@@ -40,11 +40,9 @@ struct ContractPage: Page {
             Print(name: $0.name.full, href: Routes.address("/identity/children/{child}/contract/print", facts.childID, query: ["guardian": $0.id]))
         }
         hasPrints = !prints.isEmpty
-        guardian = .choice(
-            "guardian", visit.tr("Who has signed"),
-            facts.guardians.map { .init($0.id.text, $0.name.full, isChosen: $0.id.text == typed?["guardian"]) }, wrong: errors["guardian"])
-        signedOn = .day(
-            "signed", visit.tr("Signed on"), value: typed?["signed"] ?? visit.today.iso, wrong: errors["signed"], isRequired: true)
+        guardian = form.field(
+            ContractInputs.guardian, among: facts.guardians.map { (value: $0.id, title: $0.name.full) })
+        signedOn = form.field(ContractInputs.signedOn, visit.today)
     }
 }
 

@@ -12,26 +12,24 @@ struct ContractRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let child = RouteSubject.child(parameter: "child")
         book.page("/identity/children/{child}/contract", .keepContracts, about: child) { visit in
-            ContractPage(visit, try await facts(visit))
+            ContractPage(visit, try await facts(visit), form: FormRenderer(for: visit, typed: nil))
         }
         book.page("/identity/children/{child}/contract/print", .keepContracts, about: child) { visit in
             let facts = try await facts(visit)
-            let asked = visit.query("guardian").flatMap(UUID.init(uuidString:))
+            let asked = visit.query(ContractInputs.guardian)
             guard let guardian = facts.guardians.first(where: { $0.id == asked }) ?? facts.guardians.first else { throw Problem.notFound }
             return ContractPrintPage(visit, facts, guardian, agent: cabinet.agent)
         }
         book.form(
             "/identity/children/{child}/contract", .keepContracts, about: child,
-            again: { visit, errors in ContractPage(visit, try await facts(visit), typed: try await visit.form(), errors: errors) }
+            again: { visit, errors in
+                ContractPage(visit, try await facts(visit), form: try await FormRenderer(for: visit, errors: errors))
+            }
         ) { visit in
-            let form = try await visit.form()
+            let form = try await visit.formReader()
             let (id, by, now, today) = (try visit.uuid("child"), visit.viewer.personID, visit.now, visit.today)
-            guard let guardian = form["guardian"].flatMap(UUID.init(uuidString:)) else {
-                throw FieldErrors(["guardian": visit.tr(EnterSignature.Refused.notGuardian.text)])
-            }
-            guard let day = form["signed"].flatMap({ Day($0) }) else {
-                throw FieldErrors(["signed": visit.tr("Write the day of the signature.")])
-            }
+            let guardian = try form.read(ContractInputs.guardian)
+            let day = try form.read(ContractInputs.signedOn)
             let command = EnterSignature(childID: id, guardianID: guardian, signedOn: day, by: by, now: now)
             do {
                 try await cabinet.database.transaction { try command.run(in: $0, today: today) }
@@ -44,18 +42,18 @@ struct ContractRoutes: Sendable {
             try await credentials(visit, guardian: nil)
         }
         book.page("/identity/children/{child}/pin", .setPin, about: child) { visit in
-            PinPage(visit, try await facts(visit), done: visit.query("done") != nil)
+            PinPage(visit, try await facts(visit), done: visit.query(ContractInputs.done) != nil)
         }
         book.form(
             "/identity/children/{child}/pin", .setPin, about: child,
             again: { visit, errors in PinPage(visit, try await facts(visit), errors: errors) }
         ) { visit in
-            let form = try await visit.form()
+            let form = try await visit.formReader()
             let id = try visit.uuid("child")
-            guard let pin = Pin((form["pin"] ?? "").trimmed) else {
+            guard let pin = Pin(form[ContractInputs.pin] ?? "") else {
                 throw FieldErrors(["pin": visit.tr(SetPin.Refused.notFourDigits.text)])
             }
-            guard form["repeated"]?.trimmed == pin.digits else {
+            guard form[ContractInputs.repeatedPin] == pin.digits else {
                 throw FieldErrors(["repeated": visit.tr(SetPin.Refused.differ.text)])
             }
             do {

@@ -7,6 +7,8 @@ import Web
 
 /// What is kept about oneself and the child one answers for, and the wish that it be no more.
 struct ExportRoutes: Sendable {
+    private static let password = Input.raw("password", cutTo: 1000)
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
@@ -50,7 +52,7 @@ struct ExportRoutes: Sendable {
     }
 
     private func request(_ visit: Visit, child: UUID?) async throws -> Answer {
-        let password = String((try await visit.form()["password"] ?? "").prefix(1000))
+        let password = try await visit.formReader()[Self.password] ?? ""
         let (person, by, now) = (child ?? visit.viewer.personID, visit.viewer.personID, visit.now)
         do {
             try await OwnPassword(personID: by, password: password, now: now)

@@ -80,7 +80,7 @@ struct FamilyPage: Page {
     let form: Form?
 
     init(
-        _ visit: Visit, _ access: FamilyAccess, done: String? = nil, typed: Web.Form? = nil, wrong: [String: FieldMessage] = [:]
+        _ visit: Visit, _ access: FamilyAccess, done: String? = nil, typed: FormReader? = nil, wrong: [String: FieldMessage] = [:]
     ) {
         title = visit.tr("Family")
         self.done = done
@@ -115,23 +115,23 @@ struct FamilyPage: Page {
 }
 
 extension FamilyPage.Form {
-    init(_ visit: Visit, _ mine: [FamilyAccess.Child], typed: Web.Form?, wrong: [String: FieldMessage]) {
+    init(_ visit: Visit, _ mine: [FamilyAccess.Child], typed: FormReader?, wrong: [String: FieldMessage]) {
         isRefused = typed != nil
-        let ticked = Set((typed?.all("child") ?? []).map { $0.lowercased() })
+        let ticked = Set(typed?[FamilyInputs.children] ?? [])
         children = TickBoxes(
             name: "child", legend: visit.tr("Which children"),
             boxes: mine.map { child in
                 TickBox(
                     id: "child-\(child.id.text)", value: child.id.text, title: child.name.listed,
-                    isTicked: typed == nil ? mine.count == 1 : ticked.contains(child.id.text))
+                    isTicked: typed == nil ? mine.count == 1 : ticked.contains(child.id))
             },
             wrong: wrong["child"].map(visit.sentence))
-        topics = visit.topicBoxes(ticked: Set(typed?.all("topic") ?? []), wrong: wrong["topic"])
+        topics = visit.topicBoxes(ticked: Set(typed?[FamilyInputs.topics] ?? []), wrong: wrong["topic"])
         until = .day(
-            "until", visit.tr("Until which day"), value: String((typed?["until"] ?? "").prefix(20)),
+            "until", visit.tr("Until which day"), value: String((typed?[FamilyInputs.lastDay] ?? "").prefix(20)),
             hint: visit.tr("That day included. Left empty: until you take it away."), wrong: wrong["until"].map(visit.sentence))
         label = .text(
-            "label", visit.tr("Whom you invite"), value: String((typed?["label"] ?? "").prefix(200)),
+            "label", visit.tr("Whom you invite"), value: String((typed?[FamilyInputs.label] ?? "").prefix(200)),
             hint: visit.tr("For example: grandmother."), wrong: wrong["label"].map(visit.sentence), autocomplete: "off", most: 60)
     }
 }
@@ -150,7 +150,7 @@ struct GrantPage: Page {
     let revocation: Confirmation
 
     init(
-        _ visit: Visit, _ child: FamilyAccess.Child, _ adult: FamilyAccess.Adult, typed: Web.Form? = nil,
+        _ visit: Visit, _ child: FamilyAccess.Child, _ adult: FamilyAccess.Adult, typed: FormReader? = nil,
         wrong: [String: FieldMessage] = [:]
     ) {
         title = adult.name.full
@@ -159,9 +159,11 @@ struct GrantPage: Page {
         accent = child.accent.rawValue
         action = Routes.address("/identity/children/{child}/adults/{adult}", child.id, adult.id)
         topics = visit.topicBoxes(
-            ticked: typed.map { Set($0.all("topic")) } ?? Set(adult.terms.topics.map(\.rawValue)), wrong: wrong["topic"])
+            ticked: typed.map { Set($0[FamilyInputs.topics] ?? []) } ?? Set(adult.terms.topics.map(\.rawValue)),
+            wrong: wrong["topic"])
         until = .day(
-            "until", visit.tr("Until which day"), value: typed.map { String(($0["until"] ?? "").prefix(20)) } ?? adult.terms.until?.iso ?? "",
+            "until", visit.tr("Until which day"),
+            value: typed.map { String(($0[FamilyInputs.lastDay] ?? "").prefix(20)) } ?? adult.terms.until?.iso ?? "",
             hint: visit.tr("That day included. Left empty: until you take it away."), wrong: wrong["until"].map(visit.sentence))
         revocation = Confirmation(
             id: "revoke", button: visit.tr("Take the access away"), heading: visit.tr("Take the access away?"),

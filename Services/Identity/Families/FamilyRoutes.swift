@@ -20,7 +20,8 @@ struct FamilyRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         book.page("/identity/family", .seeFamily, about: .oneself) { visit in
-            FamilyPage(visit, try await access(visit), done: visit.query("done").flatMap { Self.done[$0] }.map { visit.tr($0) })
+            let done = visit.query(FamilyInputs.outcome).flatMap { Self.done[$0] }
+            return FamilyPage(visit, try await access(visit), done: done.map { visit.tr($0) })
         }
         book.post("/identity/family/invitations", .shareAccess, about: .oneself) { try await invite($0) }
         book.post("/identity/family/invitations/{invitation}/revocation", .shareAccess, about: Self.invitation) { visit in
@@ -56,13 +57,10 @@ struct FamilyRoutes: Sendable {
     }
 
     private func invite(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let children = form.all("child")
-        let ids = children.compactMap { UUID(uuidString: $0) }
+        let form = try await visit.formReader()
         let command = InviteAdult(
-            giverID: visit.viewer.personID, children: ids.count == children.count ? Array(Set(ids)) : [],
-            terms: TypedTerms(topics: Array(Set(form.all("topic"))), until: form["until"] ?? ""), label: form["label"] ?? "",
-            now: visit.now)
+            giverID: visit.viewer.personID, children: Array(Set(form[FamilyInputs.children] ?? [])),
+            terms: FamilyInputs.terms(in: form), label: form[FamilyInputs.label] ?? "", now: visit.now)
         do {
             let issued = try await command.run(cabinet.database, cabinet.bench)
             return .page(try FamilySheetPage(visit, issued, publicAddress: cabinet.publicAddress)).with(.cacheControl, "no-store")
@@ -85,10 +83,10 @@ struct FamilyRoutes: Sendable {
 
     private func change(_ visit: Visit) async throws -> Answer {
         let (child, adult) = try await grant(visit)
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let outbox = cabinet.outbox
         do {
-            let typed = TypedTerms(topics: Array(Set(form.all("topic"))), until: form["until"] ?? "")
+            let typed = FamilyInputs.terms(in: form)
             let command = ChangeGrant(
                 childID: child.id, adultID: adult.id, terms: try typed.checked(today: visit.today), by: visit.viewer.personID,
                 now: visit.now)

@@ -13,6 +13,12 @@ import Web
 struct GosuslugiRoutes: Sendable {
     static let path = "/identity/gosuslugi"
 
+    // What the portal sends back.
+    private static let state = Input.raw("state")
+    private static let code = Input.raw("code")
+    private static let error = Input.raw("error")
+    private static let errorDescription = Input.raw("error_description")
+
     let cabinet: Cabinet
     let signIn: SignInRoutes
 
@@ -26,7 +32,7 @@ struct GosuslugiRoutes: Sendable {
 
     private func leave(_ visit: Visit) async throws -> Answer {
         guard let portal = cabinet.portal else { throw Problem.notFound }
-        let journey = PortalVisit(to: SignInRoutes.local(visit.query("to")))
+        let journey = PortalVisit(to: SignInRoutes.local(visit.query(SignInRoutes.returnPath)))
         do {
             return Answer.seeOther(try await portal.authorisation(for: journey, now: visit.now))
                 .settingCookie(PortalVisit.cookie, journey.cookieValue, seconds: PortalVisit.seconds)
@@ -38,7 +44,9 @@ struct GosuslugiRoutes: Sendable {
 
     private func comeBack(_ visit: Visit) async throws -> Answer {
         guard let portal = cabinet.portal, let book = cabinet.snils else { throw Problem.notFound }
-        guard let journey = PortalVisit(cookie: visit.cookie(PortalVisit.cookie)), journey.isMine(state: visit.query("state")) else {
+        guard let journey = PortalVisit(cookie: visit.cookie(PortalVisit.cookie)),
+            journey.isMine(state: visit.query(Self.state))
+        else {
             // Somebody else's answer ends nobody's own way.
             return try await answer(visit, .over, nil)
         }
@@ -52,10 +60,10 @@ struct GosuslugiRoutes: Sendable {
     }
 
     private func admit(_ visit: Visit, _ journey: PortalVisit, _ portal: any Portal, _ book: SnilsBook) async throws -> Answer {
-        if let error = visit.query("error") {
-            throw Self.said(error, visit.query("error_description") ?? "")
+        if let error = visit.query(Self.error) {
+            throw Self.said(error, visit.query(Self.errorDescription) ?? "")
         }
-        guard let code = visit.query("code"), !code.isEmpty, code.utf8.count <= 4000 else {
+        guard let code = visit.query(Self.code), !code.isEmpty, code.utf8.count <= 4000 else {
             throw PortalFailure.wrongAnswer("neither a code nor an error")
         }
         let (address, now) = (visit.address, visit.now)

@@ -8,16 +8,19 @@ import Web
 /// The curator enters by which number Gosuslugi knows a person (ID-19). Whoever may enter a number opens a way into the
 /// account, so the rule is that of the one-time password.
 struct SnilsRoutes: Sendable {
+    private static let number = Input.raw("snils")
+    private static let outcome = Input.line("done", maximumLength: 20)
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
         book.page("/identity/people/{person}/snils", .managePeople, about: PeopleRoutes.person) { visit in
-            try await page(visit, done: visit.query("done"))
+            try await page(visit, done: visit.query(Self.outcome))
         }
         book.form(
             "/identity/people/{person}/snils", .managePeople, about: PeopleRoutes.person,
             again: { visit, errors in
-                try await page(visit, typed: try await visit.form()["snils"] ?? "", wrong: errors["snils"])
+                try await page(visit, typed: try await visit.formReader()[Self.number] ?? "", wrong: errors["snils"])
             }
         ) { visit in try await enter(visit) }
         book.post("/identity/people/{person}/snils/removal", .managePeople, about: PeopleRoutes.person) { visit in
@@ -34,7 +37,7 @@ struct SnilsRoutes: Sendable {
     private func enter(_ visit: Visit) async throws -> Answer {
         guard let book = cabinet.snils else { throw Problem.notFound }
         let (id, by, now) = (try visit.uuid("person"), visit.viewer.personID, visit.now)
-        guard let snils = Snils(try await visit.form()["snils"] ?? "") else {
+        guard let snils = Snils(try await visit.formReader()[Self.number] ?? "") else {
             throw FieldErrors(["snils": visit.tr("This is no SNILS: eleven digits, the last two check the others.")])
         }
         do {

@@ -9,6 +9,8 @@ import Web
 struct InvitationRoutes: Sendable {
     /// The pupil whose family alone the page of a class shows.
     static let family = Input.identifier("family")
+    /// The people who are ticked; a value that is no identifier is skipped.
+    private static let ticked = Input.raw("only").many
 
     let cabinet: Cabinet
 
@@ -85,9 +87,9 @@ struct InvitationRoutes: Sendable {
     private func sheets(
         _ visit: Visit, _ circle: IssueInvitations.Circle, kinds: Set<InvitationKind>, heading: String
     ) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         // A form sends what is ticked; a program that names nobody means everybody.
-        let ticked = form.all("only").compactMap { UUID(uuidString: $0) }
+        let ticked = (form[Self.ticked] ?? []).compactMap { UUID(uuidString: $0) }
         let only = ticked.isEmpty && visit.wantsJSON ? nil : Set(ticked)
         var command = IssueInvitations(circle: circle, kinds: kinds, issuedBy: visit.viewer.personID, now: visit.now)
         command.only = only

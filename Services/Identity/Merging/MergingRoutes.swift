@@ -8,6 +8,9 @@ import Web
 
 /// The curator merges two accounts of one guardian, and takes it back (ID-29).
 struct MergingRoutes: Sendable {
+    private static let search = Input.raw("q", cutTo: 100)
+    private static let outcome = Input.line("done", maximumLength: 20)
+
     let cabinet: Cabinet
 
     /// A guardian or a member of staff of one of the curator's schools; nobody else exists here.
@@ -45,7 +48,7 @@ struct MergingRoutes: Sendable {
         book.page("/identity/people/{person}/merging/{other}", .mergeAccounts, about: Self.pair) { try await preview($0) }
         book.post("/identity/people/{person}/merging/{other}", .mergeAccounts, about: Self.pair) { try await merge($0) }
         book.page("/identity/mergings", .mergeAccounts, about: .anySchool) { visit in
-            try await list(visit, done: visit.query("done").flatMap { Self.done[$0] }.map { visit.tr($0) })
+            try await list(visit, done: visit.query(Self.outcome).flatMap { Self.done[$0] }.map { visit.tr($0) })
         }
         book.post("/identity/mergings/{merging}/undo", .mergeAccounts, about: Self.merging) { visit in
             let command = UndoMerging(id: try visit.uuid("merging"), by: visit.viewer.personID, now: visit.now)
@@ -65,7 +68,7 @@ struct MergingRoutes: Sendable {
 
     private func candidates(_ visit: Visit) async throws -> MergingCandidatesPage {
         let (id, viewer) = (try visit.uuid("person"), visit.viewer.personID)
-        let typed = visit.query("q").map { String($0.prefix(100)) }
+        let typed = visit.query(Self.search)
         let found = try await cabinet.database.read { transaction -> (PersonCard, String, [FindPeople.Found])? in
             guard let card = try PersonCard.read(id, in: transaction) else { return nil }
             // Who registered twice mostly wrote the same name.

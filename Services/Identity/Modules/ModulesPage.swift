@@ -7,6 +7,7 @@ import Web
 /// «Модули»: which sections families and staff of a school see (SC-03, SC-04).
 struct ModulesPage: Page {
     static let template = "modules/index"
+    private static let saved = Input.raw("done")
 
     struct Module: Encodable, Sendable {
         let key: String
@@ -30,7 +31,7 @@ struct ModulesPage: Page {
 
     init(_ visit: Visit, _ schools: [SchoolRecord]) {
         title = visit.tr("Modules")
-        done = visit.query("done") == nil ? nil : visit.tr("Saved. The sections change with the next page.")
+        done = visit.query(Self.saved) == nil ? nil : visit.tr("Saved. The sections change with the next page.")
         self.schools = schools.map { school in
             School(
                 id: school.id, name: school.name,
@@ -45,6 +46,10 @@ struct ModulesPage: Page {
 
 /// Switching the modules of a school: for its curator and the operator.
 struct ModuleRoutes: Sendable {
+    private static let ticked = Input.raw("module").many
+    /// The modules for which the form had a box.
+    private static let offered = Input.raw("offered").many
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
@@ -54,10 +59,10 @@ struct ModuleRoutes: Sendable {
         }
         book.post("/identity/schools/{school}/modules", .connectModules, about: .school(parameter: "school")) { visit in
             let known = Set(SchoolModule.all.map(\.key))
-            let form = try await visit.form()
-            let ticked = Set(form.all("module"))
+            let form = try await visit.formReader()
+            let ticked = Set(form[Self.ticked] ?? [])
             guard ticked.isSubset(of: known) else { throw Problem.badRequest }
-            let isNamed = ticked.union(form.all("offered")).contains(SchoolModule.informer)
+            let isNamed = ticked.union(form[Self.offered] ?? []).contains(SchoolModule.informer)
             let command = ConnectModules(
                 schoolID: try visit.uuid("school"), modules: ticked, hasInformer: isNamed ? ticked.contains(SchoolModule.informer) : nil,
                 by: visit.viewer.personID, now: visit.now)

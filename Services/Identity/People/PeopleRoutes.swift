@@ -8,6 +8,8 @@ import Web
 
 /// The curator looks people up and helps those who lost their password (ID-18, D-04).
 struct PeopleRoutes: Sendable {
+    private static let search = Input.raw("q", cutTo: 100)
+
     let cabinet: Cabinet
 
     /// A pupil of the reader's schools, so that the look is written down (BY-10); of anybody else one of the schools he has to
@@ -23,7 +25,7 @@ struct PeopleRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         book.page("/identity/people", .managePeople, about: .anySchool) { visit in
-            let text = String((visit.query("q") ?? "").prefix(100))
+            let text = visit.query(Self.search) ?? ""
             let viewer = visit.viewer
             return try await cabinet.database.read { transaction -> PeoplePage in
                 let schools = try SchoolsOf.keeper(viewer.personID, [.curator, .secretary], in: transaction)

@@ -7,65 +7,71 @@ import Web
 
 /// «Профиль – Мои данные»: everybody's own data, and nobody else's.
 struct ProfileRoutes: Sendable {
+    private static let outcome = Input.line("done", maximumLength: 20)
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
+        let inputs = ProfileInputs()
         book.page("/identity/profile", .seeOneself, about: .oneself) { visit in
-            try await page(visit, done: visit.query("done").flatMap { Self.done[$0] }.map { visit.tr($0) })
+            try await page(visit, done: visit.query(Self.outcome).flatMap { Self.done[$0] }.map { visit.tr($0) })
         }
         book.page("/identity/sections", .seeOneself, about: .oneself) { visit in
             SectionsPage(title: visit.tr("All sections"))
         }
         book.post("/identity/profile/name", .seeOneself, about: .oneself) { visit in
-            try await change(visit, "name", keeping: ["surname", "given", "patronymic"]) { form in
+            try await change(visit, "name", keeping: [inputs.surname, inputs.given, inputs.patronymic]) { form in
                 let command = ChangeOwnName(
-                    personID: visit.viewer.personID, surname: form["surname"] ?? "", givenName: form["given"] ?? "",
-                    patronymic: form["patronymic"] ?? "")
+                    personID: visit.viewer.personID, surname: form[inputs.surname] ?? "",
+                    givenName: form[inputs.given] ?? "", patronymic: form[inputs.patronymic] ?? "")
                 let outbox = cabinet.outbox
                 try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             }
         }
         book.post("/identity/profile/contact", .seeOneself, about: .oneself) { visit in
-            try await change(visit, "contact", keeping: ["phone", "email"]) { form in
+            try await change(visit, "contact", keeping: [inputs.phone, inputs.email]) { form in
                 try await ChangeContact(
-                    personID: visit.viewer.personID, phone: form["phone"] ?? "", email: form["email"] ?? "",
-                    password: form["password"] ?? "", now: visit.now
+                    personID: visit.viewer.personID, phone: form[inputs.phone] ?? "", email: form[inputs.email] ?? "",
+                    password: form[inputs.password] ?? "", now: visit.now
                 ).run(cabinet.database, cabinet.letters, cabinet.bench)
             }
         }
         book.post("/identity/profile/signature", .seeOneself, about: .oneself) { visit in
-            try await change(visit, "signature", keeping: ["signature"]) { form in
-                let command = ChangeSignature(personID: visit.viewer.personID, text: form["signature"] ?? "")
+            try await change(visit, "signature", keeping: [inputs.signature]) { form in
+                let command = ChangeSignature(personID: visit.viewer.personID, text: form[inputs.signature] ?? "")
                 let outbox = cabinet.outbox
                 try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             }
         }
         book.post("/identity/profile/login", .seeOneself, about: .oneself) { visit in
-            try await change(visit, "login", keeping: ["login"]) { form in
+            try await change(visit, "login", keeping: [inputs.login]) { form in
                 try await ChangeLogin(
-                    personID: visit.viewer.personID, login: form["login"] ?? "", password: form["password"] ?? "", now: visit.now
+                    personID: visit.viewer.personID, login: form[inputs.login] ?? "",
+                    password: form[inputs.password] ?? "", now: visit.now
                 ).run(cabinet.database, cabinet.bench)
             }
         }
         book.post("/identity/profile/password", .seeOneself, about: .oneself) { visit in
             try await change(visit, "password", keeping: []) { form in
                 try await ChangePassword(
-                    personID: visit.viewer.personID, sessionID: visit.viewer.sessionID, current: form["current"] ?? "",
-                    password: form["password"] ?? "", repeated: form["repeated"] ?? "", now: visit.now
+                    personID: visit.viewer.personID, sessionID: visit.viewer.sessionID,
+                    current: form[inputs.currentPassword] ?? "", password: form[inputs.password] ?? "",
+                    repeated: form[inputs.repeatedPassword] ?? "", now: visit.now
                 ).run(cabinet.database, cabinet.outbox, cabinet.bench, cabinet.common)
             }
         }
         book.post("/identity/profile/language", .seeOneself, about: .oneself) { visit in
             try await change(visit, "language", keeping: []) { form in
-                let command = ChangeLanguage(personID: visit.viewer.personID, language: form["language"] ?? "")
+                let command = ChangeLanguage(personID: visit.viewer.personID, language: form[inputs.language] ?? "")
                 let outbox = cabinet.outbox
                 try await cabinet.database.transaction { try command.run(in: $0, outbox) }
             }
         }
         book.post("/identity/profile/children", .seeOneself, about: .oneself) { visit in
-            try await change(visit, "child", keeping: ["code"]) { form in
+            try await change(visit, "child", keeping: [inputs.childCode]) { form in
                 let command = AddChild(
-                    guardianID: visit.viewer.personID, code: form["code"] ?? "", address: visit.address, now: visit.now)
+                    guardianID: visit.viewer.personID, code: form[inputs.childCode] ?? "", address: visit.address,
+                    now: visit.now)
                 switch try await command.run(cabinet.database, cabinet.outbox, cabinet.bench) {
                 case .added: return
                 case .refused(let text): throw ProfileRefused(fields: ["code": FieldMessage(text)])
@@ -118,14 +124,14 @@ struct ProfileRoutes: Sendable {
     /// Makes a change; when it is refused the page comes again with what was typed. After it the token is renewed,
     /// because name, children and language stand in it.
     private func change(
-        _ visit: Visit, _ what: String, keeping fields: [String], _ act: (Form) async throws -> Void
+        _ visit: Visit, _ what: String, keeping fields: [Input<String>], _ act: (FormReader) async throws -> Void
     ) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         do {
             try await act(form)
         } catch let refused as ProfileRefused {
             var typed: [String: String] = [:]
-            for field in fields { typed[field] = form[field].map { String($0.prefix(2000)) } }
+            for field in fields { typed[field.name] = form[field].map { String($0.prefix(2000)) } }
             return .page(try await page(visit, typed: typed, wrong: refused.fields), .unprocessableContent)
         } catch is HashingBusy {
             throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")

@@ -30,6 +30,10 @@ struct RecoveredPasswordPage: Page {
 
 /// Access that was lost and comes back by a letter (ID-15, ID-17).
 struct RecoveryRoutes: Sendable {
+    private static let addressOrLogin = Input.raw("text", cutTo: 254)
+    private static let password = Input.raw("password")
+    private static let repeated = Input.raw("repeated")
+
     let cabinet: Cabinet
     /// No answer comes sooner, so that its time does not tell whether a letter was written.
     private static let slowest = Duration.milliseconds(250)
@@ -52,7 +56,7 @@ struct RecoveryRoutes: Sendable {
     }
 
     private func ask(_ visit: Visit) async throws -> Answer {
-        let text = String((try await visit.form()["text"] ?? "").prefix(254))
+        let text = try await visit.formReader()[Self.addressOrLogin] ?? ""
         guard !text.trimmed.isEmpty else {
             return .page(try await page(visit, wrong: visit.tr("Write your e-mail address or your login.")), .unprocessableContent)
         }
@@ -85,9 +89,9 @@ struct RecoveryRoutes: Sendable {
 
     private func choose(_ visit: Visit) async throws -> Answer {
         let token = try visit.parameter("token")
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let command = ChooseRecoveredPassword(
-            token: token, password: form["password"] ?? "", repeated: form["repeated"] ?? "", now: visit.now)
+            token: token, password: form[Self.password] ?? "", repeated: form[Self.repeated] ?? "", now: visit.now)
         do {
             switch try await command.run(cabinet.database, cabinet.letters, cabinet.bench, cabinet.common) {
             case .changed(let login):

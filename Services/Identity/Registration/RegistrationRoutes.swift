@@ -6,18 +6,21 @@ import Web
 
 /// Registration by code, for people nobody knows yet (ID-05 to ID-13).
 struct RegistrationRoutes: Sendable {
+    private static let linkedCode = Input.raw("code")
+    private static let registeredLogin = Input.raw("login", cutTo: 40)
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
         book.open(.get, "/identity/registration") { try await show($0) }
         book.open(.post, "/identity/registration") { try await register($0) }
         book.open(.get, "/identity/registration/done") { visit in
-            .page(RegisteredPage(title: visit.tr("Registration is complete"), login: visit.query("login").map { String($0.prefix(40)) }))
+            .page(RegisteredPage(title: visit.tr("Registration is complete"), login: visit.query(Self.registeredLogin)))
         }
     }
 
     private func show(_ visit: Visit) async throws -> Answer {
-        guard let typed = visit.query("code"), !typed.trimmed.isEmpty else {
+        guard let typed = visit.query(Self.linkedCode), !typed.trimmed.isEmpty else {
             return .page(RegistrationCodePage(title: visit.tr("Registration"), code: "", wrong: nil))
         }
         return try await form(visit, typed, nil, [:]).with(.cacheControl, "no-store")
@@ -65,13 +68,15 @@ struct RegistrationRoutes: Sendable {
     }
 
     private func register(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        func text(_ name: String) -> String { String((form[name] ?? "").prefix(2000)) }
+        let form = try await visit.formReader()
+        let inputs = RegistrationInputs()
+        func text(_ input: Input<String>) -> String { form[input] ?? "" }
         let registration = RegisterByCode(
-            code: text("code"), otherCodes: text("children"), login: text("login"), password: text("password"),
-            repeated: text("repeated"), surname: text("surname"), givenName: text("given"), patronymic: text("patronymic"),
-            phone: text("phone"), email: text("email"), ownConsent: UUID(uuidString: text("own-consent")),
-            childConsent: UUID(uuidString: text("child-consent")), language: visit.language.rawValue, address: visit.address, now: visit.now)
+            code: text(inputs.code), otherCodes: text(inputs.otherCodes), login: text(inputs.login),
+            password: text(inputs.password), repeated: text(inputs.repeated), surname: text(inputs.surname),
+            givenName: text(inputs.given), patronymic: text(inputs.patronymic), phone: text(inputs.phone),
+            email: text(inputs.email), ownConsent: form[inputs.ownConsent], childConsent: form[inputs.childConsent],
+            language: visit.language.rawValue, address: visit.address, now: visit.now)
         do {
             switch try await registration.run(cabinet.database, cabinet.letters, cabinet.bench, cabinet.common) {
             case .registered(_, let login):

@@ -7,28 +7,32 @@ import Web
 
 /// The second step in the profile, and its reset by the curator.
 struct SecondFactorRoutes: Sendable {
+    private static let password = Input.raw("password", cutTo: 1000)
+    private static let code = Input.raw("code", cutTo: 40)
+    private static let outcome = Input.line("done", maximumLength: 20)
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
         book.page("/identity/profile/second-factor", .seeOneself, about: .oneself) { visit in
-            try await page(visit, done: visit.query("done").flatMap { Self.done[$0] }.map { visit.tr($0) })
+            try await page(visit, done: visit.query(Self.outcome).flatMap { Self.done[$0] }.map { visit.tr($0) })
         }
         book.post("/identity/profile/second-factor", .seeOneself, about: .oneself) { try await begin($0) }
         book.post("/identity/profile/second-factor/confirmation", .seeOneself, about: .oneself) { try await confirm($0) }
         book.post("/identity/profile/second-factor/codes", .seeOneself, about: .oneself) { visit in
-            let form = try await visit.form()
+            let form = try await visit.formReader()
             return try await refusing(visit) {
                 let codes = try await RenewRecoveryCodes(
-                    personID: visit.viewer.personID, password: String((form["password"] ?? "").prefix(1000)), now: visit.now
+                    personID: visit.viewer.personID, password: form[Self.password] ?? "", now: visit.now
                 ).run(cabinet.database, cabinet.box, cabinet.bench)
                 return sheet(visit, codes)
             }
         }
         book.post("/identity/profile/second-factor/end", .seeOneself, about: .oneself) { visit in
-            let form = try await visit.form()
+            let form = try await visit.formReader()
             return try await refusing(visit) {
                 try await EndSecondFactor(
-                    personID: visit.viewer.personID, password: String((form["password"] ?? "").prefix(1000)), now: visit.now
+                    personID: visit.viewer.personID, password: form[Self.password] ?? "", now: visit.now
                 ).run(cabinet.database, cabinet.letters, cabinet.bench)
                 return .seeOther("/identity/profile/second-factor?done=off")
             }
@@ -51,10 +55,10 @@ struct SecondFactorRoutes: Sendable {
     private static let done = ["off": "The second step is switched off."]
 
     private func begin(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let (person, now, box) = (visit.viewer.personID, visit.now, cabinet.box)
         return try await refusing(visit) {
-            try await OwnPassword(personID: person, password: String((form["password"] ?? "").prefix(1000)), now: now)
+            try await OwnPassword(personID: person, password: form[Self.password] ?? "", now: now)
                 .prove(cabinet.database, cabinet.bench, field: "begin-password")
             _ = try await cabinet.database.transaction { try SetUpSecondFactor(personID: person, now: now).begin(box, in: $0) }
             return .seeOther("/identity/profile/second-factor")
@@ -62,7 +66,7 @@ struct SecondFactorRoutes: Sendable {
     }
 
     private func confirm(_ visit: Visit) async throws -> Answer {
-        let typed = String((try await visit.form()["code"] ?? "").prefix(40))
+        let typed = try await visit.formReader()[Self.code] ?? ""
         let (viewer, now, box, letters) = (visit.viewer, visit.now, cabinet.box, cabinet.letters)
         return try await refusing(visit) {
             let codes = try await cabinet.database.transaction { transaction in

@@ -6,6 +6,9 @@ import Web
 
 /// The second step at the sign-in: asked for, or set up because the school wants it.
 struct SecondStepRoutes: Sendable {
+    private static let ticket = Input.raw("ticket", cutTo: 100)
+    private static let code = Input.raw("code", cutTo: 40)
+
     let cabinet: Cabinet
     private static let late = "/identity/sign-in?why=step"
 
@@ -15,10 +18,10 @@ struct SecondStepRoutes: Sendable {
     }
 
     private func prove(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let (ticket, to) = (String((form["ticket"] ?? "").prefix(100)), SignInRoutes.local(form["to"]))
+        let form = try await visit.formReader()
+        let (ticket, to) = (form[Self.ticket] ?? "", SignInRoutes.local(form[SignInRoutes.returnPath]))
         let command = ProveSecondStep(
-            ticket: ticket, code: String((form["code"] ?? "").prefix(40)), address: visit.address,
+            ticket: ticket, code: form[Self.code] ?? "", address: visit.address,
             agent: visit.head[.userAgent] ?? "", device: visit.cookie(SignInRoutes.deviceCookie), now: visit.now)
         func again(_ text: String, _ status: HTTPResponse.Status) -> Answer {
             .page(SecondStepPage(visit, ticket: ticket, to: to ?? "", wrong: text), status).with(.cacheControl, "no-store")
@@ -58,9 +61,9 @@ struct SecondStepRoutes: Sendable {
     }
 
     private func confirm(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let (ticket, typed) = (String((form["ticket"] ?? "").prefix(100)), String((form["code"] ?? "").prefix(40)))
-        let to = SignInRoutes.local(form["to"])
+        let form = try await visit.formReader()
+        let (ticket, typed) = (form[Self.ticket] ?? "", form[Self.code] ?? "")
+        let to = SignInRoutes.local(form[SignInRoutes.returnPath])
         let (now, box, letters) = (visit.now, cabinet.box, cabinet.letters)
         let (address, agent, cookie) = (visit.address, visit.head[.userAgent] ?? "", visit.cookie(SignInRoutes.deviceCookie))
         typealias Entered = (codes: [RecoveryCode], session: OpenedSession, device: RandomToken)

@@ -49,6 +49,14 @@ struct SignInRoutes: Sendable {
     static let deviceCookie = "__Host-device"
     private static let deviceLife = 365 * 86_400
 
+    /// Where the browser goes afterwards; ``local(_:)`` checks it.
+    static let returnPath = Input.raw("to")
+    private static let login = Input.raw("login")
+    private static let password = Input.raw("password")
+    private static let ticket = Input.raw("ticket")
+    private static let reason = Input.line("why", maximumLength: 20)
+    private static let again = Input.raw("again")
+
     let cabinet: Cabinet
 
     func add(to book: inout RouteBook) {
@@ -71,10 +79,11 @@ struct SignInRoutes: Sendable {
     private func show(_ visit: Visit) async throws -> Answer {
         // A browser that slept has lost the short cookie and kept the long one.
         if !visit.isSignedIn, visit.cookie(SessionToken.cookie) == nil, visit.cookie(SessionToken.renewalCookie) != nil {
-            return .seeOther(Routes.address("/identity/session/renewal", query: ["to": ReturnPath(Self.local(visit.query("to")) ?? "/")]))
+            let to = Self.local(visit.query(Self.returnPath)) ?? "/"
+            return .seeOther(Routes.address("/identity/session/renewal", query: ["to": ReturnPath(to)]))
         }
         var notice: String?
-        switch visit.query("why") {
+        switch visit.query(Self.reason) {
         case "out": notice = visit.tr("You are signed out.")
         case "ended": notice = visit.tr("Your password was changed on another device, or your session was ended. Sign in again.")
         case "unsent":
@@ -85,7 +94,8 @@ struct SignInRoutes: Sendable {
         case "step": notice = visit.tr("The time for the second step is over. Sign in again.")
         default: break
         }
-        return .page(try await page(visit, to: visit.query("to"), login: visit.query("login") ?? "", notice: notice))
+        let login = visit.query(Self.login) ?? ""
+        return .page(try await page(visit, to: visit.query(Self.returnPath), login: login, notice: notice))
     }
 
     private func page(
@@ -99,9 +109,9 @@ struct SignInRoutes: Sendable {
     }
 
     private func signIn(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let (login, password) = (form["login"] ?? "", form["password"] ?? "")
-        let to = Self.local(form["to"])
+        let form = try await visit.formReader()
+        let (login, password) = (form[Self.login] ?? "", form[Self.password] ?? "")
+        let to = Self.local(form[Self.returnPath])
         func again(_ text: String, _ status: HTTPResponse.Status) async throws -> Answer {
             .page(try await page(visit, to: to, login: login, wrong: text), status)
         }
@@ -150,12 +160,12 @@ struct SignInRoutes: Sendable {
     }
 
     private func choosePassword(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let (ticket, login) = (form["ticket"] ?? "", form["login"] ?? "")
-        let to = Self.local(form["to"])
+        let form = try await visit.formReader()
+        let (ticket, login) = (form[Self.ticket] ?? "", form[Self.login] ?? "")
+        let to = Self.local(form[Self.returnPath])
         let command = ChooseNewPassword(
-            ticket: ticket, password: form["password"] ?? "", address: visit.address, agent: visit.head[.userAgent] ?? "",
-            now: visit.now)
+            ticket: ticket, password: form[Self.password] ?? "", address: visit.address,
+            agent: visit.head[.userAgent] ?? "", now: visit.now)
         switch try await command.run(cabinet.database, cabinet.outbox, cabinet.bench, cabinet.common) {
         case .signedIn(let outcome):
             return try await proceed(visit, outcome, to: to)
@@ -238,9 +248,9 @@ struct SignInRoutes: Sendable {
     }
 
     private func renew(_ visit: Visit) async throws -> Answer {
-        let to = Self.local(visit.query("to")) ?? "/"
+        let to = Self.local(visit.query(Self.returnPath)) ?? "/"
         // A form whose token ran out comes by here with what was typed and is repeated where it was meant for.
-        let isForm = visit.method == .post && visit.query("again") != nil
+        let isForm = visit.method == .post && visit.query(Self.again) != nil
         let isFetch = visit.method == .post && !isForm
         func signInPage(why: String? = nil) -> Answer { .seeOther(Routes.address("/identity/sign-in", query: ["to": ReturnPath(to), "why": why])) }
         guard let token = visit.cookie(SessionToken.renewalCookie), !token.isEmpty else {

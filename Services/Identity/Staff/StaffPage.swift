@@ -154,7 +154,7 @@ struct RolesPage: Page {
 
     init(
         _ visit: Visit, _ card: PersonCard, _ all: [HeldRole], schools: [(rules: SchoolRules, appointment: Appointment)],
-        offers: [RoleOffer] = [], typed: [String: String] = [:], wrong: [String: String] = [:]
+        offers: [RoleOffer] = [], typed: FormReader? = nil, wrong: [String: String] = [:]
     ) {
         title = visit.tr("Roles: %@", card.name.full)
         id = card.id
@@ -189,15 +189,19 @@ struct RolesPage: Page {
             ? nil : card.kind == .pupil ? visit.tr(AppointmentRefused.pupil.text) : visit.tr(AppointmentRefused.oneself.text)
         school = .choice(
             "school", visit.tr("School"),
-            schools.map { .init($0.rules.id.text, $0.rules.name, isChosen: typed["school"] == $0.rules.id.text) }, wrong: wrong["school"])
+            schools.map { .init($0.rules.id.text, $0.rules.name, isChosen: typed?[RoleInputs.school] == $0.rules.id) },
+            wrong: wrong["school"])
         role = .choice(
             "role", visit.tr("Role"),
-            givable.map { .init($0.rawValue, visit.tr($0.english), isChosen: typed["role"] == $0.rawValue) }, wrong: wrong["role"])
+            givable.map { .init($0.rawValue, visit.tr($0.english), isChosen: typed?[RoleInputs.role] == $0) },
+            wrong: wrong["role"])
         className = .text(
-            "class", visit.tr("Class, for a class teacher or tutor"), value: typed["class"] ?? "", wrong: wrong["class"],
-            placeholder: "7Б", most: 10)
-        subject = .text("subject", visit.tr("Subject, for a teacher"), value: typed["subject"] ?? "", wrong: wrong["subject"], most: 80)
-            .askingAboutSpelling
+            "class", visit.tr("Class, for a class teacher or tutor"), value: typed?[RoleInputs.className] ?? "",
+            wrong: wrong["class"], placeholder: "7Б", most: 10)
+        subject = .text(
+            "subject", visit.tr("Subject, for a teacher"), value: typed?[RoleInputs.subject] ?? "",
+            wrong: wrong["subject"], most: 80
+        ).askingAboutSpelling
     }
 }
 

@@ -46,7 +46,7 @@ struct StaffRoutes: Sendable {
         return StaffPage(visit, found.map { (rules: $0.0, staff: $0.1, roles: $0.2) }, offers: offers, typed: typed)
     }
 
-    private func roles(_ visit: Visit, typed: [String: String] = [:], wrong: [String: String] = [:]) async throws -> RolesPage {
+    private func roles(_ visit: Visit, typed: FormReader? = nil, wrong: [String: String] = [:]) async throws -> RolesPage {
         let (id, viewer) = (try visit.uuid("person"), visit.viewer.personID)
         typealias Found = (PersonCard, [HeldRole], [(SchoolRules, Appointment)])
         let found = try await cabinet.database.read { transaction -> Found? in
@@ -65,22 +65,21 @@ struct StaffRoutes: Sendable {
     }
 
     private func give(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let id = try visit.uuid("person")
-        var typed: [String: String] = [:]
-        for field in ["school", "role", "class", "subject"] { typed[field] = String((form[field] ?? "").prefix(100)) }
+        let subject = form[RoleInputs.subject] ?? ""
         func again(_ field: String, _ text: String) async throws -> Answer {
-            .page(try await roles(visit, typed: typed, wrong: [field: text]), .unprocessableContent)
+            .page(try await roles(visit, typed: form, wrong: [field: text]), .unprocessableContent)
         }
-        guard let school = UUID(uuidString: typed["school"] ?? "") else { return try await again("school", visit.tr("Choose the school.")) }
-        guard let role = Role(rawValue: typed["role"] ?? "") else { return try await again("role", visit.tr("Choose the role.")) }
+        guard let school = form[RoleInputs.school] else { return try await again("school", visit.tr("Choose the school.")) }
+        guard let role = form[RoleInputs.role] else { return try await again("role", visit.tr("Choose the role.")) }
         do {
-            try await cabinet.checkSpelling(of: typed["subject"] ?? "", in: form, visit)
+            try await cabinet.checkSpelling(of: subject, in: form.form, visit)
         } catch let errors as FieldErrors {
             return try await again("subject", errors["subject"] ?? "")
         }
         let command = GiveRole(
-            personID: id, school: school, role: role, className: typed["class"] ?? "", subject: typed["subject"] ?? "",
+            personID: id, school: school, role: role, className: form[RoleInputs.className] ?? "", subject: subject,
             by: visit.viewer.personID, now: visit.now)
         let outbox = cabinet.outbox
         do {
@@ -107,16 +106,17 @@ struct StaffRoutes: Sendable {
     /// A parent is found by his number and gets his first role here; somebody of another school gets an offer.
     private func appoint(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
-        let form = try await visit.form()
-        func text(_ field: String) -> String { String((form[field] ?? "").trimmed.prefix(40)) }
-        let (number, className) = (text("number"), text("class"))
-        let from = form["from"].map { String($0.trimmed.prefix(200)) }
+        let form = try await visit.formReader()
+        let number = form[AppointmentInputs.number] ?? ""
+        let className = form[AppointmentInputs.className] ?? ""
+        let from = form[AppointmentInputs.otherSchool]
         func again(_ field: String, _ wrong: String) async throws -> Answer {
             let typed = StaffPage.Typed(
-                school: school, number: number, from: from ?? "", role: text("role"), className: className, wrong: [field: wrong])
+                school: school, number: number, from: from ?? "", role: form[RoleInputs.role]?.rawValue ?? "",
+                className: className, wrong: [field: wrong])
             return .page(try await staff(visit, typed: typed), .unprocessableContent)
         }
-        guard let role = Role(rawValue: text("role")) else { return try await again("role", visit.tr("Choose the role.")) }
+        guard let role = form[RoleInputs.role] else { return try await again("role", visit.tr("Choose the role.")) }
         let (viewer, now, outbox) = (visit.viewer.personID, visit.now, cabinet.outbox)
         do {
             let person = try await cabinet.database.transaction { transaction -> UUID? in
