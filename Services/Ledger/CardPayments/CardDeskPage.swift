@@ -89,7 +89,7 @@ extension Transaction {
 
 extension CardDeskPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let code = (visit.query("code") ?? "").trimmed.replacing(" ", with: "").replacing("\u{a0}", with: "")
+        let code = visit.query(CardRefundInputs.account) ?? ""
         let (disputed, found) = try await database.read { tx in
             let schools = try tx.deskSchools(of: visit.viewer)
             return (
@@ -183,7 +183,7 @@ struct CardDeskPaymentPage: Page {
 extension CardDeskPaymentPage {
     init(for visit: Visit, _ database: Database, _ settle: SettleCardPayment?, wrong: FieldErrors = FieldErrors()) async throws {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("payment"))
-        let typed = wrong.messages.isEmpty ? nil : try await visit.form()
+        let fields = try await FormRenderer(for: visit, errors: wrong)
         let read = try await database.read { tx -> (CardPaymentAtDesk, [CardRefund], Account, CardTerms)? in
             guard let found = try tx.cardPayments(.id(id), schools: [school]).first,
                 let account = try tx.account(of: found.payment.child, at: visit.now)
@@ -199,23 +199,19 @@ extension CardDeskPaymentPage {
         var form: Form?
         if payment.state == .credited, settle != nil, !found.isReturning, most > .zero {
             form = Form(
-                // What is wrong with the id is over with a new one.
-                id: wrong["id"] == nil ? typed?["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
+                id: fields.token,
                 action: Routes.address("/ledger/schools/{school}/card-payments/{payment}/refunds", school, id),
-                amount: .money(
-                    "amount", visit.tr("How much goes back"), value: typed?["amount"] ?? most.typed,
+                amount: fields.field(
+                    CardRefundInputs.amount, most,
                     hint: payment.fee > .zero && most == left
                         ? visit.tr("Up to %@. With the whole sum the fee of %@ goes back too.", visit.money(most), visit.money(payment.fee))
-                        : visit.tr("Up to %@.", visit.money(most)),
-                    wrong: wrong["amount"], isRequired: true),
-                reason: .text(
-                    "reason", visit.tr("Why"), value: typed?["reason"] ?? "", hint: visit.tr("The payer's bank may show it."),
-                    wrong: wrong["reason"], most: AskCardRefund.longestReason, isRequired: true),
+                        : visit.tr("Up to %@.", visit.money(most))),
+                reason: fields.field(CardRefundInputs.reason),
                 email: terms.receipts
-                    ? .text(
-                        "email", visit.tr("E-mail for the receipt of the return"), value: typed?["email"] ?? "",
-                        hint: most == payment.amount ? visit.tr("Only for a part: with the whole sum the bank sends the receipt by itself.") : nil,
-                        wrong: wrong["email"], type: "email", autocomplete: "off", isRequired: most < payment.amount) : nil)
+                    ? fields.field(
+                        most < payment.amount ? CardRefundInputs.email : CardRefundInputs.email.or(""),
+                        hint: most == payment.amount ? visit.tr("Only for a part: with the whole sum the bank sends the receipt by itself.") : nil)
+                    : nil)
         }
         self.init(
             title: visit.tr("Card payment of %@", visit.money(payment.amount)), payment: id, acquirerNumber: payment.acquirerID,
@@ -266,17 +262,12 @@ struct CardRefundForm: Sendable {
     func giveBack(_ visit: Visit) async throws -> Answer {
         let (school, payment) = (try visit.uuid("school"), try visit.uuid("payment"))
         guard let settle else { throw Problem.notFound }
-        let form = try await visit.form()
-        var wrong = FieldErrors()
-        let amount = form["amount"].flatMap { Money($0.trimmed) }
-        if amount.map({ $0 <= .zero }) ?? true { wrong["amount"] = visit.tr("Write a sum above zero.") }
-        let reason = form["reason"]?.trimmed ?? ""
-        if reason.isEmpty || reason.count > AskCardRefund.longestReason { wrong["reason"] = visit.tr("Say in a sentence why the money goes back.") }
-        try wrong.throwIfAny()
-        let email = form["email"]?.trimmed
+        let form = try await visit.formReader()
+        let (amount, reason) = try form.read(CardRefundInputs.amount, CardRefundInputs.reason)
+        let email = form[CardRefundInputs.email]
         let ask = AskCardRefund(
-            id: try await FormKey.cardRefund.of(form, school: school, visit, database), paymentID: payment, schoolID: school,
-            amount: amount ?? .zero, reason: reason, email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
+            id: try await FormKey.cardRefund.of(form.form, school: school, visit, database), paymentID: payment, schoolID: school,
+            amount: amount, reason: reason, email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
         do {
             let refund = try await database.transaction { [outbox] in try ask.run(in: $0, outbox, at: visit.now) }
             if refund.state == .asked { try await settle.refunds.run(refund.id, at: visit.now) }

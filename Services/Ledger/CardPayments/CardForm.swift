@@ -17,14 +17,14 @@ struct CardForm: Sendable {
     func pay(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         guard let settle else { throw Problem.notFound }
-        let form = try await visit.form()
-        guard let amount = CardPage.amount(form["amount"] ?? "") else {
+        let form = try await visit.formReader()
+        guard let amount = CardPage.amount(form[CardInputs.amount] ?? "") else {
             throw FieldErrors(["amount": CardPage.sumWords(visit)])
         }
-        let email = form["email"]?.trimmed
+        let email = form[CardInputs.email]
         let start = StartCardPayment(
-            id: try await FormKey.cardPayment.of(form, child: child, visit, database), child: child, amount: amount,
-            fee: form["fee"].flatMap { Int64($0) }.map(Money.init(kopecks:)) ?? .zero,
+            id: try await FormKey.cardPayment.of(form.form, child: child, visit, database), child: child, amount: amount,
+            fee: Money(kopecks: Int64(form[CardInputs.fee] ?? 0)),
             email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
         do {
             let payment = try await database.transaction { try start.run(in: $0, at: visit.now) }
@@ -55,7 +55,7 @@ struct CardForm: Sendable {
         guard var payment = try await database.read({ try $0.cardPayment(.id(id)) }), payment.child == child else {
             throw Problem.notFound
         }
-        let isJustMade = visit.query("go") == "1"
+        let isJustMade = visit.isAsked(CardInputs.isJustMade)
         if let settle, !payment.state.isEnd, !(isJustMade && payment.payAt != nil), isAskable(payment, at: visit.now) {
             payment = try await settle.run(id, at: visit.now) ?? payment
         }

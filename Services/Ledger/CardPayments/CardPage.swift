@@ -72,8 +72,8 @@ extension CardPage {
         guard let read else { throw Problem.notFound }
         let (account, terms) = (read.account, read.terms)
         let purse = Purse(account, lunch: read.lunch, for: visit)
-        let form = wrong == nil ? nil : try await visit.form()
-        let typed = form?["amount"] ?? visit.query("amount") ?? ""
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let typed = form.reader?[CardInputs.amount] ?? visit.query(CardInputs.amount) ?? ""
         let sum = Self.amount(typed)
         let path = Routes.address("/ledger/children/{child}/top-up", child)
         let isTaken = takesCards && terms.isOpen && account.isOpen
@@ -81,14 +81,10 @@ extension CardPage {
         if let sum, isTaken, wrong?["amount"] == nil {
             let fee = CardRules.fee(of: sum, at: terms.fee)
             offer = Offer(
-                id: form?["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now), amount: sum, amountValue: sum.typed,
+                id: form.reader?[FormKey.token] ?? .v7(at: visit.now), amount: sum, amountValue: sum.typed,
                 amountText: visit.money(sum), fee: fee, feeKopecks: fee.kopecks, feeText: visit.money(fee), total: sum + fee,
                 totalText: visit.money(sum + fee), button: visit.tr("Pay %@ by card", visit.money(sum + fee)),
-                email: terms.receipts
-                    ? .text(
-                        "email", visit.tr("E-mail for the receipt"), value: form?["email"] ?? "",
-                        hint: visit.tr("The receipt is sent there by the bank; we forget the address afterwards."), wrong: wrong?["email"],
-                        type: "email", autocomplete: "email", isRequired: true) : nil)
+                email: terms.receipts ? form.field(CardInputs.email) : nil)
         }
         self.init(
             title: visit.tr("Top up"), purse: purse, path: path, payPath: path, takesCards: isTaken,

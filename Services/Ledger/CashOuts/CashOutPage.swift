@@ -97,7 +97,7 @@ struct CashOutPage: Page {
 extension CashOutPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (account, lunch, requests) = try await database.read { tx in
             (
                 try tx.account(of: child, at: visit.now), try tx.usualLunch(of: Account.id(of: child)),
@@ -108,18 +108,12 @@ extension CashOutPage {
         let path = Routes.address("/ledger/children/{child}/cash-outs", child)
         self.init(
             title: visit.tr("Take money back"), purse: Purse(account, lunch: lunch, for: visit),
-            id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
+            id: form.token,
             action: path, available: account.available,
-            amount: .money(
-                "amount", visit.tr("Sum"), value: form["amount"] ?? "",
-                hint: visit.tr("Up to %@. It is held from now on and cannot be spent.", visit.money(max(account.available, .zero))),
-                wrong: wrong["amount"], isRequired: true),
-            way: .choice(
-                "way", visit.tr("How"),
-                CashOutWay.allCases.map { Field.Choice($0.rawValue, visit.words($0), isChosen: form["way"] == $0.rawValue) }),
-            details: .area(
-                "details", visit.tr("For a bank: whose account, its number and the bank's code (БИК)"), value: form["details"] ?? "",
-                wrong: wrong["details"], most: AskCashOut.longestDetails),
+            amount: form.field(
+                CashOutInputs.amount,
+                hint: visit.tr("Up to %@. It is held from now on and cannot be spent.", visit.money(max(account.available, .zero)))),
+            way: form.field(CashOutInputs.way), details: form.field(CashOutInputs.details.or("")),
             wrong: wrong["id"], isOpen: account.available > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { request in
                 Request(
@@ -157,23 +151,17 @@ struct CashOutForm {
     let outbox: Outbox
 
     func ask(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let way = form["way"].flatMap(CashOutWay.init) ?? .cashDesk
-        let details = form["details"]?.trimmed ?? ""
+        let form = try await visit.formReader()
+        let way = form[CashOutInputs.way] ?? .cashDesk
         var wrong = FieldErrors()
-        let amount = form["amount"].flatMap { Money($0.trimmed) }
-        if amount.map({ $0 <= .zero || $0 > TransferInFamily.most }) ?? true {
-            wrong["amount"] = visit.tr("Write a sum above zero and up to %@.", visit.money(TransferInFamily.most))
-        }
-        if way == .bank, details.isEmpty || details.count > AskCashOut.longestDetails {
-            wrong["details"] = visit.tr("Write where the bank is to send it.")
-        }
+        let amount = form.read(CashOutInputs.amount, noting: &wrong)
+        let details = way == .bank ? form.read(CashOutInputs.details, noting: &wrong) : nil
         try wrong.throwIfAny()
         guard let amount else { return .noContent }
         let child = try visit.uuid("child")
         let ask = AskCashOut(
-            id: try await FormKey.cashOut.of(form, child: child, visit, database), child: child, amount: amount, way: way,
-            details: way == .bank ? details : "", by: visit.viewer.personID)
+            id: try await FormKey.cashOut.of(form.form, child: child, visit, database), child: child, amount: amount, way: way,
+            details: details ?? "", by: visit.viewer.personID)
         return try await run(visit, then: Routes.address("/ledger/children/{child}/cash-outs", child)) {
             try ask.run(in: $0, outbox, at: visit.now)
         }
@@ -189,18 +177,12 @@ struct CashOutForm {
     }
 
     func pay(_ visit: Visit) async throws -> Answer {
-        let paper = try await visit.form()["paper"]?.trimmed ?? ""
-        guard !paper.isEmpty, paper.count <= 40 else {
-            throw FieldErrors(["paper": visit.tr("Write the number of the order by which it is paid.")])
-        }
+        let paper = try await visit.formReader().read(CashOutInputs.paper)
         return try await end(visit, .paid(paper: paper))
     }
 
     func refuse(_ visit: Visit) async throws -> Answer {
-        let words = try await visit.form()["answer"]?.trimmed ?? ""
-        guard !words.isEmpty, words.count <= AskRefund.longestReason else {
-            throw FieldErrors(["answer": visit.tr("Say in a sentence why the money is not paid out.")])
-        }
+        let words = try await visit.formReader().read(CashOutInputs.answer)
         return try await end(visit, .refused(words))
     }
 

@@ -55,7 +55,7 @@ struct CashOutsPage: Page {
 
 extension CashOutsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let typed = wrong.messages.isEmpty ? nil : try await visit.form()
+        let refused = try await FormRenderer(for: visit, errors: wrong)
         let wrongID = wrong.messages.isEmpty ? nil : try? visit.uuid("request")
         let (requests, leavers, left) = try await database.read { tx in
             let schools = Array(
@@ -66,7 +66,7 @@ extension CashOutsPage {
             )
         }
         let shown = requests.map { request in
-            let isWrong = request.id == wrongID
+            let form = request.id == wrongID ? refused : FormRenderer(for: visit, typed: nil)
             return (
                 isWaiting: request.state == .asked,
                 request: Request(
@@ -76,12 +76,8 @@ extension CashOutsPage {
                     isOverdue: request.state == .asked && request.dueOn < visit.today, answer: request.answer,
                     payPath: Routes.address("/ledger/schools/{school}/cash-outs/{request}/payment", request.schoolID, request.id),
                     refusePath: Routes.address("/ledger/schools/{school}/cash-outs/{request}/refusal", request.schoolID, request.id),
-                    paperField: .text(
-                        "paper", visit.tr("Number of the order"), value: isWrong ? typed?["paper"] ?? "" : "",
-                        wrong: isWrong ? wrong["paper"] : nil, most: 40, id: "paper-\(request.id.text)"),
-                    answerField: .text(
-                        "answer", visit.tr("Why not"), value: isWrong ? typed?["answer"] ?? "" : "",
-                        wrong: isWrong ? wrong["answer"] : nil, most: AskRefund.longestReason, id: "answer-\(request.id.text)"))
+                    paperField: form.field(CashOutInputs.paper.or(""), id: "paper-\(request.id.text)"),
+                    answerField: form.field(CashOutInputs.answer.or(""), id: "answer-\(request.id.text)"))
             )
         }
         let waiting = shown.filter(\.isWaiting).map(\.request)

@@ -147,8 +147,9 @@ struct CertificatesPage: Page {
 
 extension CertificatesPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let form = try await visit.form()
-        let year = visit.query("year").flatMap { Int(count: $0) } ?? visit.today.year
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let inputs = CertificateInputs()
+        let year = visit.query(CertificateInputs.shownYear) ?? visit.today.year
         let (schools, certificates, reached, waiting) = try await database.read { tx in
             let ids = try tx.subsidySchools(of: visit)
             let schools = try Directory.schools(ids, in: tx).map { ($0, try KeptElsewhere($0, in: tx)) }
@@ -167,15 +168,9 @@ extension CertificatesPage {
         }
         self.init(
             title: visit.tr("Certificates of supplementary education"), year: year,
-            account: .text("account", visit.tr("Account number or pupil code"), value: form["account"] ?? "", wrong: wrong["account"], isRequired: true),
-            yearField: .text("year", visit.tr("Year"), value: form["year"] ?? "\(year)", wrong: wrong["year"], isRequired: true),
-            number: .text(
-                "number", visit.tr("Certificate number"), value: form["number"] ?? "", wrong: wrong["number"],
-                most: GrantSubsidy.longestText, isRequired: true),
-            nominal: .money("nominal", visit.tr("Nominal of the whole year"), value: form["nominal"] ?? "", wrong: wrong["nominal"], isRequired: true),
-            programmes: .text(
-                "programmes", visit.tr("Programmes paid by the budget"), value: form["programmes"] ?? "0", wrong: wrong["programmes"]),
-            chosenOn: .day("chosen_on", visit.tr("A certified programme was chosen on"), value: form["chosen_on"] ?? "", wrong: wrong["chosen_on"]),
+            account: form.field(inputs.account), yearField: form.field(inputs.year, year),
+            number: form.field(inputs.number), nominal: form.field(inputs.nominal),
+            programmes: form.field(inputs.programmes), chosenOn: form.field(inputs.chosenOn(in: year)),
             caps: schools.map { school, keeper in
                 Cap(
                     school: school.id, name: school.name, isReached: reached.contains(school.id),
@@ -195,25 +190,16 @@ struct CertificateForm {
     let outbox: Outbox
 
     func enter(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
+        let inputs = CertificateInputs()
         var wrong = FieldErrors()
-        let year = form["year"].flatMap { Int($0.trimmed) }
-        if year.map({ !(2000...2100).contains($0) }) ?? true { wrong["year"] = visit.tr("Write a year.") }
-        let typed = form["number"]?.trimmed ?? ""
+        let year = form.read(inputs.year, noting: &wrong)
+        let typed = form.read(inputs.number, noting: &wrong) ?? ""
         let number = typed.groupedDigits.flatMap { CertificateNumbers.isWellFormed($0) ? $0 : nil } ?? typed
-        if number.isEmpty || number.count > GrantSubsidy.longestText { wrong["number"] = visit.tr("Fill this in.") }
-        let nominal = form["nominal"].flatMap { Money($0.trimmed) }
-        if nominal.map({ $0 < .zero || $0 > EnterCertificate.most }) ?? true {
-            wrong["nominal"] = visit.tr("Write a sum from 0 to %@.", visit.money(EnterCertificate.most))
-        }
-        let programmes = Int((form["programmes"] ?? "0").trimmed)
-        if programmes.map({ !(0...EnterCertificate.mostProgrammes).contains($0) }) ?? true {
-            wrong["programmes"] = visit.tr("Write a number from 0 to %@.", EnterCertificate.mostProgrammes)
-        }
-        let chosen = (form["chosen_on"] ?? "").trimmed
-        let chosenOn = Day(chosen)
-        if !chosen.isEmpty, chosenOn == nil || chosenOn?.year != year { wrong["chosen_on"] = visit.tr("Write a day of the certificate's year.") }
-        let code = (form["account"] ?? "").trimmed.replacing(" ", with: "").replacing("\u{a0}", with: "")
+        let nominal = form.read(inputs.nominal, noting: &wrong)
+        let programmes = form.read(inputs.programmes, noting: &wrong)
+        let chosenOn: Day? = form.read(inputs.chosenOn(in: year), noting: &wrong)
+        let code = form[inputs.account] ?? ""
         let account = try await database.read { tx -> Account? in
             let schools = try tx.subsidySchools(of: visit)
             return try code.isEmpty ? nil : tx.accounts(.typed(code), at: visit.now).first { schools.contains($0.schoolID) }
@@ -238,10 +224,11 @@ struct CertificateForm {
     }
 
     func noteCap(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
-        let year = form["year"].flatMap { Int($0) } ?? visit.today.year
+        let form = try await visit.formReader()
+        let year = form[CertificateInputs.yearOfCap] ?? visit.today.year
         guard (2000...2100).contains(year) else { throw Problem.badRequest }
-        let note = NoteCap(school: try visit.uuid("school"), year: year, isReached: form["reached"] == "true", by: visit.viewer.personID)
+        let isReached = form[CertificateInputs.isCapReached] ?? false
+        let note = NoteCap(school: try visit.uuid("school"), year: year, isReached: isReached, by: visit.viewer.personID)
         try await database.transaction { [outbox] in
             try $0.requireRegister(note.school)
             try note.run(in: $0, outbox, at: visit.now)

@@ -36,8 +36,10 @@ struct ClassBalancesPage: Page {
 }
 
 extension ClassBalancesPage {
+    private static let askedClass = Input.identifier("class")
+
     init(for visit: Visit, _ database: Database) async throws {
-        let asked = visit.query("class").flatMap(UUID.init(uuidString:))
+        let asked = visit.query(Self.askedClass)
         let (classes, chosen, rows) = try await database.read { tx -> ([ClassRecord], ClassRecord?, [Row]) in
             let classes = try tx.classesWatched(by: visit)
             // Another's class reads as one that is not there.

@@ -152,7 +152,7 @@ struct DeskDayPage: Page {
 
 extension DeskDayPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let day = visit.day("day") ?? visit.today
+        let day = visit.query(DeskInputs.day) ?? visit.today
         let days = try await database.read { tx in try tx.deskSchools(of: visit.viewer).map { try tx.deskDay(day, of: $0) } }
         self.init(
             title: visit.tr("Day of the desk"), day: day, dayTitle: visit.dayTitle(day),

@@ -13,10 +13,10 @@ struct DeskForm {
 
     func topUp(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         var typed = DeskPage.Typed(
-            id: form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now),
-            amount: form["amount"]?.trimmed ?? "", receipt: form["receipt"]?.trimmed ?? "")
+            id: form[FormKey.token] ?? .v7(at: visit.now),
+            amount: form[DeskInputs.amount] ?? "", receipt: form[DeskInputs.receipt] ?? "")
         let amount = Money(typed.amount)
         if amount.map({ $0 <= .zero || $0 > TopUpAtDesk.most }) ?? true {
             typed.amountError = visit.tr("Write a sum above zero and up to %@.", visit.money(TopUpAtDesk.most))
@@ -28,7 +28,7 @@ struct DeskForm {
             return try await again(visit, child, typed)
         }
         let topUp = TopUpAtDesk(
-            id: try await FormKey.transfer.of(form, child: child, visit, database), child: child, amount: amount,
+            id: try await FormKey.transfer.of(form.form, child: child, visit, database), child: child, amount: amount,
             receipt: typed.receipt, by: visit.viewer.personID)
         do {
             _ = try await database.once { [outbox] in try topUp.run(in: $0, outbox, at: visit.now) }

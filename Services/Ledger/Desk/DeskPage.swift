@@ -64,8 +64,8 @@ extension DeskPage {
     ///   - child: whose account the form is for, when it is shown again after an error.
     ///   - typed: what was typed then.
     init(for visit: Visit, _ database: Database, child: UUID? = nil, typed: Typed? = nil) async throws {
-        let code = (visit.query("code") ?? "").trimmed.replacing(" ", with: "").replacing("\u{a0}", with: "")
-        let doneID = visit.query("done").flatMap(UUID.init(uuidString:))
+        let code = visit.query(DeskInputs.account) ?? ""
+        let doneID = visit.query(DeskInputs.done)
         let read = try await database.read { tx -> Reading in
             let schools = Set(
                 try Directory.places(of: visit.viewer, .topUpAtDesk, in: tx).filter { $0.classID == nil }.map(\.schoolID))

@@ -31,13 +31,11 @@ extension LimitPage {
     init(for visit: Visit, _ database: Database, value: String? = nil, error: String? = nil, wrong: FieldErrors = FieldErrors()) async throws {
         let purse = try await BalancePage(for: visit, database).purse
         let (below, bans) = try await database.read { (try $0.lowBelow(of: purse.child), try KnownBans.of(purse.child, in: $0)) }
-        let typed = wrong.messages.isEmpty ? nil : try await visit.form()["below"]
+        let form = try await FormRenderer(for: visit, errors: wrong)
         self.init(
             title: visit.tr("Personal purchases"), purse: purse,
             value: value ?? purse.limit.map { $0.limit.typed } ?? "", error: error,
-            low: .money(
-                "below", visit.tr("Tell us when less is left than"), value: typed ?? below?.typed ?? "",
-                hint: visit.tr("Empty: no notice. It comes once each time a purchase takes the balance under this sum."), wrong: wrong["below"]),
+            low: form.field(LimitForm.below, below),
             lowPath: Routes.address("/ledger/children/{child}/low-balance", purse.child),
             bans: bans.map { $0.scope == .group ? visit.tr("The whole group «%@»", $0.name) : $0.name }, hasBans: !bans.isEmpty,
             bansPath: Routes.address("/canteen/children/{child}/bans", purse.child),
@@ -47,12 +45,22 @@ extension LimitPage {
 
 /// Setting the limit from the form or by a program.
 struct LimitForm {
+    private static let limit = Input.raw("limit", isTrimmed: true)
+    fileprivate static let below = Input.sum(
+        "below", .tr("Tell us when less is left than"), upTo: SetLowBalance.most,
+        hint: .tr("Empty: no notice. It comes once each time a purchase takes the balance under this sum.")
+    ).explained(
+        Phrase {
+            $0.tr("Write a sum above zero and up to %@, or leave the field empty.", $0.money(SetLowBalance.most))
+        }
+    ).optional
+
     let database: Database
     let outbox: Outbox
 
     func set(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let typed = try await visit.form()["limit"]?.trimmed ?? ""
+        let typed = try await visit.formReader()[Self.limit] ?? ""
         let limit: Money?
         if typed.isEmpty {
             limit = nil
@@ -73,13 +81,7 @@ extension LimitForm {
     /// Naming the sum under which the guardians are told.
     func setLow(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let typed = try await visit.form()["below"]?.trimmed ?? ""
-        let below = typed.isEmpty ? nil : Money(typed)
-        guard typed.isEmpty || below.map({ $0 > .zero && $0 <= SetLowBalance.most }) ?? false else {
-            throw FieldErrors([
-                "below": visit.tr("Write a sum above zero and up to %@, or leave the field empty.", visit.money(SetLowBalance.most))
-            ])
-        }
+        let below = try await visit.formReader().read(Self.below)
         let change = SetLowBalance(child: child, below: below)
         let isKnown = try await database.transaction { try change.run(in: $0) }
         guard isKnown else { throw Problem.notFound }

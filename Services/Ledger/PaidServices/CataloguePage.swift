@@ -48,8 +48,9 @@ struct CataloguePage: Page {
 
 extension CataloguePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let form = try await visit.form()
-        let asked = (try? visit.uuid("school")) ?? visit.query("school").flatMap(UUID.init(uuidString:))
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let inputs = CatalogueInputs()
+        let asked = (try? visit.uuid("school")) ?? visit.query(CatalogueInputs.school)
         let read = try await database.read { tx -> (school: SchoolRecord?, schools: [SchoolRecord], services: [PaidService], names: [UUID: ClassName]) in
             let schools = try Directory.schools(of: visit.viewer, .manageServices, in: tx)
             let school = asked.map { id in schools.first { $0.id == id } } ?? schools.first
@@ -69,32 +70,10 @@ extension CataloguePage {
                     accent: nil)
             },
             hasSchools: read.schools.count > 1, action: Routes.address("/ledger/schools/{school}/services", school.id),
-            id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
-            name: .text(
-                "title", visit.tr("What it is called"), value: form["title"] ?? "", wrong: wrong["title"], most: OfferService.longestTitle,
-                isRequired: true),
-            about: .area(
-                "about", visit.tr("What families read about it"), value: form["about"] ?? "", wrong: wrong["about"],
-                most: OfferService.longestText),
-            provider: .text(
-                "provider", visit.tr("Provided by"), value: form["provider"] ?? school.name,
-                hint: visit.tr("The settlement counts each provider by himself."), wrong: wrong["provider"],
-                most: OfferService.longestTitle, isRequired: true),
-            rhythm: .choice(
-                "rhythm", visit.tr("How it is paid"),
-                ServiceRhythm.allCases.map { .init($0.rawValue, visit.words($0), isChosen: form["rhythm"] == $0.rawValue) },
-                wrong: wrong["rhythm"]),
-            price: .money("price", visit.tr("Price"), value: form["price"] ?? "", wrong: wrong["price"], isRequired: true),
-            from: .day("from", visit.tr("Offered from"), value: form["from"] ?? today.iso, wrong: wrong["from"], isRequired: true),
-            until: .day(
-                "until", visit.tr("Offered to, this day included"), value: form["until"] ?? "", hint: visit.tr("Empty: without an end."),
-                wrong: wrong["until"]),
-            places: .text(
-                "places", visit.tr("Places"), value: form["places"] ?? "", hint: visit.tr("Empty: as many as want."), wrong: wrong["places"],
-                inputMode: "numeric"),
-            audience: .text(
-                "audience", visit.tr("Grades and classes"), value: form["audience"] ?? "", hint: visit.tr("For example 1–4, 7Б. Empty: the whole school."),
-                wrong: wrong["audience"]),
+            id: form.token, name: form.field(inputs.title), about: form.field(inputs.about),
+            provider: form.field(inputs.provider, school.name), rhythm: form.field(inputs.rhythm),
+            price: form.field(inputs.price), from: form.field(inputs.from, today), until: form.field(inputs.until),
+            places: form.field(inputs.places), audience: form.field(inputs.audience),
             wrong: wrong["id"], services: read.services.map { Service($0, read.names, today, for: visit) }, hasServices: !read.services.isEmpty,
             isRefused: !wrong.messages.isEmpty)
     }
@@ -184,7 +163,8 @@ extension CatalogueServicePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let school = try visit.uuid("school")
         let id = try visit.uuid("service")
-        let form = try await visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let inputs = CatalogueInputs()
         let read = try await database.read { tx -> Reading? in
             let today = try Directory.zone(of: school, in: tx).day(of: visit.now)
             guard let service = try tx.paidService(id, on: today), service.schoolID == school else { return nil }
@@ -196,24 +176,13 @@ extension CatalogueServicePage {
         }
         guard let read else { throw Problem.notFound }
         let (service, subscriptions, names, today) = (read.service, read.subscriptions, read.classNames, read.today)
-        let typed = wrong.messages.isEmpty ? nil : form
         let audience = AudienceText(grades: service.audience.grades, classes: service.audience.classes.compactMap { names[$0] }).text
         self.init(
             title: service.title, service: .init(service, names, today, for: visit),
-            newPrice: .money("price", visit.tr("New price"), value: typed?["price"] ?? "", wrong: wrong["price"], isRequired: true),
+            newPrice: form.field(inputs.price, label: visit.tr("New price")),
             priceFrom: visit.tr("It counts from %@ on: what has begun keeps its price.", visit.date(ChangePrice.startsOn(service.rhythm, today: today))),
-            newAbout: .area(
-                "about", visit.tr("What families read about it"), value: typed?["about"] ?? service.about, wrong: wrong["about"],
-                most: OfferService.longestText),
-            newUntil: .day(
-                "until", visit.tr("Offered to, this day included"), value: typed?["until"] ?? service.terms.until?.iso ?? "",
-                hint: visit.tr("Empty: without an end."), wrong: wrong["until"]),
-            newPlaces: .text(
-                "places", visit.tr("Places"), value: typed?["places"] ?? service.places.map { "\($0)" } ?? "",
-                hint: visit.tr("Empty: as many as want."), wrong: wrong["places"], inputMode: "numeric"),
-            newAudience: .text(
-                "audience", visit.tr("Grades and classes"), value: typed?["audience"] ?? audience,
-                hint: visit.tr("For example 1–4, 7Б. Empty: the whole school."), wrong: wrong["audience"]),
+            newAbout: form.field(inputs.about, service.about), newUntil: form.field(inputs.until, service.terms.until),
+            newPlaces: form.field(inputs.places, service.places), newAudience: form.field(inputs.audience, audience),
             isRefused: !wrong.messages.isEmpty, wrong: wrong["id"],
             subscribers: subscriptions.map { subscription in
                 let owed = read.unpaid.first { $0.subscriptionID == subscription.id }

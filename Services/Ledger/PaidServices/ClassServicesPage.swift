@@ -127,8 +127,8 @@ extension ClassServicePage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let classID = try visit.uuid("class")
         let serviceID = try visit.uuid("service")
-        let form = try await visit.form()
-        let asked = (form["day"] ?? visit.query("day")).flatMap { Day($0) } ?? visit.today
+        let form = try await visit.formReader()
+        let asked = (form.has(ClassServiceForm.day) ? form : visit.queryReader)[ClassServiceForm.day] ?? visit.today
         let day = min(asked, visit.today)
         let read = try await database.read { tx -> Reading? in
             guard let schoolClass = try Directory.schoolClass(classID, in: tx), let service = try tx.paidService(serviceID, on: visit.today),
@@ -144,6 +144,7 @@ extension ClassServicePage {
         let (schoolClass, service) = (read.schoolClass, read.service)
         let byAccount = Dictionary(read.dues.filter { $0.state != .lapsed }.map { ($0.accountID, $0) }, uniquingKeysWith: { $1 })
         let isTyped = !wrong.messages.isEmpty
+        let ticked = form[ClassServiceForm.children] ?? []
         let children = read.pupils.compactMap { pupil -> Child? in
             let isSubscribed = read.subscriptions.contains { $0.child == pupil.id && $0.holds(on: day) }
             let due = byAccount[Account.id(of: pupil.id)]
@@ -155,7 +156,7 @@ extension ClassServicePage {
             return Child(
                 id: pupil.id, boxID: "child-\(pupil.id.text)", accountNumber: pupil.accountNumber.spacedNumber, pupilCode: pupil.pupilCode,
                 rosterNumber: pupil.rosterNumber, state: state, isPaid: isPaid, isRefused: due?.state == .due,
-                isTicked: isOpen && (isTyped ? form.all("child").contains(pupil.id.text) : due == nil || due?.state == .due), isOpen: isOpen)
+                isTicked: isOpen && (isTyped ? ticked.contains(pupil.id.text) : due == nil || due?.state == .due), isOpen: isOpen)
         }
         let (paid, refused) = (children.count(where: \.isPaid), children.count(where: \.isRefused))
         self.init(
@@ -171,17 +172,20 @@ extension ClassServicePage {
 
 /// Charging a class, from the page or by a program: each child by himself (D-02).
 struct ClassServiceForm {
+    fileprivate static let day = Input.day("day").explained(.tr("Write a day."))
+    /// The children who are ticked; a value that is no identifier is skipped.
+    fileprivate static let children = Input.raw("child").many
+
     let database: Database
     let outbox: Outbox
 
     func charge(_ visit: Visit) async throws -> Answer {
         let classID = try visit.uuid("class")
         let service = try visit.uuid("service")
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         var wrong = FieldErrors()
-        let day = form["day"].flatMap { Day($0) }
-        if day == nil { wrong["day"] = visit.tr("Write a day.") }
-        let typed = form.all("child").compactMap(UUID.init(uuidString:))
+        let day = form.read(Self.day, noting: &wrong)
+        let typed = (form[Self.children] ?? []).compactMap(UUID.init(uuidString:))
         if typed.isEmpty { wrong["child"] = visit.tr("Tick the children who were there.") }
         try wrong.throwIfAny()
         guard let day else { return .noContent }

@@ -57,7 +57,7 @@ extension ServicePage {
         let known = reading.subscription(to: id)
         // What is offered to others is not there for him.
         guard known != nil || reading.offered.contains(id) else { throw Problem.notFound }
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let today = reading.account.today
         let running = known.flatMap { $0.endsOn == nil ? $0 : nil }
         let isFull = service.placesLeft == 0 && !(known?.isAlive(on: today) ?? false)
@@ -83,7 +83,7 @@ extension ServicePage {
                 visit.tr("From %@ on it costs %@.", visit.date($0.from), visit.words($0.price, service.rhythm))
             },
             offer: closed == nil && running == nil
-                ? Self.offer(service, known, reading, form["id"].flatMap(UUID.init(uuidString:)), wrong, visit) : nil,
+                ? Self.offer(service, known, reading, form[FormKey.token], wrong, visit) : nil,
             leave: leave, closed: closed, wrong: wrong["id"] ?? wrong["agreed"] ?? wrong["service"],
             charges: charges.map { ServiceChargeShown($0, reading, mayAskRefund: mayAskRefund, for: visit) }, hasCharges: !charges.isEmpty,
             backPath: Routes.address("/ledger/children/{child}/services", child), balanceText: visit.money(reading.account.balance))
@@ -147,15 +147,18 @@ extension ServicePage {
 
 /// Subscribing and unsubscribing, from the page or by a program.
 struct SubscriptionForm {
+    /// The sum that the page has shown. `SubscribeChild` compares it with what is due.
+    private static let agreed = Input.sum("agreed", in: (Money.zero - .mostWritten)...Money.mostWritten)
+
     let database: Database
     let outbox: Outbox
 
     func subscribe(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        let form = try await visit.form()
+        let form = try await visit.formReader()
         let subscribe = SubscribeChild(
-            id: try await FormKey.subscription.of(form, child: child, visit, database), service: try visit.uuid("service"), child: child,
-            agreed: form["agreed"].flatMap { Money($0.trimmed) }, by: visit.viewer.personID)
+            id: try await FormKey.subscription.of(form.form, child: child, visit, database), service: try visit.uuid("service"), child: child,
+            agreed: form[Self.agreed], by: visit.viewer.personID)
         do {
             try await database.once { [outbox] in try subscribe.run(in: $0, outbox, at: visit.now) }
         } catch let refusal as SubscriptionRefused {

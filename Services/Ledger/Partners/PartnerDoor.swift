@@ -95,7 +95,7 @@ struct PartnerDoor {
     /// Everything that was sent, names in lower case; of a name that comes twice the first counts.
     private static func fields(_ visit: Visit) async throws -> [String: String] {
         var fields: [String: String] = [:]
-        for form in [visit.queries, try await visit.form()] {
+        for form in [visit.queryReader.form, try await visit.formReader().form] {
             for name in form.values.keys.sorted() where fields[name.lowercased()] == nil {
                 fields[name.lowercased()] = form[name]?.trimmed
             }

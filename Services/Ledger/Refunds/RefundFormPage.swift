@@ -152,7 +152,7 @@ extension RefundFormPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let chargeID = try visit.uuid("charge")
-        let form = try await visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
         let (charge, account, requests, powers) = try await database.read { tx in
             (
                 try tx.chargeOfAccount(chargeID, of: child), try tx.account(of: child, at: visit.now),
@@ -172,15 +172,10 @@ extension RefundFormPage {
             budgetText: charge.budget > .zero
                 ? visit.tr("The budget paid %@ of it. That part goes back to the budget, after the family's.", visit.money(charge.budget)) : nil,
             left: left, leftText: visit.money(left),
-            id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
+            id: form.token,
             action: visit.path,
-            sum: .money(
-                "amount", visit.tr("How much to give back"), value: form["amount"] ?? left.typed,
-                hint: visit.tr("Up to %@.", visit.money(left)), wrong: wrong["amount"], isRequired: true),
-            reason: .area(
-                "reason", visit.tr("What went wrong"), value: form["reason"] ?? "",
-                hint: visit.tr("A tutor reads it and confirms the refund or says why not."), wrong: wrong["reason"],
-                most: AskRefund.longestReason, isRequired: true),
+            sum: form.field(RefundInputs.amount, left, hint: visit.tr("Up to %@.", visit.money(left))),
+            reason: form.field(RefundInputs.reason),
             wrong: wrong["id"], isOpen: left > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
             backPath: seesMoney
@@ -217,16 +212,10 @@ struct RefundForm {
     func ask(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let charge = try visit.uuid("charge")
-        let form = try await visit.form()
-        var wrong = FieldErrors()
-        let amount = form["amount"].flatMap { Money($0.trimmed) }
-        if amount.map({ $0 <= .zero }) ?? true { wrong["amount"] = visit.tr("Write a sum above zero.") }
-        let reason = form["reason"]?.trimmed ?? ""
-        if reason.isEmpty || reason.count > AskRefund.longestReason { wrong["reason"] = visit.tr("Say in a sentence what went wrong.") }
-        try wrong.throwIfAny()
-        guard let amount else { return .noContent }
+        let form = try await visit.formReader()
+        let (amount, reason) = try form.read(RefundInputs.amount, RefundInputs.reason)
         let ask = AskRefund(
-            id: try await FormKey.refund.of(form, child: child, visit, database), chargeID: charge, child: child, amount: amount,
+            id: try await FormKey.refund.of(form.form, child: child, visit, database), chargeID: charge, child: child, amount: amount,
             reason: reason, by: visit.viewer.personID)
         do {
             try await database.once { try ask.run(in: $0, at: visit.now) }
@@ -239,10 +228,7 @@ struct RefundForm {
     func confirm(_ visit: Visit) async throws -> Answer { try await decide(visit, refusal: nil) }
 
     func refuse(_ visit: Visit) async throws -> Answer {
-        let words = try await visit.form()["answer"]?.trimmed ?? ""
-        guard !words.isEmpty, words.count <= AskRefund.longestReason else {
-            throw FieldErrors(["answer": visit.tr("Say in a sentence why the money is not given back.")])
-        }
+        let words = try await visit.formReader().read(RefundInputs.answer)
         return try await decide(visit, refusal: words)
     }
 

@@ -72,7 +72,7 @@ struct RefundsPage: Page {
 
 extension RefundsPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let typed = wrong.messages.isEmpty ? nil : try await visit.form()["answer"]
+        let refusedForm = try await FormRenderer(for: visit, errors: wrong)
         let wrongID = wrong.messages.isEmpty ? nil : try? visit.uuid("refund")
         let (search, latest) = (AccountSearch(for: visit), LatestRows(for: visit, forPrograms: 300))
         let read = try await database.read { tx -> Reading in
@@ -113,10 +113,8 @@ extension RefundsPage {
                 refusePath: read.leavers.contains(request.child)
                     ? Routes.address("/ledger/schools/{school}/refunds/{refund}/refusal", request.schoolID, request.id)
                     : Routes.address("/ledger/children/{child}/refunds/{refund}/refusal", request.child, request.id),
-                answer: .text(
-                    "answer", visit.tr("Why not"), value: request.id == wrongID ? typed ?? "" : "",
-                    wrong: request.id == wrongID ? wrong["answer"] : nil, most: AskRefund.longestReason,
-                    id: "answer-\(request.id.text)"))
+                answer: (request.id == wrongID ? refusedForm : FormRenderer(for: visit, typed: nil))
+                    .field(RefundInputs.answer.or(""), id: "answer-\(request.id.text)"))
         }
         let decided = read.requests.filter { $0.state != .asked }.map { request in
             let words = visit.words(request)

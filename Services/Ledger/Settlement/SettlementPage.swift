@@ -65,6 +65,9 @@ struct SettlementPage: Page {
 }
 
 extension SettlementPage {
+    private static let askedSchool = Input.identifier("school")
+    private static let askedMonth = Input.month("month")
+
     private struct Reading: Sendable {
         let schools: [UUID]
         let names: [UUID: String]
@@ -75,8 +78,8 @@ extension SettlementPage {
     }
 
     init(for visit: Visit, _ database: Database) async throws {
-        let asked = visit.query("school").flatMap(UUID.init(uuidString:))
-        let month = visit.query("month").flatMap(Month.init) ?? Month(of: visit.today)
+        let asked = visit.query(Self.askedSchool)
+        let month = visit.query(Self.askedMonth) ?? Month(of: visit.today)
         let read = try await database.read { tx -> Reading? in
             let schools = Set(
                 try Directory.places(of: visit.viewer, .topUpAtDesk, in: tx).filter { $0.classID == nil }.map(\.schoolID)

@@ -106,11 +106,11 @@ struct StatementFilter: Equatable {
     static let longest = 400
 
     /// Days that are no days, or in the wrong order, give the month; a period that is too long ends earlier.
-    init(month: String?, first: String?, last: String?, kind: String?, method: String?, today: Day) {
-        self.kind = kind.flatMap(StatementKind.init) ?? .all
-        self.method = method.flatMap(TopUpMethod.init)
-        let asked = month.flatMap(Month.init)
-        if asked == nil, let from = first.flatMap({ Day($0) }), let to = last.flatMap({ Day($0) }) ?? Optional(today), from <= to {
+    init(month asked: Month?, first: Day?, last: Day?, kind: StatementKind?, method: TopUpMethod?, today: Day) {
+        self.kind = kind ?? .all
+        self.method = method
+        let to = last ?? today
+        if asked == nil, let from = first, from <= to {
             self.first = from
             self.last = min(to, from + Self.longest)
             self.month = nil

@@ -221,8 +221,9 @@ extension StatementPage.Reading {
         let read = try await database.read(keepingPlans: true) { tx -> StatementPage.Reading? in
             guard let account = try tx.account(of: child, at: visit.now) else { return nil }
             let filter = StatementFilter(
-                month: visit.query("month"), first: visit.query("from"), last: visit.query("to"), kind: visit.query("kind"),
-                method: visit.query("method"), today: account.today)
+                month: visit.query(StatementInputs.month), first: visit.query(StatementInputs.first),
+                last: visit.query(StatementInputs.last), kind: visit.query(StatementInputs.kind),
+                method: visit.query(StatementInputs.method), today: account.today)
             let statement = try tx.statement(
                 of: account.id, from: account.zone.start(of: filter.first), until: account.zone.start(of: filter.last + 1))
             // Whatever the lines are, each of these is one statement: a page costs what its round trips cost.

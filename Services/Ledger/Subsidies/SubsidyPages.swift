@@ -171,7 +171,8 @@ struct SubsidiesPage: Page {
 
 extension SubsidiesPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let form = try await visit.form()
+        let form = try await FormRenderer(for: visit, errors: wrong)
+        let inputs = SubsidyInputs()
         let all = try await database.read { tx in
             try tx.subsidies(.schools(try tx.subsidySchools(of: visit), since: visit.now - 30 * 86_400))
         }
@@ -179,30 +180,10 @@ extension SubsidiesPage {
         let subsidies = all.filter { search.keeps(number: $0.accountNumber, pupilCode: $0.pupilCode) }
         self.init(
             title: visit.tr("Subsidies"),
-            id: wrong["id"] == nil ? form["id"].flatMap(UUID.init(uuidString:)) ?? .v7(at: visit.now) : .v7(at: visit.now),
-            account: .text("account", visit.tr("Account number or pupil code"), value: form["account"] ?? "", wrong: wrong["account"], isRequired: true),
-            name: .text(
-                "title", visit.tr("What it is for"), value: form["title"] ?? "", hint: visit.tr("As the family is to read it: free meals of large families."),
-                wrong: wrong["title"], most: GrantSubsidy.longestText, isRequired: true),
-            certificate: .text(
-                "certificate", visit.tr("Number of the certificate"), value: form["certificate"] ?? "", wrong: wrong["certificate"],
-                most: GrantSubsidy.longestText, isRequired: true),
-            issuer: .text(
-                "issuer", visit.tr("Issued by"), value: form["issuer"] ?? "", wrong: wrong["issuer"], most: GrantSubsidy.longestText,
-                isRequired: true),
-            from: .day("from", visit.tr("Valid from"), value: form["from"] ?? "", wrong: wrong["from"], isRequired: true),
-            until: .day("until", visit.tr("Valid to, this day included"), value: form["until"] ?? "", wrong: wrong["until"], isRequired: true),
-            purpose: .choice(
-                "pays_for", visit.tr("May pay for"),
-                SubsidyPurpose.allCases.map { Field.Choice($0.rawValue, visit.words($0), isChosen: form["pays_for"] == $0.rawValue) }),
-            amount: .money("amount", visit.tr("Sum of one accrual"), value: form["amount"] ?? "", wrong: wrong["amount"], isRequired: true),
-            rhythm: .choice(
-                "every", visit.tr("How often"),
-                [
-                    .init("schoolDay", visit.tr("every school day"), isChosen: form["every"] == "schoolDay"),
-                    .init("month", visit.tr("every month"), isChosen: form["every"] == "month"),
-                    .init("once", visit.tr("once"), isChosen: form["every"] == "once"),
-                ]),
+            id: form.token, account: form.field(inputs.account), name: form.field(inputs.title),
+            certificate: form.field(inputs.certificate), issuer: form.field(inputs.issuer),
+            from: form.field(inputs.from), until: form.field(inputs.until), purpose: form.field(inputs.purpose),
+            amount: form.field(inputs.amount), rhythm: form.field(inputs.rhythm),
             wrong: wrong["id"], subsidies: subsidies.map { SubsidyShown($0, [], seesGrounds: true, for: visit) }, isEmpty: all.isEmpty,
             search: search.field(hasFound: !subsidies.isEmpty, visit), count: subsidies.count, isRefused: !wrong.messages.isEmpty)
     }
@@ -221,36 +202,30 @@ struct SubsidyForm {
     let outbox: Outbox
 
     func grant(_ visit: Visit) async throws -> Answer {
-        let form = try await visit.form()
+        let form = try await visit.formReader()
+        let inputs = SubsidyInputs()
         var wrong = FieldErrors()
-        func text(_ name: String) -> String {
-            let text = form[name]?.trimmed ?? ""
-            if text.isEmpty || text.count > GrantSubsidy.longestText { wrong[name] = visit.tr("Fill this in.") }
-            return text
-        }
-        let (title, certificate, issuer) = (text("title"), text("certificate"), text("issuer"))
-        let from = form["from"].flatMap { Day($0) }
-        let until = form["until"].flatMap { Day($0) }
-        if from == nil { wrong["from"] = visit.tr("Write a day.") }
-        if until == nil { wrong["until"] = visit.tr("Write a day.") }
-        if let from, let until, from > until { wrong["until"] = visit.tr("The term ends before it begins.") }
-        let amount = form["amount"].flatMap { Money($0.trimmed) }
-        if amount.map({ $0 <= .zero || $0 > GrantSubsidy.most }) ?? true {
-            wrong["amount"] = visit.tr("Write a sum above zero and up to %@.", visit.money(GrantSubsidy.most))
-        }
-        let code = (form["account"] ?? "").trimmed.replacing(" ", with: "").replacing("\u{a0}", with: "")
+        let title = form.read(inputs.title, noting: &wrong)
+        let certificate = form.read(inputs.certificate, noting: &wrong)
+        let issuer = form.read(inputs.issuer, noting: &wrong)
+        let from = form.read(inputs.from, noting: &wrong)
+        let until = form.read(inputs.until, noting: &wrong)
+        if let from, let until, from > until { wrong[inputs.until] = visit.tr("The term ends before it begins.") }
+        let amount = form.read(inputs.amount, noting: &wrong)
+        let code = form[inputs.account] ?? ""
         let account = try await database.read { tx -> Account? in
             let schools = try tx.subsidySchools(of: visit)
             return try code.isEmpty ? nil : tx.accounts(.typed(code), at: visit.now).first { schools.contains($0.schoolID) }
         }
         if account == nil { wrong["account"] = visit.tr("No account has this number or code. Check the digits on the contract.") }
         try wrong.throwIfAny()
-        guard let account, let from, let until, let amount else { return .noContent }
+        guard let account, let title, let certificate, let issuer, let from, let until, let amount
+        else { return .noContent }
         let grant = GrantSubsidy(
-            id: try await FormKey.subsidy.of(form, school: account.schoolID, visit, database), child: account.personID, title: title,
+            id: try await FormKey.subsidy.of(form.form, school: account.schoolID, visit, database), child: account.personID, title: title,
             certificate: certificate, issuer: issuer, validFrom: from, validUntil: until,
-            purpose: form["pays_for"].flatMap(SubsidyPurpose.init) ?? .collective, amount: amount,
-            rhythm: form["every"].flatMap(SubsidyRhythm.init) ?? .schoolDay, by: visit.viewer.personID)
+            purpose: form[inputs.purpose] ?? .collective, amount: amount,
+            rhythm: form[inputs.rhythm] ?? .schoolDay, by: visit.viewer.personID)
         do {
             try await database.once { [outbox] in try grant.run(in: $0, outbox, at: visit.now) }
         } catch SubsidyRefused.certificateKnown {

@@ -1,0 +1,19 @@
+import Kernel
+import Web
+
+/// The fields in which a family asks for its money back, and the desk pays or refuses.
+enum CashOutInputs {
+    static let amount = Input.sum("amount", .tr("Sum"), upTo: TransferInFamily.most)
+    static let way = Input.choice("way", .tr("How"), of: CashOutWay.allCases) { way in Phrase { $0.words(way) } }
+    /// Needed only when the money goes to a bank.
+    static let details = Input.text(
+        "details", .tr("For a bank: whose account, its number and the bank's code (БИК)"),
+        maximumLength: AskCashOut.longestDetails
+    ).explained(.tr("Write where the bank is to send it."))
+    static let paper = Input.recorded(
+        "paper", .tr("Number of the order"), maximumLength: 40,
+        error: .tr("Write the number of the order by which it is paid."))
+    static let answer = Input.recorded(
+        "answer", .tr("Why not"), maximumLength: AskRefund.longestReason,
+        error: .tr("Say in a sentence why the money is not paid out."))
+}

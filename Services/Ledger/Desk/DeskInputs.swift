@@ -1,0 +1,13 @@
+import Foundation
+import Kernel
+import Web
+
+/// The fields and parameters of the desk's pages.
+enum DeskInputs {
+    static let account = Input.accountCode("code")
+    static let amount = Input.raw("amount", isTrimmed: true)
+    static let receipt = Input.raw("receipt", isTrimmed: true)
+    /// The top-up that was just made.
+    static let done = Input.identifier("done")
+    static let day = Input.day("day")
+}
