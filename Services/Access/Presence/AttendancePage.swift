@@ -112,10 +112,12 @@ struct AttendancePage: Page {
 }
 
 extension AttendancePage {
+    private static let week = Input.day("week")
+
     /// - Parameter children: whose; nil for all own ones.
     init(for visit: Visit, children: [UUID]?, _ database: Database) async throws {
         let today = visit.today
-        let monday = (visit.day("week") ?? today).monday
+        let monday = (visit.query(Self.week) ?? today).monday
         let asked = visit.query(AttendanceMonth.asked)
         let month = AttendanceMonth.days(around: asked ?? (monday < today.monday ? monday + 3 : today))
         // With the days on either side, for a stay may reach over midnight.

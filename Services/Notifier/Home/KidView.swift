@@ -209,6 +209,9 @@ struct KidPage: Page {
 }
 
 extension HomePage {
+    /// The day that is shown in place of today.
+    fileprivate static let askedDay = Input.day("day")
+
     private struct Read: Sendable {
         let days: [ChildDay]
         let news: [HomeNews]
@@ -229,7 +232,7 @@ extension HomePage {
             var materials: [Day: DayMaterial] = [:]
             let days = try children.map { child in
                 let today = try Directory.zone(of: child.schoolID, in: tx).day(of: visit.now)
-                let day = visit.day("day") ?? today
+                let day = visit.query(HomePage.askedDay) ?? today
                 let powers = try Directory.powers(of: visit.viewer, about: Set(children.map(\.id)), at: visit.now, on: today, in: tx)
                 let sharing = Sharing(of: visit.viewer, for: child.id, by: powers)
                 // Children of one family mostly live in one zone: one reading for all of them.
@@ -287,7 +290,7 @@ extension KidPage {
         let found = try await database.read(keepingPlans: true) { tx -> ChildDay? in
             let sharing = try Sharing(of: visit.viewer, for: id, on: visit.today, in: tx)
             guard let child = try Directory.child(id, in: tx) else { return nil }
-            return try ChildDay(child, on: visit.day("day") ?? visit.today, for: sharing, at: visit.now, in: tx)
+            return try ChildDay(child, on: visit.query(HomePage.askedDay) ?? visit.today, for: sharing, at: visit.now, in: tx)
         }
         guard let found else { throw Problem.notFound }
         let kid = KidView(found, visit.words(catalogue))

@@ -113,7 +113,7 @@ extension NavigatorPage {
     /// The address of a later page of the same search.
     private static func address(_ visit: Visit, after: Int) -> String {
         func encoded(_ text: String) -> String { text.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "" }
-        let kept = visit.queries.values.filter { $0.key != Self.after.name }.sorted { $0.key < $1.key }
+        let kept = visit.queryReader.form.values.filter { $0.key != Self.after.name }.sorted { $0.key < $1.key }
             .compactMap { name, values in values.first.map { "\(encoded(name))=\(encoded($0))" } }
         return "/journal/programmes?" + (kept + ["after=\(after)"]).joined(separator: "&")
     }
