@@ -60,7 +60,10 @@ struct CertificatePage: Page {
         let particulars: Particulars
     }
 
-    init(_ visit: Visit, _ read: Reading, done: String? = nil, typed: FormReader? = nil, errors: FieldErrors = FieldErrors()) {
+    init(
+        _ visit: Visit, _ read: Reading, done: String? = nil, typed: FormReader? = nil,
+        errors: FieldErrors = FieldErrors()
+    ) {
         title = visit.tr("Certificate")
         child = read.child
         accent = read.accent
@@ -77,7 +80,8 @@ struct CertificatePage: Page {
         }
         fields = Particulars.Item.allCases.map { item in
             .text(
-                item.rawValue, visit.tr(item.text), value: (typed?[item.input]).map { String($0.prefix(400)) } ?? read.particulars[item] ?? "",
+                item.rawValue, visit.tr(item.text),
+                value: (typed?[item.input]).map { String($0.prefix(400)) } ?? read.particulars[item] ?? "",
                 wrong: errors[item.rawValue], autocomplete: item == .address || item == .registeredAt ? "street-address" : "off", most: Particulars.most)
         }
         applicationLines = zip(Particulars.Item.allCases, particulars).filter { $0.0 != .address }.map(\.1)

@@ -92,7 +92,8 @@ struct ConsentRoutes: Sendable {
             return .page(try await page(visit, child: child, notice: visit.tr("Choose what you decide.")), .unprocessableContent)
         }
         let command = DecideConsent(
-            personID: person, textID: try visit.uuid("text"), isGiven: isGiven, by: visit.viewer.personID, now: visit.now)
+            personID: person, textID: try visit.uuid("text"), isGiven: isGiven, by: visit.viewer.personID,
+            now: visit.now)
         let outbox = cabinet.outbox
         let outcome = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
         switch outcome {
@@ -117,7 +118,9 @@ struct ConsentRoutes: Sendable {
         return visit.tr("Version %@ of %@.", "\(version)", visit.format.date(visit.zone.day(of: publishedAt), thisYear: 0))
     }
 
-    private func texts(_ visit: Visit, typed: FormReader?, wrong: [String: FieldMessage]) async throws -> ConsentTextsPage {
+    private func texts(
+        _ visit: Visit, typed: FormReader?, wrong: [String: FieldMessage]
+    ) async throws -> ConsentTextsPage {
         let viewer = visit.viewer.personID
         let (schools, isOperator, texts) = try await cabinet.database.read { transaction -> ([(UUID, String)], Bool, [ConsentTextsPage.Text]) in
             let mine = try SchoolsOf.keeper(viewer, Role.administering, in: transaction)
@@ -144,7 +147,8 @@ struct ConsentRoutes: Sendable {
         if isOperator { places.append(.init("all", visit.tr("The whole installation"), isChosen: chosen == "all")) }
         func field(_ name: String) -> String? { wrong[name].map(visit.sentence) }
         return ConsentTextsPage(
-            title: visit.tr("Texts of consents"), done: visit.query(Self.done) == nil ? nil : visit.tr("The text is published."),
+            title: visit.tr("Texts of consents"),
+            done: visit.query(Self.done) == nil ? nil : visit.tr("The text is published."),
             texts: texts,
             school: .choice("school", visit.tr("For whom"), places, wrong: field("school")),
             purpose: .choice(

@@ -80,7 +80,8 @@ struct FamilyPage: Page {
     let form: Form?
 
     init(
-        _ visit: Visit, _ access: FamilyAccess, done: String? = nil, typed: FormReader? = nil, wrong: [String: FieldMessage] = [:]
+        _ visit: Visit, _ access: FamilyAccess, done: String? = nil, typed: FormReader? = nil,
+        wrong: [String: FieldMessage] = [:]
     ) {
         title = visit.tr("Family")
         self.done = done

@@ -46,7 +46,9 @@ struct StaffRoutes: Sendable {
         return StaffPage(visit, found.map { (rules: $0.0, staff: $0.1, roles: $0.2) }, offers: offers, typed: typed)
     }
 
-    private func roles(_ visit: Visit, typed: FormReader? = nil, wrong: [String: String] = [:]) async throws -> RolesPage {
+    private func roles(
+        _ visit: Visit, typed: FormReader? = nil, wrong: [String: String] = [:]
+    ) async throws -> RolesPage {
         let (id, viewer) = (try visit.uuid("person"), visit.viewer.personID)
         typealias Found = (PersonCard, [HeldRole], [(SchoolRules, Appointment)])
         let found = try await cabinet.database.read { transaction -> Found? in
@@ -71,7 +73,9 @@ struct StaffRoutes: Sendable {
         func again(_ field: String, _ text: String) async throws -> Answer {
             .page(try await roles(visit, typed: form, wrong: [field: text]), .unprocessableContent)
         }
-        guard let school = form[RoleInputs.school] else { return try await again("school", visit.tr("Choose the school.")) }
+        guard let school = form[RoleInputs.school] else {
+            return try await again("school", visit.tr("Choose the school."))
+        }
         guard let role = form[RoleInputs.role] else { return try await again("role", visit.tr("Choose the role.")) }
         do {
             try await cabinet.checkSpelling(of: subject, in: form.form, visit)

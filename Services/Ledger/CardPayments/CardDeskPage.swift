@@ -210,7 +210,9 @@ extension CardDeskPaymentPage {
                 email: terms.receipts
                     ? fields.field(
                         most < payment.amount ? CardRefundInputs.email : CardRefundInputs.email.or(""),
-                        hint: most == payment.amount ? visit.tr("Only for a part: with the whole sum the bank sends the receipt by itself.") : nil)
+                        hint: most == payment.amount
+                            ? visit.tr("Only for a part: with the whole sum the bank sends the receipt by itself.")
+                            : nil)
                     : nil)
         }
         self.init(
@@ -266,7 +268,8 @@ struct CardRefundForm: Sendable {
         let (amount, reason) = try form.read(CardRefundInputs.amount, CardRefundInputs.reason)
         let email = form[CardRefundInputs.email]
         let ask = AskCardRefund(
-            id: try await FormKey.cardRefund.of(form.form, school: school, visit, database), paymentID: payment, schoolID: school,
+            id: try await FormKey.cardRefund.of(form.form, school: school, visit, database), paymentID: payment,
+            schoolID: school,
             amount: amount, reason: reason, email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
         do {
             let refund = try await database.transaction { [outbox] in try ask.run(in: $0, outbox, at: visit.now) }

@@ -23,7 +23,8 @@ struct CardForm: Sendable {
         }
         let email = form[CardInputs.email]
         let start = StartCardPayment(
-            id: try await FormKey.cardPayment.of(form.form, child: child, visit, database), child: child, amount: amount,
+            id: try await FormKey.cardPayment.of(form.form, child: child, visit, database), child: child,
+            amount: amount,
             fee: Money(kopecks: Int64(form[CardInputs.fee] ?? 0)),
             email: email?.isEmpty == false ? email : nil, by: visit.viewer.personID)
         do {

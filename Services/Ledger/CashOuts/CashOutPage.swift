@@ -112,7 +112,9 @@ extension CashOutPage {
             action: path, available: account.available,
             amount: form.field(
                 CashOutInputs.amount,
-                hint: visit.tr("Up to %@. It is held from now on and cannot be spent.", visit.money(max(account.available, .zero)))),
+                hint: visit.tr(
+                    "Up to %@. It is held from now on and cannot be spent.",
+                    visit.money(max(account.available, .zero)))),
             way: form.field(CashOutInputs.way), details: form.field(CashOutInputs.details.or("")),
             wrong: wrong["id"], isOpen: account.available > .zero && !requests.contains { $0.state == .asked },
             requests: requests.map { request in
@@ -160,7 +162,8 @@ struct CashOutForm {
         guard let amount else { return .noContent }
         let child = try visit.uuid("child")
         let ask = AskCashOut(
-            id: try await FormKey.cashOut.of(form.form, child: child, visit, database), child: child, amount: amount, way: way,
+            id: try await FormKey.cashOut.of(form.form, child: child, visit, database), child: child, amount: amount,
+            way: way,
             details: details ?? "", by: visit.viewer.personID)
         return try await run(visit, then: Routes.address("/ledger/children/{child}/cash-outs", child)) {
             try ask.run(in: $0, outbox, at: visit.now)

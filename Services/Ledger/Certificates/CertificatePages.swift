@@ -228,7 +228,8 @@ struct CertificateForm {
         let year = form[CertificateInputs.yearOfCap] ?? visit.today.year
         guard (2000...2100).contains(year) else { throw Problem.badRequest }
         let isReached = form[CertificateInputs.isCapReached] ?? false
-        let note = NoteCap(school: try visit.uuid("school"), year: year, isReached: isReached, by: visit.viewer.personID)
+        let note = NoteCap(
+            school: try visit.uuid("school"), year: year, isReached: isReached, by: visit.viewer.personID)
         try await database.transaction { [outbox] in
             try $0.requireRegister(note.school)
             try note.run(in: $0, outbox, at: visit.now)

@@ -26,7 +26,8 @@ struct CatalogueForm {
         try wrong.throwIfAny()
         guard let title, let provider, let rhythm, let price, let from, let rest else { return .noContent }
         let offer = OfferService(
-            id: try await FormKey.service.of(form.form, school: school, visit, database), school: school, provider: provider, title: title,
+            id: try await FormKey.service.of(form.form, school: school, visit, database), school: school,
+            provider: provider, title: title,
             about: rest.about, terms: ServiceTerms(rhythm: rhythm, from: from, until: rest.until), price: price, places: rest.places,
             audience: rest.audience, by: visit.viewer.personID)
         do {

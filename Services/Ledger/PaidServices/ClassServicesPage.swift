@@ -156,7 +156,8 @@ extension ClassServicePage {
             return Child(
                 id: pupil.id, boxID: "child-\(pupil.id.text)", accountNumber: pupil.accountNumber.spacedNumber, pupilCode: pupil.pupilCode,
                 rosterNumber: pupil.rosterNumber, state: state, isPaid: isPaid, isRefused: due?.state == .due,
-                isTicked: isOpen && (isTyped ? ticked.contains(pupil.id.text) : due == nil || due?.state == .due), isOpen: isOpen)
+                isTicked: isOpen && (isTyped ? ticked.contains(pupil.id.text) : due == nil || due?.state == .due),
+                isOpen: isOpen)
         }
         let (paid, refused) = (children.count(where: \.isPaid), children.count(where: \.isRefused))
         self.init(

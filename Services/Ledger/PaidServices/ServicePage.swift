@@ -157,7 +157,8 @@ struct SubscriptionForm {
         let child = try visit.uuid("child")
         let form = try await visit.formReader()
         let subscribe = SubscribeChild(
-            id: try await FormKey.subscription.of(form.form, child: child, visit, database), service: try visit.uuid("service"), child: child,
+            id: try await FormKey.subscription.of(form.form, child: child, visit, database),
+            service: try visit.uuid("service"), child: child,
             agreed: form[Self.agreed], by: visit.viewer.personID)
         do {
             try await database.once { [outbox] in try subscribe.run(in: $0, outbox, at: visit.now) }

@@ -215,7 +215,8 @@ struct RefundForm {
         let form = try await visit.formReader()
         let (amount, reason) = try form.read(RefundInputs.amount, RefundInputs.reason)
         let ask = AskRefund(
-            id: try await FormKey.refund.of(form.form, child: child, visit, database), chargeID: charge, child: child, amount: amount,
+            id: try await FormKey.refund.of(form.form, child: child, visit, database), chargeID: charge, child: child,
+            amount: amount,
             reason: reason, by: visit.viewer.personID)
         do {
             try await database.once { try ask.run(in: $0, at: visit.now) }

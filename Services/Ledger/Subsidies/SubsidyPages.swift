@@ -222,7 +222,8 @@ struct SubsidyForm {
         guard let account, let title, let certificate, let issuer, let from, let until, let amount
         else { return .noContent }
         let grant = GrantSubsidy(
-            id: try await FormKey.subsidy.of(form.form, school: account.schoolID, visit, database), child: account.personID, title: title,
+            id: try await FormKey.subsidy.of(form.form, school: account.schoolID, visit, database),
+            child: account.personID, title: title,
             certificate: certificate, issuer: issuer, validFrom: from, validUntil: until,
             purpose: form[inputs.purpose] ?? .collective, amount: amount,
             rhythm: form[inputs.rhythm] ?? .schoolDay, by: visit.viewer.personID)

@@ -290,7 +290,8 @@ extension KidPage {
         let found = try await database.read(keepingPlans: true) { tx -> ChildDay? in
             let sharing = try Sharing(of: visit.viewer, for: id, on: visit.today, in: tx)
             guard let child = try Directory.child(id, in: tx) else { return nil }
-            return try ChildDay(child, on: visit.query(HomePage.askedDay) ?? visit.today, for: sharing, at: visit.now, in: tx)
+            let day = visit.query(HomePage.askedDay) ?? visit.today
+            return try ChildDay(child, on: day, for: sharing, at: visit.now, in: tx)
         }
         guard let found else { throw Problem.notFound }
         let kid = KidView(found, visit.words(catalogue))
