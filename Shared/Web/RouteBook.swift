@@ -112,7 +112,7 @@ public struct RouteBook: Sendable {
         add(.post, path, .permitted(permission, subject), inputs, act)
     }
 
-    /// A form: a change whose ``FieldErrors`` show the form once more, with what was typed (`visit.form()`) and the errors
+    /// A form: a change whose ``FieldErrors`` show the form once more, with what was typed and the errors
     /// beside the fields.
     ///
     /// - Parameter most: how many bytes it takes, where files of people come with it; 1 MB otherwise.

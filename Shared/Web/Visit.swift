@@ -83,19 +83,10 @@ public struct Visit: Sendable {
     /// one. Pages about a child note it by themselves.
     public func looks(at child: UUID) { noted?(child) }
 
-    /// A value behind the question mark.
-    public func query(_ name: String) -> String? { queryItems[name] }
-
-    /// Everything behind the question mark.
-    public var queries: Form { queryItems }
-
-    /// A day behind the question mark; nil when there is none or it is no day.
-    public func day(_ name: String) -> Day? { query(name).flatMap { Day($0) } }
-
     /// The form that was sent: URL-encoded, with files (`multipart/form-data`), or a flat JSON object from a program.
     ///
     /// - Throws: ``FieldErrors`` for values that weigh more than their letters can; the form that is shown again is without them.
-    public func form() async throws -> Form {
+    func form() async throws -> Form {
         let form = try sentForm()
         guard form.overweight.isEmpty || isShownAgain else {
             var errors = FieldErrors()

@@ -86,7 +86,7 @@ private struct Shelf: Page {
             "/test/shelf", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
             again: { _, errors in Shelf(heading: errors["files"] ?? "") },
             { visit in
-                let files = try await visit.form().files["files"] ?? []
+                let files = try await visit.formReader().read(Input.file("files").many)
                 _ = try await database.transaction { try AttachedFile.keep(files, from: "files", on: thing, for: visit, in: $0) }
                 return .seeOther("/test/shelf")
             })

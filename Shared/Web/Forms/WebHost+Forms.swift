@@ -35,7 +35,7 @@ extension WebHost {
         return RouteBook.Route(
             method: .get, path: form.path, door: form.door,
             act: .answer { visit in
-                if let token = visit.query(RefusedPages.query), let reader = Self.reader(of: form, visit),
+                if let token = visit.queryItems[RefusedPages.query], let reader = Self.reader(of: form, visit),
                     let page = try await kept.page(token, for: reader, at: visit.now)
                 {
                     return .bytes(page, type: "text/html; charset=utf-8")

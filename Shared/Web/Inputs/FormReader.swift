@@ -80,7 +80,7 @@ extension Visit {
     public func formReader() async throws -> FormReader { FormReader(try await form(), for: self) }
 
     /// Reads what stands behind the question mark.
-    public var queryReader: FormReader { FormReader(queries, for: self) }
+    public var queryReader: FormReader { FormReader(queryItems, for: self) }
 
     /// A parameter behind the question mark; nil when it is absent or cannot be read, for a page opens all the same.
     public func query<Value>(_ input: Input<Value>) -> Value? { queryReader[input] }
