@@ -15,7 +15,7 @@ extension Directory {
             select r.id, r.children from directory_rights r join directory_person p on p.id = r.id
             where not r.ended and not p.ended and p.is_registered is not false and r.id in (
                 select guardian_id from directory_guardianship where child_id = any(\(children)))
-            order by p.surname, p.given_name, p.patronymic, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """, as: UUID.self, JSON<[Guardianship]>.self)
         let people = try people(rows.map(\.0), in: tx)
         var parents: [UUID: [PersonRecord]] = [:]

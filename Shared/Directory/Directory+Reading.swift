@@ -17,6 +17,8 @@ public struct ChildRecord: Sendable, Hashable {
     public let pupilCode: String
     public let rosterNumber: String?
     public let hasLeft: Bool
+    /// What tells him from namesakes in the list that he was read with.
+    public internal(set) var distinction: String?
 }
 
 /// Anybody with a name: staff and guardians too.
@@ -28,6 +30,8 @@ public struct PersonRecord: Sendable, Hashable {
     public let classID: UUID?
     public let rosterNumber: String?
     public let isPupil: Bool
+    /// What tells him from namesakes in the list that he was read with.
+    public internal(set) var distinction: String?
 }
 
 public struct ClassRecord: Sendable, Hashable {
@@ -81,6 +85,10 @@ extension Directory {
 
     private static let childColumns: SQL = "select \(childFields) from directory_pupil p \(childJoins)"
 
+    /// By name, and by account number where names are not known.
+    private static let childOrder: SQL =
+        "\(SQL.nameOrder(of: "n")), case when n.surname is null then p.account_number end, p.id"
+
     private static func childRows(_ sql: SQL, in tx: borrowing Transaction) throws -> [ChildRecord] {
         let recalled = tx.memory(Recalled.self)
         return try tx.records(sql) { try child(in: $0, into: recalled) }
@@ -133,7 +141,7 @@ extension Directory {
 
     /// These pupils, in the order of the list; unknown ones are left out.
     public static func children(_ ids: [UUID], in tx: borrowing Transaction) throws -> [ChildRecord] {
-        try children(ids, tx.memory(Recalled.self), in: tx)
+        try children(ids, tx.memory(Recalled.self), in: tx).labelled()
     }
 
     /// The same, asking only for those who are not recalled.
@@ -152,8 +160,9 @@ extension Directory {
         return try childRows(
             """
             \(childColumns) where p.id = any(\(ids))
-            order by n.surname, n.given_name, n.patronymic, p.account_number
-            """, in: tx)
+            order by \(childOrder)
+            """, in: tx
+        ).labelled()
     }
 
     /// The children of a guardian whose grants hold on this day (and cover the topic, if one is asked for).
@@ -165,7 +174,7 @@ extension Directory {
             \(childColumns) join directory_guardianship g on g.child_id = p.id
             where g.guardian_id = \(guardian) and (g.until_on is null or g.until_on >= \(day))
                 and (\(topic?.rawValue as String?) is null or \(topic?.rawValue as String?) = any(g.topics))
-            order by c.grade desc nulls last, n.given_name, p.id
+            order by c.grade desc nulls last, \(SQL.nameOrder(text: "n.given_name")), p.id
             """, in: tx)
     }
 
@@ -180,9 +189,9 @@ extension Directory {
         let pupils = try childRows(
             """
             \(childColumns) where p.class_id \(classes.matched) and not p.ended
-            order by n.surname, n.given_name, n.patronymic, p.account_number
+            order by \(childOrder)
             """, in: tx)
-        return pupils.reduce(into: [:]) { byClass, pupil in
+        return pupils.labelled(byClass: true).reduce(into: [:]) { byClass, pupil in
             if let home = pupil.classID { byClass[home, default: []].append(pupil) }
         }
     }
@@ -202,8 +211,9 @@ extension Directory {
                 (select surname, given_name, patronymic, gender, accent from directory_person where id = p.id and own.id is null limit 1)
             ) n on true
             where p.school_id = \(school) and not p.ended
-            order by c.grade, c.letter, n.surname, n.given_name, n.patronymic, p.account_number
-            """, in: tx)
+            order by c.grade, c.letter, \(childOrder)
+            """, in: tx
+        ).labelled(byClass: true)
     }
 
     /// The pupils of several classes who have not left.
@@ -304,7 +314,7 @@ extension Directory {
             for person in try personRows("\(personColumns) where id \(unknown.matched)", in: tx) { recalled.people.note(person, for: person.id) }
             recalled.people.noteAsked(unknown)
         }
-        return ids.reduce(into: [:]) { $0[$1] = recalled.people[$1] }
+        return ids.compactMap { recalled.people[$0] }.labelled().reduce(into: [:]) { $0[$1.id] = $1 }
     }
 
     /// The person, pupil or staff, whom the roster of a school names so.
@@ -324,8 +334,9 @@ extension Directory {
             \(personColumns) where not ended and id = any(array(
                 select held.person_id from \(rolesHeld) held
                 where held.school_id = \(school) and held.role = any(\(roles.map(\.rawValue).sorted()))))
-            order by surname, given_name, patronymic, id
-            """, in: tx)
+            order by \(SQL.nameOrder(of: "directory_person")), id
+            """, in: tx
+        ).labelled()
     }
 }
 

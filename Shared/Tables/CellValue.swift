@@ -31,6 +31,11 @@ public enum CellValue: Sendable {
         ("m", ["m", "male", "м", "муж", "мужской", "мужчина", "мальчик", "юноша", "мал"]),
     ])
 
+    /// A day of the week, or a day off; comes out as `mon` … `sun` or `holiday`.
+    public static let weekday = CellValue.word(
+        WeekdayName.all.map { (word: $0.code, written: [$0.shortRussian, $0.russian]) }
+            + [(word: "holiday", written: ["выходной", "праздник", "каникулы"])])
+
     /// - Returns: the value as programs read it; as it was written, with the reason, where it cannot be one.
     func read(_ written: String) -> (text: String, refused: Sentence?) {
         if case .text = self { return (written, nil) }

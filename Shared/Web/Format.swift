@@ -19,8 +19,6 @@ public struct Format: Sendable {
         "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
         "December",
     ]
-    private static let weekdaysOfRussian = ["понедельник", "вторник", "среда", "четверг", "пятница", "суббота", "воскресенье"]
-    private static let weekdaysOfEnglish = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"]
     private static let namesOfRussian = [
         "январь", "февраль", "март", "апрель", "май", "июнь", "июль", "август", "сентябрь", "октябрь", "ноябрь", "декабрь",
     ]
@@ -83,8 +81,16 @@ public struct Format: Sendable {
     }
 
     /// `пятница`.
-    public func weekday(_ day: Day) -> String {
-        language == .russian ? Self.weekdaysOfRussian[day.weekday - 1] : Self.weekdaysOfEnglish[day.weekday - 1]
+    public func weekday(_ day: Day) -> String { weekday(number: day.weekday) }
+
+    /// `пятница` for 5.
+    public func weekday(number: Int) -> String {
+        language == .russian ? WeekdayName.of(number).russian : WeekdayName.of(number).english
+    }
+
+    /// `пт` or `Fri` for 5.
+    public func shortWeekday(_ number: Int) -> String {
+        language == .russian ? WeekdayName.of(number).shortRussian : WeekdayName.of(number).shortEnglish
     }
 
     /// `Пятница`, to begin a line with.

@@ -14,6 +14,34 @@ import Testing
         }
     }
 
+    @Test("people are sorted by NameOrder, in Swift and in statements") func orderOfPeople() throws {
+        for file in try SwiftFile.product.get() {
+            for line in file.sortsNamesInSwift + file.sortsNamesInSQL {
+                Issue.record("\(file.path):\(line) sorts names by hand: use NameOrder or SQL.nameOrder")
+            }
+        }
+    }
+
+    @Test("sorting names by hand is told from other sorting") func sortingExamples() {
+        let source = #"""
+            let a = people.sorted { $0.name.full < $1.name.full }
+            let b = pupils.map(\.listedName).sorted()
+            let c = "select id from person p order by p.ended, p.surname"
+            let d = groups.sorted { NameOrder(text: $0.fullName) < NameOrder(text: $1.fullName) }
+            let e = classes.sorted { $0.name < $1.name }.map(\.full)
+            let f = "select surname from person order by \(SQL.nameOrder(text: "surname")), id"
+            """#
+        let file = SwiftFile("Example.swift", source)
+        #expect(file.sortsNamesInSwift == [1, 2])
+        #expect(file.sortsNamesInSQL == [3])
+    }
+
+    @Test("weekdays are named in one place") func weekdays() throws {
+        // The date of a letter's header is a protocol's, and no reader's.
+        let places = try SwiftFile.product.get().filter { !$0.namesWeekdays.isEmpty }.map(\.path)
+        #expect(Set(places) == ["Shared/Kernel/WeekdayName.swift", "Shared/Mail/Letter.swift"])
+    }
+
     @Test("no new flag says that a list is not empty: a template asks the list by {{?list}}") func flags() throws {
         let released = Set(try SourceTree.text("Tests/Architecture/released-flags.txt").split(separator: "\n").map(String.init))
         for file in try SwiftFile.product.get() {

@@ -39,6 +39,38 @@ struct SwiftFile {
         lines { tokens, index in tokens[index].texts?.contains { $0.utf8.contains(0x27) && $0.contains("'ё'") } == true }
     }
 
+    /// The lines that sort by a person's name without `NameOrder`.
+    var sortsNamesInSwift: [Int] {
+        let parts: Set = ["full", "fullName", "initials", "listed", "listedName", "surname"]
+        return lines { tokens, index in
+            guard ["sort", "sorted"].contains(tokens[index].word), let next = tokens.at(index + 1) else { return false }
+            // `sorted()` compares what the call before it has made.
+            let isPlain = next.inside("(")?.isEmpty == true
+            let hasClosure = next.inside("{") != nil || next.inside("(")?.label == "by"
+            guard isPlain || hasClosure, let compared = isPlain ? tokens.at(index - 2) : next else { return false }
+            var words: Set<String> = []
+            [compared].walk { inner, place in
+                guard let word = inner[place].word else { return }
+                if word == "NameOrder" || inner.at(place - 1)?.isSign(".") == true { words.insert(word) }
+            }
+            return !words.isDisjoint(with: parts) && !words.contains("NameOrder")
+        }
+    }
+
+    /// The lines at which a statement begins that orders by a person's name without `SQL.nameOrder`.
+    var sortsNamesInSQL: [Int] {
+        lines { tokens, index in
+            guard let text = tokens[index].texts?.joined(separator: "…"), text.contains("order by") else { return false }
+            return text.contains(/order by [^)\n]*(surname|given_name|search_name|full_name)/)
+        }
+    }
+
+    /// The lines that name Thursday by itself, as any list of weekdays has to.
+    var namesWeekdays: [Int] {
+        let names: Set = ["чт", "Чт", "четверг", "Четверг", "thu", "Thu", "Thursday"]
+        return lines { tokens, index in tokens[index].constant.map { names.contains($0) } == true }
+    }
+
     /// `Type.hasRows` for each stored flag `has…` that is set to `!something.isEmpty`.
     var notEmptyFlags: Set<String> {
         var set: Set<String> = []

@@ -74,6 +74,7 @@ struct CardNumberInput: ReadableInput, Inputs {
 extension Visit {
     /// Asks who is meant by a number that fits the cards of several people.
     func question(aboutCardsOf holders: [Reader]) -> String {
-        tr("This number fits two cards: %@. Whose is it? Find the person by name.", holders.map(name).sorted().joined(separator: "; "))
+        let names = holders.map(name).sortedByName().joined(separator: "; ")
+        return tr("This number fits two cards: %@. Whose is it? Find the person by name.", names)
     }
 }

@@ -117,7 +117,7 @@ struct GateLog: Sendable {
             return Line(
                 id: entry.id.text, time: visit.format.time(entry.occurredAt),
                 day: day == visit.today ? nil : visit.format.date(day, thisYear: visit.today.year),
-                name: person?.name?.listed ?? entry.card.map { visit.tr("Card %@", $0) } ?? visit.tr("Name not known"),
+                name: person?.listedName ?? entry.card.map { visit.tr("Card %@", $0) } ?? visit.tr("Name not known"),
                 group: person.flatMap(visit.group(of:)), way: [direction, entry.place].compactMap(\.self).joined(separator: ", "),
                 refusal: Self.refusal(of: entry, for: visit),
                 correction: entry.correction.map { entry.isTakenBack ? visit.tr("Does not count: %@", $0) : visit.tr("Corrected: %@", $0) },

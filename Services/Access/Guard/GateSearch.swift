@@ -47,7 +47,7 @@ struct GateSearch: Sendable {
             seen += try Directory.stays(inClasses: Directory.classes(ofSchool: school, in: tx).map(\.id), in: tx).map(\.personID)
         }
         let others = try Directory.people(Array(Set(seen).subtracting(own.map(\.id))), in: tx).values
-        return own + others.sorted { $0.name.full < $1.name.full }.map { Candidate(id: $0.id, name: $0.name) }
+        return own + others.sortedByName { NameOrder($0.name, id: $0.id) }.map { Candidate(id: $0.id, name: $0.name) }
     }
 
     /// The pupils of a class, or those of a name. Patronymics count last: «артемов» is Артёмов, and not every Артёмович.

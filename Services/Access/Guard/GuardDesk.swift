@@ -76,7 +76,8 @@ extension GuardDesk {
         }
         let people = search.people.map { person in
             Found(
-                id: person.id.text, name: person.name?.listed ?? visit.tr("Name not known"), group: visit.group(of: person),
+                id: person.id.text, name: person.listedName ?? visit.tr("Name not known"),
+                group: visit.group(of: person),
                 isInside: inside[person.id] != nil, state: state(inside[person.id]),
                 address: Routes.address("/access/schools/{school}/log", school, query: ["who": person.name?.full]))
         }

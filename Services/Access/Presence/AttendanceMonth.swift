@@ -152,5 +152,5 @@ extension Visit {
 
 extension Visit {
     /// From Monday to Sunday.
-    var shortWeekdays: [String] { tr("Mo Tu We Th Fr Sa Su").components(separatedBy: " ") }
+    var shortWeekdays: [String] { (1...7).map { String(format.shortWeekday($0).capitalized.prefix(2)) } }
 }

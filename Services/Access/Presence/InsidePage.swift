@@ -76,7 +76,7 @@ extension InsideList {
             let inside = pupils.compactMap { pupil in
                 read.inside[pupil.id].map {
                     Somebody(
-                        name: pupil.name?.listed ?? pupil.pupilCode, since: since($0, pupil.id),
+                        name: pupil.listedName, since: since($0, pupil.id),
                         address: read.keepsCards ? Routes.address("/access/children/{child}/cards", pupil.id) : nil)
                 }
             }
@@ -86,9 +86,9 @@ extension InsideList {
                 of: visit.tr("of %@", pupils.count), people: inside, hasPeople: !inside.isEmpty)
         }
         func group(_ id: String, _ name: String, of people: [PersonRecord]) -> Group {
-            let inside = people.compactMap { person in
-                read.inside[person.id].map { Somebody(name: person.name.listed, since: since($0, person.id), address: nil) }
-            }.sorted { $0.name < $1.name }
+            let inside = people.sortedByName { NameOrder($0.name, id: $0.id) }.compactMap { person in
+                read.inside[person.id].map { Somebody(name: person.listedName, since: since($0, person.id), address: nil) }
+            }
             return Group(id: id, name: name, count: inside.count, of: "", people: inside, hasPeople: !inside.isEmpty)
         }
         let ofStaff = group("staff", visit.tr("Staff"), of: others.values.filter { !$0.isPupil })

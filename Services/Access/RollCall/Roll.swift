@@ -52,9 +52,9 @@ struct Roll: Sendable {
         var groups = byClass.sorted { ($0.key ?? last) < ($1.key ?? last) }.map { name, pupils in
             Group(
                 id: Self.id(of: name), name: name?.description ?? visit.tr("without a class"),
-                people: Self.sorted(pupils.map { somebody($0.id, $0.name?.listed ?? $0.pupilCode) }))
+                people: Self.sorted(pupils.map { somebody($0.id, $0.listedName) }))
         }
-        groups.append(Group(id: "staff", name: visit.tr("Staff"), people: Self.sorted(adults.map { somebody($0.id, $0.name.listed) })))
+        groups.append(Group(id: "staff", name: visit.tr("Staff"), people: Self.sorted(adults.map { somebody($0.id, $0.listedName) })))
         let visitors = try Self.visitors(of: school.id, during: days, until: moment, in: tx)
         groups.append(Group(id: "visitors", name: visit.tr("Visitors"), people: Self.sorted(visitors)))
         self.groups = groups.filter { !$0.people.isEmpty }
@@ -64,7 +64,7 @@ struct Roll: Sendable {
     static func id(of name: ClassName?) -> String { "class-\(name?.compact ?? "none")" }
 
     private static func sorted(_ people: [Somebody]) -> [Somebody] {
-        people.map { (key: $0.name.folded + $0.id.text, person: $0) }.sorted { $0.key < $1.key }.map(\.person)
+        people.sortedByName { NameOrder(text: $0.name, id: $0.id) }
     }
 
     /// The class in which each pupil was on a day.

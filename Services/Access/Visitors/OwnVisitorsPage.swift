@@ -72,7 +72,7 @@ extension OwnVisitorsPage {
         let choices: [(value: UUID?, title: String)] = read.schools.map { ($0.id, $0.name) }
         school = choices.count < 2 ? nil : form.field(AnnounceForm.school, among: choices)
         asked = Asked(form)
-        hosts = Array(Set(read.hosts.flatMap(\.names))).sorted()
+        hosts = Set(read.hosts.flatMap(\.names)).sortedByName()
     }
 }
 

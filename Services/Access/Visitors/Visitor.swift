@@ -62,7 +62,7 @@ struct Visitor: Sendable, Equatable {
                 select entered_at, left_at from visit where visitor_id = v.id and day = \(day) order by entered_at desc limit 1
             ) came on true
             where \(condition)
-            order by v.from_on, v.begins nulls last, v.full_name, v.id
+            order by v.from_on, v.begins nulls last, \(SQL.nameOrder(text: "v.full_name")), v.id
             """, as: Visitor.self)
     }
 

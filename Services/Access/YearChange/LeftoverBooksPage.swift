@@ -60,14 +60,14 @@ extension LeftoverBooksPage {
         func person(_ reader: Reader) -> Person {
             let titles = (byReader[reader.id] ?? []).map { [$0.title, $0.number].compactMap(\.self).joined(separator: " №\u{a0}") }
             return Person(
-                name: reader.name?.listed ?? visit.tr("without a name"), formerClass: read.formerClasses[reader.id]?.text,
+                name: reader.listedName ?? visit.tr("without a name"), formerClass: read.formerClasses[reader.id]?.text,
                 address: Routes.address("/access/schools/{school}/library", school, query: ["reader": reader.id]),
                 books: titles.joined(separator: "; "))
         }
         let last = ClassName(grade: 99, letter: "")
         func group(_ name: String, _ readers: [Reader], textbooks: String? = nil) -> Group {
-            func place(_ reader: Reader) -> (ClassName, String, String) {
-                (read.formerClasses[reader.id] ?? last, reader.name?.listed.folded ?? "", reader.id.text)
+            func place(_ reader: Reader) -> (ClassName, NameOrder) {
+                (read.formerClasses[reader.id] ?? last, NameOrder(reader.name, id: reader.id))
             }
             return Group(
                 name: name, count: visit.trn(books(of: readers), "%d book", "%d books"),

@@ -166,7 +166,7 @@ extension CategoryPage {
                         (1, nil)
                     }
                 let holder = Holder(
-                    id: one.id, name: child.name?.listed ?? child.pupilCode,
+                    id: one.id, name: child.listedName,
                     className: gone.contains(child.id) ? "" : child.className?.text ?? "",
                     document: [one.documentKind, one.documentNumber.isEmpty ? "" : "№\u{A0}" + one.documentNumber].filter { !$0.isEmpty }
                         .joined(separator: " "),
@@ -182,8 +182,8 @@ extension CategoryPage.Giving {
     fileprivate init(_ category: MealCategory, among pupils: [ChildRecord], on today: Day, _ form: FormRenderer, isOpen: Bool) {
         let inputs = DocumentForm.inputs
         // By surname, so that typing its first letters finds him.
-        let choices = pupils.map { (value: $0.id, title: "\($0.name?.full ?? $0.pupilCode), \($0.className?.text ?? "")") }
-            .map { (key: $0.title.folded, choice: $0) }.sorted { $0.key < $1.key }.map(\.choice)
+        let choices = pupils.sortedByName { NameOrder($0.name, id: $0.id) }
+            .map { (value: $0.id, title: "\($0.name?.full ?? $0.pupilCode), \($0.className?.text ?? "")") }
         self.init(
             isOpen: isOpen, child: form.field(inputs.child, among: choices, blank: "—"), document: form.field(inputs.kind),
             number: form.field(inputs.number), from: form.field(inputs.from, today), until: form.field(inputs.until),

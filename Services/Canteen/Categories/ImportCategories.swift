@@ -118,7 +118,7 @@ struct ImportCategories {
             children.filter { child in
                 let meals = coverage[child.id]?.categories.flatMap(\.meals) ?? []
                 return Set(meals).count < meals.count
-            }.map { $0.name?.listed ?? $0.pupilCode }
+            }.map { $0.listedName }
         ).sorted()
         guard !names.isEmpty else { return [] }
         let named = names.prefix(10).joined(separator: ", ") + (names.count > 10 ? " …" : "")

@@ -70,7 +70,7 @@ extension DietsPage {
         let typed = visit.queryReader.read(Self.who, noting: &errors) ?? ""
         found = Self.pupils(typed, among: children).map { child in
             Pupil(
-                name: child.name?.listed ?? child.pupilCode, className: child.className?.text ?? "",
+                name: child.listedName, className: child.className?.text ?? "",
                 address: Routes.address("/canteen/children/{child}/diet", child.id))
         }
         if !typed.isEmpty, found.isEmpty { errors[Self.who] = visit.tr("The school has no such pupil or class.") }
@@ -78,7 +78,7 @@ extension DietsPage {
         let rows = children.flatMap { child in
             (diets[child.id] ?? []).map { diet in
                 Row(
-                    name: child.name?.listed ?? child.pupilCode, className: child.className?.text ?? "",
+                    name: child.listedName, className: child.className?.text ?? "",
                     what: diet.kind == .allergy ? visit.tr("allergy: %@", diet.what) : visit.tr("diet: %@", diet.what),
                     address: Routes.address("/canteen/children/{child}/diet", child.id),
                     confirmation: diet.isConfirmed

@@ -11,9 +11,7 @@ enum TitledMenu {
         })
     /// The words behind which a date is the menu's own. The date of an approval or the end of a period has others.
     private static let labels: Set<String> = ["на", "меню", "дата", "день"]
-    private static let weekdays: Set<String> = [
-        "понедельник", "вторник", "среда", "среду", "четверг", "пятница", "пятницу", "суббота", "субботу", "воскресенье",
-    ]
+    private static let weekdays = Set(WeekdayName.all.flatMap { [$0.russian, $0.russianAccusative] })
 
     /// The rows of any list of daily menus, for the command.
     static func rows(_ data: Data, name: String) throws -> NamedRows {

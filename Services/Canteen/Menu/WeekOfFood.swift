@@ -94,14 +94,11 @@ struct WeekOfFood: Sendable, Equatable {
 extension WeekOfFood {
     /// The picture in the reader's words.
     func svg(id: String, _ visit: Visit) -> String {
-        let weekdays = [
-            visit.tr("Mon"), visit.tr("Tue"), visit.tr("Wed"), visit.tr("Thu"), visit.tr("Fri"), visit.tr("Sat"), visit.tr("Sun"),
-        ]
-        return svg(
+        svg(
             id: id, today: visit.today,
             Words(
                 title: visit.tr("What the meals of the week give, in kilocalories"),
-                weekday: { weekdays[$0.weekday - 1] },
+                weekday: { visit.format.shortWeekday($0.weekday).capitalized },
                 sentence: { day in
                     visit.tr(
                         "%@: %@ kcal, protein %@ g, fat %@ g, carbohydrates %@ g.", visit.format.weekdayTitle(day.day),

@@ -16,10 +16,6 @@ struct WrittenCycleDay: Sendable, Hashable {
     ]
     private static let romans = ["i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii"]
     private static let parities = ["нечетная", "четная"]
-    private static let weekdays = [
-        ["пн", "пон", "понедельник", "mon"], ["вт", "вторник", "tue"], ["ср", "среда", "wed"], ["чт", "чет", "четверг", "thu"],
-        ["пт", "пят", "пятница", "fri"], ["сб", "суб", "суббота", "sat"], ["вс", "воскресенье", "sun"],
-    ]
 
     /// Reads the cell of a day, which may name its week too.
     init?(day cell: String, week: Int?) {
@@ -33,10 +29,10 @@ struct WrittenCycleDay: Sendable, Hashable {
             words.removeSubrange(min(at, place)...max(at, place))
         }
         let numbers = words.compactMap(Self.count)
-        if let index = words.lazy.compactMap(Self.weekday).first {
+        if let named = words.lazy.compactMap(Self.weekday).first {
             // «День 6 (понедельник)» without a week says more by its number; that of «понедельник, 25 января» is a date.
             isNamed = self.week != nil || numbers.count != 1 || !words.allSatisfy(Self.isKnown)
-            number = isNamed ? index + 1 : numbers[0]
+            number = isNamed ? named : numbers[0]
         } else {
             guard numbers.count == 1, words.allSatisfy(Self.isKnown) else { return nil }
             number = numbers[0]
@@ -70,7 +66,8 @@ struct WrittenCycleDay: Sendable, Hashable {
     fileprivate static func isDay(_ word: String) -> Bool { ["день", "day"].contains(word) || weekday(word) != nil }
     fileprivate static func isKnown(_ word: String) -> Bool { isWeek(word) || isDay(word) || count(word) != nil }
 
-    private static func weekday(_ word: String) -> Int? { weekdays.firstIndex { $0.contains(word) } }
+    /// Menus write an even week in full, so «чет» is Thursday.
+    private static func weekday(_ word: String) -> Int? { word == "чет" ? 4 : WeekdayName.number(word: word) }
 
     private static func count(_ word: String) -> Int? {
         if word.contains(where: \.isNumber) { return Int(word.filter(\.isNumber)) }

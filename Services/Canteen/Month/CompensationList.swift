@@ -40,7 +40,7 @@ struct CompensationList: Sendable {
         let days = try Compensation(of: booked, today: visit.today, in: transaction).days
         let naming = try MonthNaming(booked, people: Set(days.map(\.person)), isOfAccounts: false, for: visit, in: transaction)
         self.naming = naming
-        let byChild = Dictionary(grouping: days, by: \.person).sorted { naming.order(of: $0.key) < naming.order(of: $1.key) }
+        let byChild = Dictionary(grouping: days, by: \.person).sortedByName { naming.order(of: $0.key) }
         let ids = try Self.identifiers(of: byChild.map(\.key), at: booked.school, for: visit, in: transaction)
         children = zip(ids, byChild).map { id, child in
             let (person, days) = child

@@ -59,7 +59,7 @@ struct MealSheets: Sendable {
     /// By the categories' titles; those without one come last.
     func groups(of sheet: MealSheet) -> [Group] {
         Dictionary(grouping: sheet.rows, by: \.category).map { category, rows in
-            let ordered = rows.map { (key: naming.order(of: $0.person), row: $0) }.sorted { $0.key < $1.key }.map(\.row)
+            let ordered = rows.sortedByName { naming.order(of: $0.person) }
             let title = naming.category(category)
             return (key: (category == nil ? 1 : 0, title, category?.text ?? ""), group: Group(title: title, rows: ordered))
         }.sorted { $0.key < $1.key }.map(\.group)

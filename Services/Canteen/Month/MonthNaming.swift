@@ -38,7 +38,7 @@ struct MonthNaming: Sendable {
     }
 
     /// Orders pupils as they are shown, so that the order of account numbers tells nothing of names.
-    func order(of id: UUID) -> String { "\(pupil(id).folded) \(id.text)" }
+    func order(of id: UUID) -> NameOrder { NameOrder(text: pupil(id), id: id) }
 
     func schoolClass(_ id: UUID?) -> String { id.flatMap { roster.titles.classes[$0]?.text } ?? visit.tr("No class") }
 

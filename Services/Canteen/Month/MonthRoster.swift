@@ -102,7 +102,8 @@ extension MonthRoster {
         let stays = Dictionary(grouping: try Directory.stays(inClasses: classes, in: transaction), by: \.personID)
         var pupils: [UUID: [Seat]] = [:]
         for child in try Directory.children(Array(named.union(stays.keys)), in: transaction) {
-            let bare = Seat(person: child.id, name: child.name?.listed ?? "", account: child.accountNumber)
+            let name = child.name?.listed(with: child.distinction) ?? ""
+            let bare = Seat(person: child.id, name: name, account: child.accountNumber)
             let seats = (stays[child.id] ?? []).map {
                 Seat(person: child.id, classID: $0.classID, from: $0.from, until: $0.until, name: bare.name, account: bare.account)
             }

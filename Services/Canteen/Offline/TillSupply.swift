@@ -107,7 +107,7 @@ struct TillSupply: Encodable, Sendable {
             let hint = hints[child.id]
             let marks = AllergyMarks(for: diets[child.id] ?? [], meals: allMeals, products: products)
             return Pupil(
-                person: child.id, name: child.name.map { "\($0.surname) \($0.given)" } ?? child.pupilCode,
+                person: child.id, name: child.listedName,
                 className: child.className?.description ?? "", accent: child.accent.rawValue,
                 numbers: [child.accountNumber, child.pupilCode], cards: cards[child.id] ?? [], free: hint?.free, limit: hint?.limit,
                 limitLeft: hint?.limitLeft, aside: aside[child.id], diets: (diets[child.id] ?? []).map { $0.words(visit) },

@@ -56,7 +56,7 @@ extension ComplaintsPage {
             let sold = sale.isConfirmedMeal ? visit.format.date(sale.day) : visit.format.moment(sale.soldAt, now: visit.now)
             return Row(
                 id: one.id.text, title: visit.tr(one.about.title),
-                who: [child?.name?.listed ?? child?.pupilCode, child?.className?.text].compactMap(\.self).joined(separator: ", "),
+                who: [child?.listedName, child?.className?.text].compactMap(\.self).joined(separator: ", "),
                 what: [goods, visit.format.money(sale.amount), sold, sale.tillName].filter { !$0.isEmpty }.joined(separator: " · "),
                 when: visit.format.moment(one.saidAt, now: visit.now), words: one.words.isEmpty ? nil : one.words, state: one.tag(visit),
                 answer: one.answer, isOpen: one.state != .answered, isTaken: one.state == .taken,

@@ -54,7 +54,7 @@ extension ClassRationsPage {
         pupils = own.map { child, ration in
             let choice = form.field(
                 inputs.ofChild.row(child.id.text), ration, among: rations.map { ($0, $0) }, blank: visit.tr("as the class"),
-                label: child.name?.listed ?? child.pupilCode)
+                label: child.listedName)
             return Row(choice: choice, isOther: !choice.value.isEmpty)
         }
         hasRations = !choices.isEmpty

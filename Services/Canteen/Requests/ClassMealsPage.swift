@@ -90,7 +90,7 @@ extension ClassMealsPage {
                     ? Routes.address("/canteen/classes/{class}/eaten", schoolClass, query: ["day": read.day, "meal": meal.rawValue]) : nil)
         }
         rows = places.pupils.enumerated().map { index, pupil in
-            let name = pupil.name?.listed ?? pupil.pupilCode
+            let name = pupil.listedName
             let own = places.all.filter { $0.child.id == pupil.id }
             return Row(
                 number: index + 1, name: name, notes: Self.notes(own, free: read.free[pupil.id], visit),
@@ -116,7 +116,7 @@ extension ClassMealsPage {
         sheet = read.seesSheet ? Routes.address("/canteen/schools/{school}/meal-sheet", read.record.schoolID, query: ofMonth) : nil
         unserved =
             places.unserved.isEmpty || places.all.isEmpty
-            ? nil : places.unserved.map { $0.name?.listed ?? $0.pupilCode }.joined(separator: ", ")
+            ? nil : places.unserved.map { $0.listedName }.joined(separator: ", ")
         saved = visit.query(Self.query.savedForAll).map {
             $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
         }

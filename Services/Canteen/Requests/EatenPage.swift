@@ -178,7 +178,7 @@ private struct Reading: Sendable {
 extension EatenPage.Row {
     fileprivate init(_ place: Place, _ ticks: MealTicks, _ read: Reading, _ visit: Visit) {
         id = place.child.id.text
-        name = place.child.name?.listed ?? place.child.pupilCode
+        name = place.child.listedName
         price = visit.format.money(place.bill.flatMap { $0.state == .undone ? nil : $0.amount } ?? place.price)
         isOpen = place.box == .eaten
         isTicked = ticks.isTicked(place)
@@ -228,7 +228,7 @@ extension EatenPage.Undo {
         guard !paid.isEmpty else { return nil }
         action = Routes.address("/canteen/classes/{class}/eaten/undoing", schoolClass)
         charges = paid.map { child, bill in
-            Charge(sale: bill.sale.text, name: child.name?.listed ?? child.pupilCode, price: visit.format.money(bill.amount))
+            Charge(sale: bill.sale.text, name: child.listedName, price: visit.format.money(bill.amount))
         }
         total = visit.format.money(paid.map(\.bill.amount).total)
     }

@@ -30,7 +30,7 @@ struct EatersOfToday: Encodable, Sendable {
         let today = EatersOfToday(
             meals: places.meals.map { meal in
                 let own = places.of(meal)
-                let others = own.filter { !$0.isOrdered }.map { $0.child.name?.listed ?? $0.child.pupilCode }
+                let others = own.filter { !$0.isOrdered }.map { $0.child.listedName }
                 return Meal(
                     title: visit.tr(meal.title), eaters: visit.tr("%@ of %@", places.portions(of: meal), own.count),
                     absent: places.absentWords(of: meal, visit),

@@ -112,7 +112,7 @@ extension Portions {
         var seen: Set<UUID> = []
         specials = ordered.filter { !$0.diets.isEmpty && seen.insert($0.child.id).inserted }.map { place in
             Special(
-                name: [place.child.name?.listed ?? place.child.pupilCode, place.schoolClass?.name.text].compactMap(\.self).joined(
+                name: [place.child.listedName, place.schoolClass?.name.text].compactMap(\.self).joined(
                     separator: ", "),
                 what: place.diets.map { $0.words(visit) }.joined(separator: "; "),
                 dishes: Self.touched(own[place.child.id] ?? [], visit))

@@ -115,7 +115,7 @@ struct TillAPI {
             let (meals, diets) = try (MenuOfDay.served(school: till.schoolID, day: day, in: tx), Diet.of([person], on: day, in: tx)[person] ?? [])
             let marks = AllergyMarks(for: diets, meals: meals, products: try diets.isEmpty ? [] : Product.all(of: till.schoolID, in: tx))
             return Buyer(
-                person: person, name: child.name?.listed ?? child.pupilCode, className: child.className?.description ?? "",
+                person: person, name: child.listedName, className: child.className?.description ?? "",
                 balance: hint?.balance, free: hint?.free, asOf: hint?.heardAt,
                 banned: try Self.banned(for: person, school: till.schoolID, in: tx),
                 meals: try Eater.of(child, on: day, in: tx).meals(of: meals).map(\.id),
@@ -139,7 +139,7 @@ struct TillAPI {
         return .json(
             Matches(
                 pupils: found.map {
-                    .init(person: $0.id, name: $0.name?.listed ?? $0.pupilCode, className: $0.className?.description ?? "")
+                    .init(person: $0.id, name: $0.listedName, className: $0.className?.description ?? "")
                 }))
     }
 

@@ -65,7 +65,7 @@ enum FindBuyer {
 
     /// The owner of a blocked card, as the cashier reads it: «Белова Мария, 3 «Б»».
     static func owner(_ child: ChildRecord) -> String {
-        [child.name?.listed ?? child.pupilCode, child.className?.text].compactMap(\.self).joined(separator: ", ")
+        [child.listedName, child.className?.text].compactMap(\.self).joined(separator: ", ")
     }
 
     /// The pupil who was chosen from a list.

@@ -172,7 +172,7 @@ extension TillPage {
         self.person = read.child?.id.text ?? ""
         matches = read.matches.map {
             Match(
-                name: $0.name?.listed ?? $0.pupilCode, className: $0.className?.text ?? "",
+                name: $0.listedName, className: $0.className?.text ?? "",
                 address: Routes.address("/canteen/till", query: ["person": $0.id]))
         }
         hasMatches = !matches.isEmpty

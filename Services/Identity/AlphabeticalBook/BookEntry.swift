@@ -59,7 +59,7 @@ struct BookEntry: Sendable {
                         and u.ended is not false and (s.last_on is null or l.effective_on > s.last_on)
                     order by l.effective_on desc, l.done_at desc limit 1) w on true
                 left join pupil_order wo on wo.id = w.order_id
-            where b.school_id = \(school) and \(condition) order by b.letter collate "und-x-icu", b.number
+            where b.school_id = \(school) and \(condition) order by \(SQL.nameOrder(text: "b.letter")), b.number
             """
         ) { row in
             try BookEntry(

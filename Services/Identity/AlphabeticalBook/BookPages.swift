@@ -40,7 +40,7 @@ struct BookPage: Page {
         let known = try tx.rows(
             """
             select letter, bool_and(is_provisional) from book_entry where school_id = \(school.id) and person_id is not null
-            group by letter order by letter collate "und-x-icu"
+            group by letter order by \(SQL.nameOrder(text: "letter"))
             """, as: String.self, Bool.self)
         isProvisional = !known.isEmpty && known.allSatisfy(\.1)
         let text = visit.query(Self.search) ?? ""

@@ -112,6 +112,7 @@ struct CertificateDeskPage: Page {
             from \(register.pupils) group by u.school_id
             """, as: Counts.self)
         func sum(_ count: (Counts) -> Int) -> Int { counts.map(count).reduce(0, +) }
+        let byName = SQL.nameOrder(of: "p")
         func list(_ key: String, _ heading: String, _ total: Int, _ condition: SQL, order: SQL, lines: (RegisteredChild) -> [String]) throws
             -> List?
         {
@@ -122,12 +123,12 @@ struct CertificateDeskPage: Page {
                 note: total > children.count ? visit.tr("The first %@ are shown. The search finds the others.", children.count) : nil)
         }
         lists = try [
-            list("requests", visit.tr("Requests of families"), sum(\.requests), asks, order: "a.requested_on, p.search_name") { child in
+            list("requests", visit.tr("Requests of families"), sum(\.requests), asks, order: "a.requested_on, \(byName)") { child in
                 child.request.map {
                     [visit.tr("Asks since %@ for the number %@.", visit.format.date($0.day, thisYear: visit.today.year), $0.number)]
                 } ?? []
             },
-            list("disputes", visit.tr("Numbers that disagree"), sum(\.disputes), disagrees, order: "p.search_name") { $0.dispute(visit) },
+            list("disputes", visit.tr("Numbers that disagree"), sum(\.disputes), disagrees, order: byName) { $0.dispute(visit) },
             list("refused", visit.tr("Decisions that the books refused"), sum(\.refused), wasRefused, order: "d.sent_at desc") { child in
                 [child.decision?.words(visit), child.decision?.refusal?.words(visit)].compactMap(\.self)
             },

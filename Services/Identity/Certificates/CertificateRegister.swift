@@ -44,9 +44,9 @@ struct CertificateRegister: Sendable {
     }
 
     /// The children that meet a condition on the tables of ``pupils``.
-    func children(where condition: SQL, order: SQL = "p.search_name", limit: Int? = nil, in tx: borrowing Transaction) throws
-        -> [RegisteredChild]
-    {
+    func children(
+        where condition: SQL, order: SQL = .nameOrder(of: "p"), limit: Int? = nil, in tx: borrowing Transaction
+    ) throws -> [RegisteredChild] {
         try tx.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on, u.school_id, a.number, a.state, a.requested_number, a.requested_on,

@@ -40,7 +40,8 @@ struct ClassList: Sendable {
         classTeachers = try tx.records(
             """
             select p.surname, p.given_name, p.patronymic from role_held r join person p on p.id = r.person_id
-            where r.class_id = \(id) and r.role = \(Role.classTeacher.rawValue) and not r.ended order by p.search_name
+            where r.class_id = \(id) and r.role = \(Role.classTeacher.rawValue) and not r.ended
+            order by \(SQL.nameOrder(of: "p"))
             """
         ) { try $0.name() }
         let parents = try tx.records(
@@ -49,7 +50,7 @@ struct ClassList: Sendable {
             from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
             where u.class_id = \(id) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
                 and coalesce(g.until_on >= \(day), true)
-            order by g.is_primary desc, p.search_name, p.id
+            order by g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             let contact = RosterContact(fingerprint: try row["roster_line", as: String?.self] ?? "")
@@ -60,7 +61,7 @@ struct ClassList: Sendable {
         pupils = try tx.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, p.birth_on from pupil u join person p on p.id = u.person_id
-            where u.class_id = \(id) and not u.ended order by p.search_name, p.id
+            where u.class_id = \(id) and not u.ended order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             let child: UUID = try row["id"]

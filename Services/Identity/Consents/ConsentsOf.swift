@@ -55,7 +55,7 @@ enum ConsentsOf {
         let pupils = try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic from pupil u join person p on p.id = u.person_id
-            where u.class_id = \(classID) and not u.ended order by p.search_name, p.id
+            where u.class_id = \(classID) and not u.ended order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in try (id: row["id", as: UUID.self], name: row.name()) }
         let lines = try lines(pupils.map { ($0.id, [school]) }, ConsentPurpose.allCases, in: transaction)

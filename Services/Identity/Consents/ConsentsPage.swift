@@ -167,9 +167,10 @@ struct ClassConsentsPage: Page {
         title = visit.tr("Consents of class %@", className.description)
         let columns = ConsentsOf.purposes(shownAmong: pupils.flatMap(\.lines))
         purposes = columns.map { visit.tr($0.text) }
+        let labels = NameLabels(pupils.map { .init($0.id, $0.name) })
         self.pupils = pupils.map { pupil in
             Pupil(
-                id: pupil.id, name: pupil.name.listed,
+                id: pupil.id, name: labels.label(of: pupil.id, pupil.name),
                 cells: visit.consentCells(columns) { purpose in
                     let state = pupil.lines.first { $0.purpose == purpose }?.state ?? .open
                     return (visit.tr(state.text), !state.holds)

@@ -37,7 +37,7 @@ struct ContractFacts: Sendable, Equatable {
                 exists (select from login l where l.person_id = p.id) as is_registered
             from guardianship g join person p on p.id = g.guardian_id
             where g.child_id = \(child) and not g.ended and not p.ended and g.source <> 'family'
-            order by g.is_primary desc, p.search_name, p.id
+            order by g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in try Guardian(id: row["id"], name: row.name(), relation: row["relation"], isRegistered: row["is_registered"]) }
         let signed = try transaction.record(

@@ -41,7 +41,7 @@ struct SchoolExport: Sendable {
             """
             select k.grade, k.letter, p.roster_number, p.surname, p.given_name, p.patronymic, p.gender, p.birth_on
             from pupil u join person p on p.id = u.person_id join class k on k.id = u.class_id
-            where u.school_id = \(school) and not u.ended order by k.grade, k.letter, p.search_name, p.id
+            where u.school_id = \(school) and not u.ended order by k.grade, k.letter, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             try [row.className().compact, Self.number(row["roster_number"])] + Self.person(row) + [Self.text(day: row["birth_on"])]
@@ -59,7 +59,8 @@ struct SchoolExport: Sendable {
                 join guardianship g on g.child_id = c.id join person p on p.id = g.guardian_id
             where u.school_id = \(school) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
                 and coalesce(g.until_on >= \(visit.today), true)
-            order by k.grade, k.letter, c.search_name, c.id, g.is_primary desc, p.search_name, p.id
+            order by k.grade, k.letter, \(SQL.nameOrder(of: "c")), c.id,
+                g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             let child: [String] = try [Self.number(row["pupil_number"]), row["pupil_name"], row.className().compact]
@@ -77,7 +78,8 @@ struct SchoolExport: Sendable {
                 p.surname, p.given_name, p.patronymic, p.gender, r.role, k.grade, k.letter, r.subject, p.room,
                 \(RosterContact.listed) as roster_line
             from role_held r join person p on p.id = r.person_id left join class k on k.id = r.class_id
-            where r.school_id = \(school) and not r.ended and not p.ended order by p.search_name, p.id, r.role, r.subject, k.grade, k.letter
+            where r.school_id = \(school) and not r.ended and not p.ended
+            order by \(SQL.nameOrder(of: "p")), p.id, r.role, r.subject, k.grade, k.letter
             """
         ) { row in
             let work: [String?] = try [row["role"], row.optionalClassName()?.compact, row["subject"], row["room"]]

@@ -67,7 +67,7 @@ struct FamilyAccess: Sendable {
                 left join class k on k.id = u.class_id
             where g.guardian_id = \(reader) and not g.ended
               and (g.until_on is null or g.until_on >= (\(now) at time zone s.time_zone)::date)
-            order by c.birth_on, c.given_name, c.id
+            order by c.birth_on, \(SQL.nameOrder(text: "c.given_name")), c.id
             """
         ) { row in
             try Place(
@@ -83,7 +83,7 @@ struct FamilyAccess: Sendable {
                 left join person b on b.id = g.granted_by
             where g.child_id = any(\(places.map(\.childID))) and not g.ended
               and (g.until_on is null or g.until_on >= (\(now) at time zone s.time_zone)::date)
-            order by g.is_primary desc, g.source desc, p.search_name, p.id
+            order by g.is_primary desc, g.source desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             let source: String = try row["source"]

@@ -36,7 +36,7 @@ enum ClassPeople {
                 exists (select from login l where l.person_id = p.id) as is_registered
             from pupil u join person p on p.id = u.person_id
             where u.class_id = \(classID) and not u.ended
-            order by p.search_name, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """, member)
         let guardians = try transaction.records(
             """
@@ -45,7 +45,7 @@ enum ClassPeople {
                 exists (select from login l where l.person_id = p.id) as is_registered
             from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
             where u.class_id = \(classID) and not u.ended and not g.ended and not p.ended and g.source <> 'family'
-            order by g.is_primary desc, p.search_name, p.id
+            order by g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in try (child: row["child_id", as: UUID.self], guardian: member(row), relation: row["relation", as: String?.self]) }
         let families = Dictionary(grouping: guardians, by: \.child)

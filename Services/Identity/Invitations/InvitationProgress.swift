@@ -86,7 +86,7 @@ struct StaffInvitee: Sendable, Equatable {
                   and x.expires_at > \(now) order by x.issued_at desc limit 1) i on true
             where not p.ended
               and exists (select from role_held r where r.person_id = p.id and r.school_id = \(school) and not r.ended)
-            order by p.search_name, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             try StaffInvitee(

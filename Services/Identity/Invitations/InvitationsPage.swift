@@ -136,10 +136,11 @@ struct ClassInvitationsPage: Page {
             if families[person.childID] == nil { order.append(person.childID) }
             families[person.childID, default: []].append(person)
         }
+        let labels = NameLabels(people.map { .init($0.childID, $0.childName) })
         self.people = order.map { child in
             let family = families[child] ?? []
             return Person(
-                key: child, name: family.first?.childName.listed ?? "",
+                key: child, name: family.first.map { labels.label(of: child, $0.childName) } ?? "",
                 canIssue: family.contains { !$0.isRegistered },
                 isTicked: family.contains { !$0.isRegistered && $0.invitationID == nil },
                 places: family.map { person in
@@ -153,9 +154,10 @@ struct ClassInvitationsPage: Page {
         canIssueAny = self.people.contains(where: \.canIssue)
         open = people.compactMap { person in
             guard !person.isRegistered, let id = person.invitationID, let until = person.expiresAt else { return nil }
+            let child = labels.label(of: person.childID, person.childName)
             let who = person.kind == .pupil
-                ? person.childName.listed
-                : [person.name?.full ?? visit.tr("parent"), person.childName.listed].joined(separator: " · ")
+                ? child
+                : [person.name?.full ?? visit.tr("parent"), child].joined(separator: " · ")
             return Open(id: id, who: who, until: visit.tr("good until %@", visit.lastDay(until)), origin: visit.origin(of: id, in: trail))
         }
         hasOpen = !open.isEmpty

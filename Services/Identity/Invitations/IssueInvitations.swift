@@ -138,7 +138,7 @@ struct IssueInvitations: Sendable {
             from person p join school s on s.id = \(school)
             where not p.ended and not exists (select from login l where l.person_id = p.id)
               and exists (select from role_held r where r.person_id = p.id and r.school_id = s.id and not r.ended)
-            order by p.search_name, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row -> Candidate? in
             let id: UUID = try row["id"]

@@ -95,7 +95,7 @@ struct MergingPreview: Sendable {
                 return Child(
                     id: state.childID, name: place.name, className: place.className, schoolName: place.school,
                     isPrimary: state.isPrimary, terms: state.terms)
-            }.sorted { ($0.name.listed, $0.id.uuidString) < ($1.name.listed, $1.id.uuidString) }
+            }.sortedByName { NameOrder($0.name, id: $0.id) }
         }
         guard let kept = try account(check.keptID, children(states.kept), at: schools, now: check.now, in: transaction),
             let extra = try account(check.extraID, children(states.extra), at: schools, now: check.now, in: transaction)

@@ -26,7 +26,8 @@ struct ListedLine: Sendable {
                 left join class f on f.id = l.from_class_id left join class t on t.id = l.to_class_id
                 left join pupil_order o on o.id = l.order_id
                 left join book_entry b on b.person_id = l.person_id and b.school_id = l.school_id
-            where l.school_id = \(school) and \(condition) order by l.effective_on, p.search_name, l.done_at, l.id
+            where l.school_id = \(school) and \(condition)
+            order by l.effective_on, \(SQL.nameOrder(of: "p")), l.done_at, l.id
             """
         ) { row in
             try ListedLine(

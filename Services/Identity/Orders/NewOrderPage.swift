@@ -54,7 +54,8 @@ struct NewOrderPage: Page {
             """
             select p.id, p.surname, p.given_name, p.patronymic, k.grade, k.letter
             from pupil u join person p on p.id = u.person_id left join class k on k.id = u.class_id
-            where u.school_id = \(school.id) and (u.person_id = any(\(named)) or u.class_id = \(from) and not u.ended) order by p.search_name, p.id
+            where u.school_id = \(school.id) and (u.person_id = any(\(named)) or u.class_id = \(from) and not u.ended)
+            order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             let id: UUID = try row["id"]

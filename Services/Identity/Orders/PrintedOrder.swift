@@ -57,7 +57,7 @@ extension StoredOrder {
     private static func table(_ lines: [ListedLine], of kind: OrderKind, _ visit: Visit) -> Paper.Table {
         let lines = lines.sorted { left, right in
             if let one = left.from ?? left.to, let other = right.from ?? right.to, one != other { return one < other }
-            return left.name.full.folded < right.name.full.folded
+            return NameOrder(left.name) < NameOrder(right.name)
         }
         let texts: [(column: Paper.Column, cells: [String?])] = [
             (.init(visit.tr("Personal file"), .mark), lines.map(\.fileNumber)),

@@ -36,7 +36,8 @@ struct FindPeople: Sendable {
                 coalesce((select array_agg(distinct r.role order by r.role) from role_held r
                           where r.person_id = p.id and not r.ended and r.school_id = any(\(schools))), '{}') as roles,
                 coalesce((select array_agg(c.surname || ' ' || c.given_name
-                                || coalesce(', ' || ck.grade || ' «' || ck.letter || '»', '') order by c.surname, c.given_name)
+                                || coalesce(', ' || ck.grade || ' «' || ck.letter || '»', '')
+                                order by \(SQL.nameOrder(of: "c")))
                           from guardianship g join person c on c.id = g.child_id
                               left join pupil cu on cu.person_id = c.id left join class ck on ck.id = cu.class_id
                           where g.guardian_id = p.id and not g.ended and cu.school_id = any(\(schools))), '{}') as children,
@@ -52,10 +53,10 @@ struct FindPeople: Sendable {
                     or p.id = (select person_id from login where name_key = \(key))
                     or p.id = any(array(
                         select person_id from list_number where school_id = any(\(schools)) and lower(number collate "und-x-icu") = \(key))))
-                order by p.search_name, p.id limit \(limit)) p
+                order by \(SQL.nameOrder(of: "p")), p.id limit \(limit)) p
             left join lateral (
                 select k.grade, k.letter from pupil u join class k on k.id = u.class_id where u.person_id = p.id offset 0) k on true
-            order by p.search_name, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             try Found(
@@ -120,7 +121,7 @@ struct PersonCard: Sendable, Equatable {
                 left join pupil u on u.person_id = r.id left join class k on k.id = u.class_id
             where (g.guardian_id = \(id) or g.child_id = \(id)) and not g.ended and not r.ended
                 and (g.child_id = \(id) or u.school_id = any(\(schools)))
-            order by r.search_name, r.id
+            order by \(SQL.nameOrder(of: "r")), r.id
             """
         ) { row in
             try Relative(

@@ -27,7 +27,8 @@ struct GuessedAccount: Sendable, Equatable {
                 left join guess f on f.scope = 'factor' and f.window_ends_at > \(now)
                     and f.subject = sha256(convert_to(p.id::text, 'UTF8'))
             where l.person_id = any(\(SchoolsOf.people(at: schools))) and (a.attempts > 0 or f.attempts > 0) and not p.ended
-            order by greatest(coalesce(a.attempts, 0), coalesce(f.attempts, 0)) desc, p.search_name, p.id limit 200
+            order by greatest(coalesce(a.attempts, 0), coalesce(f.attempts, 0)) desc,
+                \(SQL.nameOrder(of: "p")), p.id limit 200
             """
         ) { row in
             try GuessedAccount(

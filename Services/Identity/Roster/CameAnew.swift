@@ -16,7 +16,7 @@ struct CameAnew: Sendable, Equatable {
                 join person o on o.search_name = n.search_name and o.birth_on = n.birth_on and o.id <> n.id
                 join pupil l on l.person_id = o.id and l.school_id = u.school_id
             where not u.ended and l.ended and o.roster_number is not null and n.roster_number is not null
-            order by n.search_name limit 1000
+            order by \(SQL.nameOrder(of: "n")) limit 1000
             """, as: String.self, String.self, String.self
         ).map { name, before, now in CameAnew(name: name, before: before, now: now) }
     }

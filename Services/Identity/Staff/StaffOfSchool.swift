@@ -55,7 +55,7 @@ struct StaffMember: Sendable, Equatable {
             from person p
             where not p.ended
               and exists (select from role_held r where r.person_id = p.id and r.school_id = \(school) and not r.ended)
-            order by p.search_name, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             let id: UUID = try row["id"]

@@ -22,7 +22,8 @@ struct ListedPerson: Sendable, Equatable {
         try transaction.rows(
             """
             select id from (
-                select id, kind, row_number() over (partition by kind order by search_name, id) as place from person where id = any(\(ids))
+                select id, kind, row_number() over (partition by kind order by \(SQL.nameOrder(of: "person")), id) as place
+                from person where id = any(\(ids))
             ) as listed where place <= \(count) order by kind <> 'pupil', kind, place
             """, as: UUID.self)
     }
@@ -34,7 +35,7 @@ struct ListedPerson: Sendable, Equatable {
                 \(ListNumbers.number(at: [school])) as roster_number,
                 coalesce((select array_agg(distinct r.role order by r.role) from role_held r
                     where r.person_id = p.id and r.school_id = \(school) and not r.ended), '{}') as roles,
-                coalesce((select array_agg(c.surname || ' ' || c.given_name order by c.search_name)
+                coalesce((select array_agg(c.surname || ' ' || c.given_name order by \(SQL.nameOrder(of: "c")))
                     from guardianship g join person c on c.id = g.child_id join pupil v on v.person_id = c.id
                     where g.guardian_id = p.id and v.school_id = \(school) and not g.ended), '{}') as children
             from person p left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
@@ -88,7 +89,7 @@ struct TriedList: Sendable {
                 let after = try ListedPerson.read(added + changed + ended, at: school, in: transaction)
                 throw Found(
                     report: report, classes: trace.classes, added: added.compactMap { after[$0] }, changed: changed, after: after,
-                    missing: ended.compactMap { after[$0] }.sorted { $0.name.full < $1.name.full }, pupils: pupils)
+                    missing: ended.compactMap { after[$0] }.sortedByName { NameOrder($0.name) }, pupils: pupils)
             }
         } catch let taken as Found {
             found = taken

@@ -45,7 +45,7 @@ struct ExpectedPupil: Sendable, Equatable {
                     or k.birth_on = n.birth_on and (k.roster_number = n.roster_number or k.name = \(SQL.folded("n.surname || ' ' || n.given_name")))
                 order by k.ended, k.id = n.person_id desc limit 1) as k on true
             where n.change_id = \(change.id)
-            order by n.grade, n.letter, \(SQL.folded("n.surname || ' ' || n.given_name")), n.id
+            order by n.grade, n.letter, \(SQL.nameOrder(of: "n")), n.id
             """
         ) { row in
             try ExpectedPupil(

@@ -82,12 +82,14 @@ struct YearChangePage: Page {
         }
         parts = hasRun ? [first] + others : []
         isFollowed = hasRun && others.allSatisfy(\.isDone)
+        let labels = NameLabels(open.map { .init($0.id, $0.name, className: $0.className) })
         awaiting = open.map { pupil in
             func order(_ kind: OrderKind) -> String {
                 Routes.address("/identity/schools/{school}/orders/new", school, query: ["kind": kind.rawValue, "pupil": pupil.id])
             }
             return Awaiting(
-                id: pupil.id, name: "\(pupil.name.listed), \(pupil.className)", passed: order(pupil.isFinishing ? .graduation : .promotion),
+                id: pupil.id, name: "\(labels.label(of: pupil.id, pupil.name)), \(pupil.className)",
+                passed: order(pupil.isFinishing ? .graduation : .promotion),
                 failed: order(.repeating))
         }
         orders = day == nil ? nil : Routes.address("/identity/schools/{school}/orders", school)
@@ -135,7 +137,7 @@ struct AwaitingPupil: Sendable {
             where not exists (
                 select from order_line l
                 where l.person_id = p.id and l.state in ('ahead', 'done') and l.kind <> 'otherClass' and l.effective_on >= c.day_on)
-            order by k.grade, k.letter, p.search_name
+            order by k.grade, k.letter, \(SQL.nameOrder(of: "p"))
             """
         ) { try AwaitingPupil(id: $0["id"], name: $0.name(), className: $0.className(), isFinishing: $0["is_finishing"]) }
     }

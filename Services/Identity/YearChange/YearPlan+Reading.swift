@@ -73,7 +73,7 @@ extension YearPlan {
                         or l.state in ('ahead', 'done') and l.kind in ('promotion', 'repeating') and l.effective_on >= \(summer - 31))
                     order by l.effective_on desc limit 1) as own on true
             where u.school_id = \(school) and not u.ended
-            order by p.search_name, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { row in
             let id: UUID = try row["id"]
@@ -112,7 +112,7 @@ struct SchoolTeacher: Sendable {
             select p.id, p.surname, p.given_name, p.patronymic from person p
             where p.id = any(array(
                 select person_id from role_held where school_id = \(school) and role = any(\(roles.map(\.rawValue))) and not ended))
-            order by p.search_name, p.id
+            order by \(SQL.nameOrder(of: "p")), p.id
             """
         ) { try SchoolTeacher(id: $0["id"], name: $0.name()) }
     }

@@ -37,8 +37,11 @@ struct YearPupilsPage: Page {
         head = desk.head(visit)
         isHeard = desk.change.results != nil
         func address(_ id: UUID) -> String { Routes.address("/identity/classes/{class}/year-change", id) }
+        let labels = NameLabels((desk.plan?.moves ?? []).map { .init($0.pupil.id, $0.pupil.name, className: $0.from) })
         func row(_ move: YearPlan.Move) -> Row {
-            Row(name: "\(move.pupil.name.listed), \(move.from)", words: visit.words(for: move), address: address(move.pupil.classID))
+            let name = labels.label(of: move.pupil.id, move.pupil.name)
+            return Row(
+                name: "\(name), \(move.from)", words: visit.words(for: move), address: address(move.pupil.classID))
         }
         let moves = Dictionary(grouping: desk.plan?.moves ?? [], by: \.pupil.classID)
         let filled = (desk.plan?.classes ?? []).filter { moves[$0.id] != nil }
@@ -99,9 +102,12 @@ struct YearClassPage: Page {
         let ticked = Set(form.reader?[inputs.pupils] ?? [])
         pupils =
             desk.plan.map { plan in
-                plan.moves.filter { $0.pupil.classID == id }.map { move in
+                let moves = plan.moves.filter { $0.pupil.classID == id }
+                let labels = NameLabels(moves.map { .init($0.pupil.id, $0.pupil.name) })
+                return moves.map { move in
                     Pupil(
-                        id: move.pupil.id, name: move.pupil.name.listed, decision: move.decision.rawValue,
+                        id: move.pupil.id, name: labels.label(of: move.pupil.id, move.pupil.name),
+                        decision: move.decision.rawValue,
                         words: move.isException(in: plan) ? visit.words(for: move) : nil, isTicked: ticked.contains(move.pupil.id))
                 }
             } ?? []

@@ -44,7 +44,7 @@ struct OneRosterWriter {
     /// - Returns: how many marks there were.
     func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws -> Int {
         var files = Files(zip: zip)
-        let people = year.people.values.sorted { ($0.name.full, $0.id) < ($1.name.full, $1.id) }
+        let people = year.people.values.sortedByName { NameOrder($0.name, id: $0.id) }
         let subjects = Set(year.groups.map(\.subject)).sorted()
         try files.add([["sourcedId": schoolID, "name": year.school.name, "type": "school"]], to: .orgs)
         try files.add(sessions, to: .academicSessions)

@@ -49,7 +49,10 @@ struct OwnTables {
     private static func text(_ day: SQL) -> SQL { "coalesce(to_char(\(day), 'YYYY-MM-DD'), '')" }
 
     private static func names(_ people: SQL) -> SQL {
-        "coalesce((select string_agg(n.listed, ', ' order by n.listed) from \(Directory.names) n where n.person_id = any(\(people))), '')"
+        """
+        coalesce((select string_agg(n.listed, ', ' order by \(SQL.nameOrder(text: "n.listed")))
+            from \(Directory.names) n where n.person_id = any(\(people))), '')
+        """
     }
 
     /// The titles of the classes of group `g`.

@@ -204,7 +204,7 @@ extension GradebookPage {
             let release = read.release(of: pupil.id, on: read.key.day)
             // AB-2: of a lesson that nobody has written down the parents' reason stands there to be saved, as if it had been typed.
             if let note, read.open == nil, typed == nil { value = note.registerSign }
-            let name = pupil.name?.listed ?? pupil.pupilCode
+            let name = pupil.listedName
             let further = places.dropFirst().map { place in
                 let field = inputs.cells.cell(pupil.id, place: place).name
                 let text = shown(field, openCells[pupil.id]?.entry(of: place).text ?? "")
@@ -272,7 +272,7 @@ extension GradebookPage {
         let cells = LessonWork.places.flatMap { place in
             read.learners.pupils.map { pupil in
                 (
-                    field: inputs.cells.cell(pupil.id, place: place).name, title: pupil.name?.listed ?? pupil.pupilCode,
+                    field: inputs.cells.cell(pupil.id, place: place).name, title: pupil.listedName,
                     now: read.cells[read.key.lessonID]?[pupil.id]?.entry(of: place).text ?? ""
                 )
             }

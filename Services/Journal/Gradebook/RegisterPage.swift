@@ -87,7 +87,7 @@ extension RegisterPage {
         }
         rows = learners.pupils.enumerated().map { index, pupil in
             Row(
-                number: index + 1, name: pupil.name?.listed ?? pupil.pupilCode,
+                number: index + 1, name: pupil.listedName,
                 cells: read.lessons.flatMap { lesson in
                     let isReleased =
                         !learners.roll.hasGone(pupil.id, by: lesson.day)

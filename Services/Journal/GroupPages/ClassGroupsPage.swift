@@ -124,7 +124,7 @@ extension ClassGroupsPage {
         let (inputs, visit) = (GroupInputs.placing, form.visit)
         let groups = division.groups
         let rows = read.pupils.enumerated().map { number, pupil -> Row in
-            let name = pupil.name?.listed ?? pupil.pupilCode
+            let name = pupil.listedName
             let places = division.places[pupil.id] ?? []
             let input = inputs.place.row(pupil.id.text)
             // Whoever is in two groups has no choice made for him.
@@ -139,7 +139,7 @@ extension ClassGroupsPage {
                 trouble: form.errors[input] ?? trouble)
         }
         func names(_ fits: ([UUID]) -> Bool) -> String {
-            read.pupils.filter { fits(division.places[$0.id] ?? []) }.map { $0.name?.listed ?? $0.pupilCode }.joined(separator: ", ")
+            read.pupils.filter { fits(division.places[$0.id] ?? []) }.map { $0.listedName }.joined(separator: ", ")
         }
         let (none, two) = (names { $0.isEmpty }, names { $0.count > 1 })
         return Division(

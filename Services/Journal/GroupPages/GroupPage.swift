@@ -101,7 +101,7 @@ extension GroupPage {
         hasTeachers = !teachers.isEmpty
         let isListed = !record.kind.takesWholeClasses && record.kind != .subgroup
         pupils = read.members.map { pupil in
-            let name = pupil.name?.listed ?? pupil.pupilCode
+            let name = pupil.listedName
             let stay = read.learners.first { $0.personID == pupil.id && $0.isThere(on: read.day) }
             return Person(
                 name: name,
@@ -113,7 +113,7 @@ extension GroupPage {
         }
         hasPupils = !pupils.isEmpty
         past = read.learners.filter { read.mayManage && $0.until.map { $0 < read.day } ?? false }.map {
-            Person(name: read.people[$0.personID]?.name.listed ?? "…", detail: since($0.from, $0.until) ?? "", remarks: nil, leaving: nil)
+            Person(name: read.people[$0.personID]?.listedName ?? "…", detail: since($0.from, $0.until) ?? "", remarks: nil, leaving: nil)
         }
         hasPast = !past.isEmpty
         journal = ClubLessons.kinds.contains(record.kind) && read.mayWrite ? Routes.address("/journal/groups/{group}/journal", group) : nil
@@ -141,7 +141,7 @@ extension GroupPage {
         let ticked = Set(joining.reader?[inputs.pupils] ?? [])
         boxes = read.candidates.map {
             Box(
-                id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.name?.listed ?? $0.pupilCode,
+                id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.listedName,
                 isChosen: ticked.contains($0.id))
         }
         hasBoxes = !boxes.isEmpty

@@ -47,7 +47,7 @@ struct DivideClass {
     private func dealt(in transaction: borrowing Transaction) throws -> [(person: UUID, groupIndex: Int)] {
         guard deal != .nobody else { return [] }
         let pupils = try classes.flatMap { try Directory.pupils(of: $0, in: transaction) }
-            .sorted { ($0.name?.listed ?? "", $0.accountNumber) < ($1.name?.listed ?? "", $1.accountNumber) }
+            .sorted { (NameOrder($0.name), $0.accountNumber) < (NameOrder($1.name), $1.accountNumber) }
         if deal == .byGender {
             return pupils.compactMap { pupil in pupil.gender.map { (pupil.id, $0 == .male ? 0 : 1) } }
         }

@@ -3,12 +3,6 @@ import Kernel
 import Postgres
 import Tables
 
-/// `mon` … `sun` as a number, 1 for Monday.
-enum WeekdayName {
-    private static let names = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
-    static func number(_ text: String) -> Int? { names.firstIndex(of: text.lowercased()).map { $0 + 1 } }
-}
-
 /// When lessons begin and end: `number,starts,ends`, and `shift` and `weekday` for bells that are not those of every day.
 ///
 /// The list is the whole truth about the shifts and weekdays that it names.

@@ -11,14 +11,6 @@ enum ListKind {
     private static let pupil = Column("pupil_number", "номер ученика", "личный номер", "№ ученика", value: .number)
     private static let group = Column("group", "группа", "подгруппа", value: .line)
     private static let (starts, ends) = ("starts", "ends")
-    private static let weekday = CellValue.word(
-        zip(
-            ["mon", "tue", "wed", "thu", "fri", "sat", "sun"],
-            [
-                ["пн", "понедельник"], ["вт", "вторник"], ["ср", "среда"], ["чт", "четверг"], ["пт", "пятница"], ["сб", "суббота"],
-                ["вс", "воскресенье"],
-            ]
-        ).map { (word: $0, written: $1) } + [(word: "holiday", written: ["выходной", "праздник", "каникулы"])])
 
     static let bells = TableKind(
         "bells",
@@ -29,7 +21,7 @@ enum ListKind {
             Column(starts, "начало", "начало урока", "начало занятия", value: .time, isRequired: true),
             Column(ends, "конец", "окончание", "конец урока", "окончание урока", value: .time, isRequired: true),
             Column("shift", "смена", value: .number, isBlockwise: true),
-            Column("weekday", "день недели", "день", value: weekday, isBlockwise: true),
+            Column("weekday", "день недели", "день", value: .weekday, isBlockwise: true),
         ])
     static let terms = TableKind(
         "terms",
@@ -43,14 +35,14 @@ enum ListKind {
         "calendar",
         [
             Column("date", "дата", "день", value: .day, isRequired: true),
-            Column("works_as", "учимся как", "как учимся", "день недели", value: weekday, isRequired: true),
+            Column("works_as", "учимся как", "как учимся", "день недели", value: .weekday, isRequired: true),
             Column("name", "название", "причина", value: .line),
         ])
     static let timetable = TableKind(
         "timetable",
         [
             Column("class", "класс", value: .className, isBlockwise: true),
-            Column("day", "день", "день недели", value: weekday, isBlockwise: true),
+            Column("day", "день", "день недели", value: .weekday, isBlockwise: true),
             number, subject, Column("teacher", "учитель", "номер учителя", value: .line), Column("room", "кабинет", "каб.", value: .number),
             group, Column("weeks", "недели", value: .line),
         ])

@@ -46,7 +46,7 @@ extension NewClassPage {
         }
         let one = proposal?.classes.first { $0.record.id == id && !$0.isTaken }
         let books = one.flatMap { proposal?.books(of: $0) } ?? []
-        let staff: [(value: UUID?, title: String)] = (proposal?.staff ?? []).map { ($0.id, $0.name.listed) }
+        let staff: [(value: UUID?, title: String)] = (proposal?.staff ?? []).map { ($0.id, $0.listedName) }
         func name(_ book: NewYearProposal.Book) -> String {
             book.group.kind == .wholeClass ? book.subject : "\(book.subject), \(book.group.title)"
         }

@@ -71,7 +71,9 @@ extension ClassPeoplePage {
         }
         hasTeachers = !teachers.isEmpty
         pupils = read.pupils.map { pupil in
-            Pupil(name: pupil.listedName, parents: (read.parents[pupil.id] ?? []).map(\.name.full).joined(separator: ", "))
+            // Families read this page, and it tells them no classmate's patronymic.
+            let name = pupil.name?.listed ?? pupil.pupilCode
+            return Pupil(name: name, parents: (read.parents[pupil.id] ?? []).map(\.name.full).joined(separator: ", "))
         }
         heading = viewer.isPupil ? visit.tr("Pupils") : visit.tr("Pupils and their parents")
         size = visit.trn(pupils.count, "%d pupil", "%d pupils")
@@ -101,7 +103,8 @@ struct Teachings: Sendable {
         let own = Set(heads.filter { roles[$0]?.contains { $0.role == .classTeacher && $0.classID == schoolClass } ?? false })
         let known = try Directory.people(Array(own.union(subjects.keys)), in: transaction)
         people = known.values.sorted {
-            (own.contains($0.id) ? 0 : 1, $0.name.full, $0.id.text) < (own.contains($1.id) ? 0 : 1, $1.name.full, $1.id.text)
+            (own.contains($0.id) ? 0 : 1, NameOrder($0.name, id: $0.id))
+                < (own.contains($1.id) ? 0 : 1, NameOrder($1.name, id: $1.id))
         }.map { ($0, (subjects[$0.id] ?? []).sorted(), own.contains($0.id)) }
     }
 }

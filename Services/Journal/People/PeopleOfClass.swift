@@ -19,6 +19,7 @@ struct PeopleOfClass: Encodable, Sendable, Equatable {
     static func answer(_ visit: Visit, _ database: Database) async throws -> Answer {
         let schoolClass: UUID = try visit.uuid("class")
         let pupils: [ChildRecord] = try await database.read { try Directory.pupils(of: schoolClass, in: $0) }
-        return .json(PeopleOfClass(people: pupils.map { Pupil(id: $0.id.text, name: $0.name?.listed ?? $0.accountNumber) }))
+        let people = pupils.map { Pupil(id: $0.id.text, name: $0.name == nil ? $0.accountNumber : $0.listedName) }
+        return .json(PeopleOfClass(people: people))
     }
 }

@@ -34,7 +34,7 @@ extension EarlierMarksPage {
         let read = try await database.read { try Reading(visit, in: $0) }
         let child = read.child
         title = visit.tr("Marks from another school")
-        name = child.name?.listed ?? child.pupilCode
+        name = child.listedName
         accent = child.accent.rawValue
         back = Routes.address("/journal/children/{child}/remarks", child.id)
         address = Routes.address("/journal/children/{child}/earlier-marks", child.id)

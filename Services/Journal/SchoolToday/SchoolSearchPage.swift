@@ -106,7 +106,8 @@ extension SchoolSearchPage {
                 else {
                     return nil
                 }
-                return FoundLink(gradebook, detail: names.map(\.initials).sorted().joined(separator: ", "), visit)
+                let initials = names.sortedByName { NameOrder($0) }.map(\.initials)
+                return FoundLink(gradebook, detail: initials.joined(separator: ", "), visit)
             }
             return ofClasses
                 + clubs.filter { query.grade == nil && query.isAll(in: $0.title) }.map {

@@ -121,7 +121,9 @@ extension TeachersProgressPage {
     /// The one who has most to do first.
     private static func late(_ read: Reading, _ visit: Visit) -> [Late] {
         let named = read.late.compactMap { id, due in read.people[id].map { (person: $0, due: due) } }
-        return named.sorted { ($1.due.total, $0.person.name.full) < ($0.due.total, $1.person.name.full) }.map { person, due in
+        return named.sorted {
+            ($1.due.total, NameOrder($0.person.name)) < ($0.due.total, NameOrder($1.person.name))
+        }.map { person, due in
             let reminder = read.reminders[person.id]
             return Late(
                 name: person.name.initials, address: read.scope.address(KeepingReport.self, ReportFilter(teacher: person.id)),

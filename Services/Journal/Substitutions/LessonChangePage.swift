@@ -114,7 +114,7 @@ struct LessonFieldsOfDay {
         let others = planner.staff.filter { [$0.id] != teachers }.map { person in
             let busy = there.first { $0.slot.teachers.contains(person.id) }
             let note = day.absent.contains(person.id) ? visit.tr("absent that day") : busy.map { "\(planner.who($0)) \($0.slot.subject)" }
-            return (id: person.id, title: person.name.listed + (note.map { " (\($0))" } ?? ""), isFree: note == nil)
+            return (id: person.id, title: person.listedName + (note.map { " (\($0))" } ?? ""), isFree: note == nil)
         }
         let present = teachers.isEmpty ? [] : [(teachers, teachers.map(planner.name).joined(separator: ", "))]
         let known = Set(planner.timetable.lines(inYearWith: day.day).flatMap(\.rooms)).sorted()

@@ -22,16 +22,11 @@ enum LedgerLists {
                 ])
             ),
         ])
-    private static let weekdays: [(word: String, written: [String])] = [
-        ("mon", ["пн", "понедельник"]), ("tue", ["вт", "вторник"]), ("wed", ["ср", "среда"]), ("thu", ["чт", "четверг"]),
-        ("fri", ["пт", "пятница"]), ("sat", ["сб", "суббота"]), ("sun", ["вс", "воскресенье"]),
-        ("holiday", ["выходной", "праздник", "каникулы"]),
-    ]
     static let calendar = TableKind(
         "calendar",
         [
             .init("date", "дата", "день", value: .day),
-            .init("works_as", "учимся как", "как учимся", "день недели", value: .word(weekdays)),
+            .init("works_as", "учимся как", "как учимся", "день недели", value: .weekday),
             .init("name", "название", "причина"),
         ])
     /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.

@@ -129,7 +129,7 @@ extension Transaction {
         var bad = table.damage.map { "line \($0.line): \($0.reason)" }
         for row in table.rows {
             let worksAs = row["works_as"].lowercased()
-            guard let day = Day(row["date"]), ["mon", "tue", "wed", "thu", "fri", "sat", "sun", "holiday"].contains(worksAs) else {
+            guard let day = Day(row["date"]), WeekdayName.number(worksAs) != nil || worksAs == "holiday" else {
                 bad.append("line \(row.line): «\(row["date"])» is no day, or «\(row["works_as"])» neither mon … sun nor holiday")
                 continue
             }

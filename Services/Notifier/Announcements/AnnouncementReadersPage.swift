@@ -42,7 +42,7 @@ extension AnnouncementReadersPage {
             all: people.count,
             note: announcement.asksConfirmation ? visit.tr("pressed «Read»") : visit.tr("opened it in the cabinet"),
             parts: groups.map { group in
-                let missing = group.people.filter { !group.read.contains($0.key) }.map(\.value).sorted()
+                let missing = group.people.filter { !group.read.contains($0.key) }.map(\.value).sortedByName()
                 return Part(
                     title: group.title, count: visit.tr("%@ of %@", group.read.count, group.people.count),
                     missing: missing.isEmpty ? nil : missing.joined(separator: "; "), isOpen: groups.count == 1)

@@ -44,8 +44,8 @@ struct LetterMaterial: Sendable {
         // The eldest first, as everywhere.
         self.families = families.mapValues { family in
             family.sorted {
-                ($1.record.className?.grade ?? 0, $0.record.name?.given ?? "", $0.record.id.uuidString)
-                    < ($0.record.className?.grade ?? 0, $1.record.name?.given ?? "", $1.record.id.uuidString)
+                ($1.record.className?.grade ?? 0, NameOrder(text: $0.record.name?.given, id: $0.record.id))
+                    < ($0.record.className?.grade ?? 0, NameOrder(text: $1.record.name?.given, id: $1.record.id))
             }
         }
         let since = guardians.map(\.since).min() ?? until

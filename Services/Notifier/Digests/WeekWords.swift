@@ -349,10 +349,7 @@ extension Words {
     }
 
     /// `пн, 16`.
-    func shortDay(_ day: Day) -> String {
-        let names = language == .russian ? ["пн", "вт", "ср", "чт", "пт", "сб", "вс"] : ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"]
-        return "\(names[day.weekday - 1]),\u{A0}\(day.day)"
-    }
+    func shortDay(_ day: Day) -> String { "\(format.shortWeekday(day.weekday)),\u{A0}\(day.day)" }
 }
 
 extension Array where Element: Equatable {

@@ -93,7 +93,10 @@ struct Mailbox: Sendable {
             case .read: sent ? "\(Self.waits)," : "c.read_at is null,"
             case .files: "m.files = 0,"
             case .person:
-                "(select p.listed from \(Directory.names) p where p.person_id = \(sent ? Self.firstReader : "m.written_by")) nulls last,"
+                """
+                (select \(SQL.nameOrder(text: "p.listed")) from \(Directory.names) p
+                where p.person_id = \(sent ? Self.firstReader : "m.written_by")) nulls last,
+                """
             }
         return try found(
             "c.is_sent = \(sent) and \(condition) order by \(first) c.sent_at desc, m.id offset \(after) limit \(limit)", in: tx)

@@ -185,7 +185,7 @@ extension WriteMessagePage {
                     id: "to-\(key.replacing(" ", with: "-"))", value: key, name: people.name(id, visit), note: note,
                     isTicked: ticked.contains(key), isClassTeacher: isClassTeacher,
                     office: isClassTeacher && !subjects.isEmpty ? visit.tr("class teacher") : nil)
-            }.sorted { ($0.name, $0.id) < ($1.name, $1.id) }
+            }.sorted { (NameOrder(text: $0.name), $0.id) < (NameOrder(text: $1.name), $1.id) }
         }
     }
 }

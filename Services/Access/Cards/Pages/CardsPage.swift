@@ -79,7 +79,7 @@ extension CardsPage {
         }
         guard let record = read.record else { throw Problem.notFound }
         title = visit.tr("Cards")
-        name = record.name?.listed ?? record.pupilCode
+        name = record.listedName
         className = record.className?.description ?? ""
         accent = record.accent.rawValue
         let address = Routes.address("/access/children/{child}/cards", child)

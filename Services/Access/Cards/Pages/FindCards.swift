@@ -34,7 +34,7 @@ struct FindCards {
         let cards = try Card.open(of: pupils.map(\.id), in: tx)
         return pupils.map { pupil in
             Holder(
-                id: pupil.id, name: pupil.name?.listed ?? pupil.pupilCode, className: pupil.className, rosterNumber: pupil.rosterNumber,
+                id: pupil.id, name: pupil.listedName, className: pupil.className, rosterNumber: pupil.rosterNumber,
                 isPupil: true, cards: cards[pupil.id] ?? [])
         }
     }
@@ -58,7 +58,8 @@ struct FindCards {
         return found
             + staff.map { one in
                 Holder(
-                    id: one.id, name: one.name?.listed ?? "", className: nil, rosterNumber: nil, isPupil: false, cards: cards[one.id] ?? [])
+                    id: one.id, name: one.listedName ?? "", className: nil, rosterNumber: nil,
+                    isPupil: false, cards: cards[one.id] ?? [])
             }
     }
 

@@ -74,7 +74,7 @@ extension PermissionRow {
         }
     }
 
-    static func name(_ pupil: ChildRecord) -> String { pupil.name?.listed ?? pupil.pupilCode }
+    static func name(_ pupil: ChildRecord) -> String { pupil.listedName }
 
     private static func withClass(_ who: String, of pupil: ChildRecord) -> String { pupil.className.map { "\(who), \($0)" } ?? who }
 }

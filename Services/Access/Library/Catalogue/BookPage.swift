@@ -90,7 +90,7 @@ extension Visit {
     /// A reader as the librarian knows him: «7 «Б», Белова Маша».
     func name(_ reader: Reader) -> String {
         let place = reader.hasLeft ? tr("has left") : reader.isPupil ? reader.className?.description : tr("staff")
-        return [place, reader.name?.listed].compactMap(\.self).joined(separator: ", ")
+        return [place, reader.listedName].compactMap(\.self).joined(separator: ", ")
     }
 
     /// Says that a card does not work, why, and whose it is.

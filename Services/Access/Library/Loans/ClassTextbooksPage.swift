@@ -129,7 +129,7 @@ extension ClassTextbooksPage {
         pupils = read.pupils.compactMap { pupil in
             byPupil[pupil.id].map { loans in
                 Pupil(
-                    name: pupil.name?.listed ?? pupil.pupilCode, count: visit.trn(loans.count, "%d book", "%d books"),
+                    name: pupil.listedName, count: visit.trn(loans.count, "%d book", "%d books"),
                     books: loans.map { loan in
                         Box(
                             id: loan.id.text, title: [loan.title, loan.number].compactMap(\.self).joined(separator: " № "),
@@ -145,7 +145,7 @@ extension ClassTextbooksPage {
             // Whoever lacks what others of the class have.
             missing = read.pupils.compactMap { pupil in
                 let lacks = read.books.filter { book in have[book.id].map { !$0.isEmpty && !$0.contains(pupil.id) } ?? false }
-                return lacks.isEmpty ? nil : "\(pupil.name?.listed ?? pupil.pupilCode): \(lacks.map(\.facts.title).joined(separator: ", "))"
+                return lacks.isEmpty ? nil : "\(pupil.listedName): \(lacks.map(\.facts.title).joined(separator: ", "))"
             }
         case .back:
             done = visit.trn(count, "%d book is back", "%d books are back")
@@ -154,7 +154,7 @@ extension ClassTextbooksPage {
             done = visit.trn(count, "%d book is back", "%d books are back")
             missing = read.pupils.compactMap { pupil in
                 let titles = old.filter { $0.personID == pupil.id }.map(\.title)
-                return titles.isEmpty ? nil : "\(pupil.name?.listed ?? pupil.pupilCode): \(titles.joined(separator: ", "))"
+                return titles.isEmpty ? nil : "\(pupil.listedName): \(titles.joined(separator: ", "))"
             }
         case nil: (done, missing) = (nil, [])
         }

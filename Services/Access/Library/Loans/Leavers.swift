@@ -29,9 +29,7 @@ enum Leavers {
             join library_loan l on l.person_id = g.person_id and l.school_id = g.school_id and l.returned_on is null
             where g.school_id = \(school) and g.is_open
             """, as: UUID.self)
-        return try Reader.these(people, at: school, in: tx).values.sorted {
-            ($0.name?.listed ?? "", $0.id.text) < ($1.name?.listed ?? "", $1.id.text)
-        }
+        return try Reader.these(people, at: school, in: tx).values.sortedByName { NameOrder($0.name, id: $0.id) }
     }
 
     /// Of a school's readers those who go or have gone.
@@ -41,7 +39,7 @@ enum Leavers {
         let staying = Set(try Directory.pupils(ofSchool: school, in: tx).map(\.id)).subtracting(going)
         return try Reader.these(try Loan.readers(at: school, in: tx).filter { !staying.contains($0) }, at: school, in: tx).values
             .filter { $0.hasLeft || going.contains($0.id) }
-            .sorted { ($0.name?.listed ?? "", $0.id.text) < ($1.name?.listed ?? "", $1.id.text) }
+            .sortedByName { NameOrder($0.name, id: $0.id) }
     }
 }
 

@@ -91,12 +91,12 @@ extension OverduePage {
         self.leavers = leavers
         hasLeavers = !leavers.isEmpty
         groups = byClass.map { name, people in
-            let sorted = people.sorted { ($0.name?.listed ?? "", $0.id.text) < ($1.name?.listed ?? "", $1.id.text) }
+            let sorted = people.sortedByName { NameOrder($0.name, id: $0.id) }
             return Group(
                 name: name?.text ?? visit.tr("Staff"), count: "\(people.reduce(0) { $0 + (byReader[$1.id]?.count ?? 0) })",
                 people: sorted.map { reader in
                     Person(
-                        name: reader.name?.listed ?? visit.tr("without a name"),
+                        name: reader.listedName ?? visit.tr("without a name"),
                         address: school.map { Routes.address("/access/schools/{school}/library", $0, query: ["reader": reader.id]) },
                         books: (byReader[reader.id] ?? []).map { LoanRow($0, for: .teacher, visit) })
                 })

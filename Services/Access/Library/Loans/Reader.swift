@@ -8,6 +8,8 @@ import Postgres
 struct Reader: Sendable, Equatable {
     let id: UUID
     let name: PersonName?
+    /// His label among the readers that he was read with.
+    let listedName: String?
     let className: ClassName?
     let isPupil: Bool
     let accent: Accent?
@@ -16,6 +18,7 @@ struct Reader: Sendable, Equatable {
     private init(_ child: ChildRecord, at school: UUID) {
         id = child.id
         name = child.name
+        listedName = child.name?.listed(with: child.distinction)
         className = child.className
         isPupil = true
         accent = child.accent
@@ -25,6 +28,7 @@ struct Reader: Sendable, Equatable {
     private init(_ person: PersonRecord, hasLeft: Bool) {
         id = person.id
         name = person.name
+        listedName = person.listedName
         className = nil
         isPupil = false
         accent = nil

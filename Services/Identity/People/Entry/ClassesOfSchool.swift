@@ -17,7 +17,8 @@ struct ListedClass: Sendable, Equatable {
         try transaction.records(
             """
             select c.id, c.grade, c.letter, (select count(*) from pupil u where u.class_id = c.id and not u.ended) as pupils,
-                coalesce((select array_agg(p.surname || ' ' || p.given_name || coalesce(' ' || p.patronymic, '') order by p.search_name)
+                coalesce((select array_agg(p.surname || ' ' || p.given_name || coalesce(' ' || p.patronymic, '')
+                        order by \(SQL.nameOrder(of: "p")))
                     from role_held r join person p on p.id = r.person_id
                     where r.class_id = c.id and r.role = 'classTeacher' and not r.ended and not p.ended), '{}') as teachers,
                 not exists (select from role_held r where r.class_id = c.id and not r.ended)

@@ -79,11 +79,12 @@ struct LeaversPage: Page {
         title = visit.tr("Have left")
         self.school = school.name
         self.refusal = refusal
+        let labels = NameLabels(leavers.map { .init($0.id, $0.name, className: $0.className) })
         people = leavers.map { leaver in
             let day = leaver.leftOn ?? leaver.leftAt.map { visit.zone.day(of: $0) }
             let left = day.map { visit.format.date($0, thisYear: visit.today.year) }
             return Person(
-                id: leaver.id, name: leaver.name.listed,
+                id: leaver.id, name: labels.label(of: leaver.id, leaver.name),
                 what: [leaver.className?.description, left].compactMap(\.self).joined(separator: ", "),
                 action: Routes.address("/identity/schools/{school}/leavers/{person}/return", school.id, leaver.id),
                 papers: Routes.address("/journal/schools/{school}/leavers/{pupil}", school.id, leaver.id),

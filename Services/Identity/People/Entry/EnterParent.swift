@@ -123,12 +123,12 @@ struct KnownParent: Sendable {
         return try transaction.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic,
-                array_agg(c.surname || ' ' || c.given_name order by c.search_name) as children
+                array_agg(c.surname || ' ' || c.given_name order by \(SQL.nameOrder(of: "c"))) as children
             from pupil u join guardianship g on g.child_id = u.person_id join person p on p.id = g.guardian_id
                 join person c on c.id = u.person_id
             where u.school_id = \(school) and not g.ended and not p.ended and p.merged_into is null
                 and (p.search_name = \(whole) or p.search_name like \(beginning))
-            group by p.id order by p.search_name, p.id limit 12
+            group by p.id order by \(SQL.nameOrder(of: "p")), p.id limit 12
             """
         ) { try KnownParent(id: $0["id"], name: $0.name(), children: $0["children"]) }
     }

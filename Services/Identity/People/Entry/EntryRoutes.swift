@@ -150,7 +150,7 @@ struct EntryRoutes: Sendable {
                     (select max(k.until_on) + 1 from past_class k where k.person_id = p.id and k.class_id = u.class_id) as left_on
                 from pupil u join person p on p.id = u.person_id left join class c on c.id = u.class_id
                 where u.school_id = \(id) and u.ended and u.class_id is not null and p.roster_number is not null
-                order by p.ended_at desc nulls last, p.search_name, p.id limit 300
+                order by p.ended_at desc nulls last, \(SQL.nameOrder(of: "p")), p.id limit 300
                 """
             ) { row in
                 try LeaversPage.Leaver(

@@ -43,7 +43,7 @@ struct Namesake: Sendable, Equatable {
               and p.id = any(array(
                   select person_id from pupil where school_id = \(school)
                   union all select person_id from role_held where school_id = \(school)))
-            order by gone, p.search_name, p.id limit 12
+            order by gone, \(SQL.nameOrder(of: "p")), p.id limit 12
             """
         ) { row in
             try Namesake(

@@ -67,7 +67,7 @@ struct ParentsPage: Page {
                     exists (select from login l where l.person_id = p.id) as is_registered
                 from guardianship g join person p on p.id = g.guardian_id
                 where g.child_id = \(id) and not g.ended and not p.ended and g.source <> 'family'
-                order by g.is_primary desc, p.search_name, p.id
+                order by g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
                 """, as: Listed.self)
             let invited = try pupil.classID.flatMap { home in
                 try Directory.decide(visit.viewer, .issueInvitations, about: .schoolClass(home), on: visit.today, in: tx) == .allowed

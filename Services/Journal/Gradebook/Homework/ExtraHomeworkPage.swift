@@ -80,7 +80,7 @@ extension ExtraHomeworkPage {
         isForSome = !chosen.isEmpty || wrongPupils != nil
         let names = Dictionary(lesson.learners.pupils.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         rows = tasks.map { task in
-            let own = (people[task.id] ?? []).compactMap { names[$0] }.sorted()
+            let own = (people[task.id] ?? []).compactMap { names[$0] }.sortedByName()
             let until = task.due.map { visit.tr("for %@", visit.format.date($0)) } ?? visit.tr("for the next lesson")
             let links = (attached[task.id] ?? []).map { $0.link(at: lesson.address(ofFile: $0.id, task: task.id), for: visit) }
             let people = task.isForAll ? visit.tr("for everybody") : own.joined(separator: ", ")

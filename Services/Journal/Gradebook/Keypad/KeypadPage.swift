@@ -210,7 +210,10 @@ extension KeypadPage {
         func strip(_ visit: Visit) -> Strip {
             let (away, all) = (hints.pupils, lesson.learners.pupils)
             if !away.isEmpty, lesson.lock.mayWrite {
-                let names = away.prefix(shownNames).map { $0.name?.surname ?? $0.pupilCode }.joined(separator: ", ")
+                let names = away.prefix(shownNames).map { pupil -> String in
+                    guard let surname = pupil.name?.surname else { return pupil.pupilCode }
+                    return all.count { $0.name?.surname == surname } > 1 ? pupil.listedName : surname
+                }.joined(separator: ", ")
                 return Strip(
                     text: hints.isGateInUse ? visit.tr("Have not entered the school:") : visit.tr("Away by their parents' note:"),
                     names: away.count > shownNames ? visit.tr("%@ and %@ more", names, away.count - shownNames) : names, key: "absent",
@@ -232,7 +235,8 @@ extension KeypadPage {
             let filled = lesson.filledPlaces(of: child.id).map { (place: $0, entry: lesson.cell(of: child.id, place: $0)) }
             let isAway = hints.pupils.contains { $0.id == child.id }
             return Pupil(
-                id: child.id, surname: child.name?.surname ?? child.pupilCode, given: child.name?.given ?? "",
+                id: child.id, surname: child.name?.surname ?? child.pupilCode,
+                given: [child.name?.given, child.distinction].compactMap(\.self).joined(separator: " "),
                 signs: filled.isEmpty ? unwritten(child.id, isAway: isAway, visit) : filled.flatMap { Self.signs($0.entry) },
                 isAway: isAway,
                 standing: standing(of: child, visit), comment: filled.first { $0.entry.mark != nil }?.entry.comment,

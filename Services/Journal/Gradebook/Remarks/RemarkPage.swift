@@ -90,7 +90,7 @@ extension RemarkPage {
         let own = asked.flatMap { id in remarks.first { $0.id == id && $0.writtenBy == viewer.personID } }
         let cameFrom = slot == nil ? nil : lessonKey
         title = visit.tr("Remarks and comments")
-        name = record.name?.listed ?? record.pupilCode
+        name = record.listedName
         accent = record.accent.rawValue
         address =
             own.map { Routes.address("/journal/children/{child}/remarks/{remark}", child, $0.id) }

@@ -113,7 +113,7 @@ struct AssignedQuiz: Sendable, Equatable {
         let last = min(day, try Directory.zone(of: schoolID, in: transaction).day(of: closes))
         let members = try isForAll ? Directory.members(of: groupID, on: last, in: transaction) : []
         let others = try Directory.children(chosen.filter { id in !members.contains { $0.id == id } }, in: transaction)
-        return (members + others).sorted { ($0.listedName, $0.id.text) < ($1.listedName, $1.id.text) }
+        return (members + others).sortedByName { NameOrder($0.name, id: $0.id) }
     }
 
     /// `7Б, Биология` for each of them, in their order.

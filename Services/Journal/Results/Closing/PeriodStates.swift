@@ -142,7 +142,9 @@ struct PeriodStates: Sendable {
                     openings: openings.filter { $0.key == key }.map { opening in
                         Opening(className: classes.first { $0.id == opening.classID }?.name, until: opening.until, reason: opening.reason)
                     }, missing: missing,
-                    owing: named.sorted { ($1.count, $0.teacher?.name.full ?? "") < ($0.count, $1.teacher?.name.full ?? "") },
+                    owing: named.sorted {
+                        ($1.count, NameOrder($0.teacher?.name)) < ($0.count, NameOrder($1.teacher?.name))
+                    },
                     lessonsToCome: classes.flatMap { Self.lessonsToCome($0.id, parts.days(of: own), timetable, visit) }))
         }
         self.parallels = parallels

@@ -74,7 +74,8 @@ extension DebtsPage {
                 address: Routes.address("/journal/schools/{school}/debts/{result}", school, debt.id))
         }
         // Those who have still to try come first; the list is in the order of their names.
-        rows = found.filter(\.isOpen).sorted { $0.name < $1.name } + found.filter { !$0.isOpen }.sorted { $0.name < $1.name }
+        let byName = found.sortedByName { NameOrder(text: $0.name) }
+        rows = byName.filter(\.isOpen) + byName.filter { !$0.isOpen }
         let (owing, year) = (Set(debts.map(\.personID)), StudyPeriods.year(of: visit.today))
         withoutSubject = pupils.filter { pupil in
             let last = lines.concluding(year, of: pupil.id) ?? lines.concluding(year - 1, of: pupil.id)

@@ -87,7 +87,7 @@ extension SubjectResultsPage {
             let cell = inputs.cell.row(pupil.id.text)
             let value = form.text(cell, now)
             return Row(
-                number: index + 1, name: pupil.name?.listed ?? pupil.pupilCode,
+                number: index + 1, name: pupil.listedName,
                 others: others.map { part in
                     let result = read.results[pupil.id]?[part]
                     return MarkCell(result?.value ?? "", previous: result?.previous)

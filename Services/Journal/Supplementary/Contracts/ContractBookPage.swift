@@ -137,7 +137,9 @@ extension ContractBookPage {
         }
         let shown = mustChoose ? [] : inOrder.filter { chosen == nil || $0.id == chosen }
         self.groups = shown.map { group -> Group in
-            let own = (byGroup[group.id] ?? []).sorted { ($0.fullName, $0.term.starts) < ($1.fullName, $1.term.starts) }
+            let own = (byGroup[group.id] ?? []).sorted {
+                (NameOrder(text: $0.fullName), $0.term.starts) < (NameOrder(text: $1.fullName), $1.term.starts)
+            }
             return Group(
                 id: group.id.text, title: "\(group.programme), \(group.title)", places: places(group), rows: own.map { row($0, group) })
         }

@@ -50,7 +50,7 @@ struct StudyContract: Sendable, Equatable {
                 exists (select from study_contract later where later.follows = c.id and later.failure is null) as is_prolonged,
                 c.payment, c.whole_price, c.last_on, c.waits_for, c.consent_until, c.failure, \(ContractFunding.columns)
             from study_contract c left join contract_funding f on f.contract_id = c.id
-            where \(condition) order by c.starts_on desc, c.full_name, c.id
+            where \(condition) order by c.starts_on desc, \(SQL.nameOrder(text: "c.full_name")), c.id
             """, as: StudyContract.self)
     }
 

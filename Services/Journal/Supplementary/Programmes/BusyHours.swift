@@ -70,7 +70,7 @@ struct BusyHours: Sendable {
         var met: [String] = []
         for hour in hours where hour.group != group.id {
             let isMet = group.times.contains { $0.weekday == hour.weekday && $0.starts < hour.ends && hour.starts < $0.ends }
-            let words = "\(hour.what) (\(visit.format.weekday(ProgrammeWords.weekday(hour.weekday))))"
+            let words = "\(hour.what) (\(visit.format.weekday(number: hour.weekday)))"
             if isMet, !met.contains(words) { met.append(words) }
         }
         return met.isEmpty ? nil : visit.tr("At that time there is already: %@", met.joined(separator: ", "))

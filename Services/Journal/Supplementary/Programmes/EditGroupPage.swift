@@ -47,9 +47,9 @@ extension EditGroupPage {
         ]
         weekdays = (1...7).map { number -> Weekday in
             let time = known?.times.first { $0.weekday == number }
-            let day = visit.format.weekday(ProgrammeWords.weekday(number))
+            let day = visit.format.weekday(number: number)
             return Weekday(
-                title: visit.format.weekdayTitle(ProgrammeWords.weekday(number)),
+                title: visit.format.weekday(number: number).capitalized,
                 fields: [
                     form.field(inputs.from.row(number), time?.starts, label: "\(day): \(visit.tr("begins"))"),
                     form.field(inputs.until.row(number), time?.ends, label: "\(day): \(visit.tr("is over"))"),

@@ -35,7 +35,7 @@ enum ProgrammeWords {
         var parts: [(hours: String, days: [String])] = []
         for time in times {
             let hours = "\(time.starts.text)–\(time.ends.text)"
-            let day = visit.format.weekday(weekday(time.weekday))
+            let day = visit.format.weekday(number: time.weekday)
             if let place = parts.firstIndex(where: { $0.hours == hours }) {
                 parts[place].days.append(day)
             } else {
@@ -57,7 +57,4 @@ enum ProgrammeWords {
         let point = visit.language == .russian ? "," : "."
         return visit.tr("%@ km", tenths >= 100 || tenths % 10 == 0 ? "\((tenths + 5) / 10)" : "\(tenths / 10)\(point)\(tenths % 10)")
     }
-
-    /// Any day with this weekday, of which 1 is Monday.
-    static func weekday(_ number: Int) -> Day { Day(daysSince1970: 3 + number) }
 }

@@ -82,7 +82,7 @@ struct SearchFields: Sendable {
 
     private static func others(_ search: ProgrammeSearch, _ visit: Visit) -> [Field] {
         let form = FormRenderer(for: visit, typed: nil)
-        let weekdays = (1...7).map { ($0, visit.format.weekday(ProgrammeWords.weekday($0))) }
+        let weekdays = (1...7).map { ($0, visit.format.weekday(number: $0)) }
         let payments = Programme.Payment.allCases.map { ($0, visit.tr($0.english)) }
         return [
             form.field(inputs.weekday, search.weekday, among: weekdays, blank: visit.tr("Any day")),

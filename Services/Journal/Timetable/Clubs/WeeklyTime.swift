@@ -23,14 +23,10 @@ struct WeeklyTime: Sendable, Hashable, Codable {
     /// How many times a week a group can meet.
     private static let maximumCount = 7
 
-    private static let names = [
-        ["пн", "пон", "mon"], ["вт", "tue"], ["ср", "wed"], ["чт", "чет", "thu"], ["пт", "пят", "fri"], ["сб", "суб", "sat"],
-        ["вс", "вос", "sun"],
-    ]
-
     /// The times as the text that ``read(_:)`` parses.
     static func typed(_ times: [WeeklyTime]) -> String {
-        times.map { "\(names[$0.weekday - 1][0]) \($0.starts.text)–\($0.ends.text)" }.joined(separator: ", ")
+        times.map { "\(WeekdayName.of($0.weekday).shortRussian) \($0.starts.text)–\($0.ends.text)" }
+            .joined(separator: ", ")
     }
 
     /// Reads `ср 15:00–15:45, пт 15:00–15:45`, with or without the comma; nil for what is not written so.
@@ -42,11 +38,11 @@ struct WeeklyTime: Sendable, Hashable, Codable {
         var times: [WeeklyTime] = []
         for part in parts {
             guard let match = part.wholeMatch(of: /([а-яёa-z]+)\.?\s+([0-9:.]+)\s*[-–—]\s*([0-9:.]+)/) else { return nil }
-            let day = String(match.output.1)
-            let place = names.firstIndex { short in short.contains { day.hasPrefix($0) } }
-            guard let place, let starts = TimeOfDay(String(match.output.2)), let ends = TimeOfDay(String(match.output.3)), starts < ends
+            let day = WeekdayName.number(beginning: String(match.output.1))
+            guard let day, let starts = TimeOfDay(String(match.output.2)),
+                let ends = TimeOfDay(String(match.output.3)), starts < ends
             else { return nil }
-            times.append(WeeklyTime(weekday: place + 1, starts: starts, ends: ends))
+            times.append(WeeklyTime(weekday: day, starts: starts, ends: ends))
         }
         let isApart = times.indices.allSatisfy { one in times[..<one].allSatisfy { !$0.meets(times[one]) } }
         return isApart ? times.sorted { ($0.weekday, $0.starts.minutes) < ($1.weekday, $1.starts.minutes) } : nil

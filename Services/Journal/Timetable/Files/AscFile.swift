@@ -30,7 +30,9 @@ enum AscFile {
             (first, isDeclared) = (days.map(\.0).min() ?? (isFromOne ? 1 : 0), !days.isEmpty)
             let last = (elements["card"] ?? []).compactMap { Int($0["day"] ?? "") }.filter { (0..<100).contains($0) }.max() ?? 0
             length = isDeclared ? days.count : last - first < 7 ? 7 : ((last - first) / 5 + 1) * 5
-            named = Dictionary(days.compactMap { day in DayName.find(among: day.1.foldedWords).map { (day.0, $0) } }) { $1 }
+            named = Dictionary(
+                days.compactMap { day in WeekdayName.number(among: day.1.foldedWords).map { (day.0, $0) } }
+            ) { $1 }
         }
 
         func days(_ text: String) -> CardDays {

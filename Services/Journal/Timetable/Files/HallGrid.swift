@@ -156,7 +156,8 @@ struct HallGrid {
             let (words, cell) = (grid.words(row, column), grid.rows[row][column])
             let shift = words.shift ?? (labels[column] == .shift ? NamedWeeks.ordinal(cell.folded) : nil)
             let weeks = words.weeks ?? (labels[column] == .week ? NamedWeeks(cell: cell) : nil)
-            let day = words.day ?? (labels[column] == .day && cell.count == 1 ? DayName.number(cell) : nil)
+            let day =
+                words.day ?? (labels[column] == .day && cell.count == 1 ? WeekdayName.number(beginning: cell) : nil)
             if shift != nil || weeks != nil || day != nil || words.schoolClass != nil {
                 (found.day, found.schoolClass) = (found.day ?? day, found.schoolClass ?? words.schoolClass?.name)
                 (found.shift, found.weeks) = (found.shift ?? shift, found.weeks ?? weeks)

@@ -45,7 +45,7 @@ struct HallWords {
         guard label == nil else { return }
         schoolClass = Self.schoolClass(cell)
         guard schoolClass == nil else { return }
-        (day, weeks) = (DayName.find(among: words), NamedWeeks(among: words))
+        (day, weeks) = (WeekdayName.number(among: words), NamedWeeks(among: words))
         let bare = words.filter { $0 != "я" }
         if let at = bare.firstIndex(where: ["смена", "смену", "смены", "см"].contains) {
             shift = (bare.prefix(at).suffix(1) + bare.dropFirst(at + 1).prefix(1)).compactMap(NamedWeeks.ordinal).first { $0 <= 3 }

@@ -32,7 +32,8 @@ enum LessonList {
             let learners = names(row["class"]).map { Learners($0, among: homes) }
             guard !learners.isEmpty else { leave(.noClass); continue }
             let dayWords = row["day"].foldedWords
-            guard let weekday = DayName.find(among: dayWords) ?? DayName.number(row["day"]) else { leave(.noDay); continue }
+            guard let weekday = WeekdayName.number(among: dayWords) ?? WeekdayName.number(beginning: row["day"])
+            else { leave(.noDay); continue }
             guard let hour = LessonHour(row[hourKey]) else { leave(.noHour); continue }
             guard !row["subject"].isEmpty else { leave(.noSubject); continue }
             // «Понедельник 2», as FET names the days of a second week.

@@ -24,12 +24,11 @@ struct LineWords {
     private func words(
         _ group: UUID, _ weekday: Int, _ number: Int, _ subject: String, _ teachers: [UUID], _ rooms: [String], _ weeks: WeekMask
     ) -> String {
-        let monday = Day(daysSince1970: 4)
         let cycle =
             weeks == .everyWeek
             ? nil : weeks.text == "10" ? visit.tr("odd weeks") : weeks.text == "01" ? visit.tr("even weeks") : weeks.text
         let parts = [subject, groups[group]?.title ?? planner.timetable.part(group)?.title, cycle] + teachers.map(planner.name) + rooms
-        return "\(visit.format.weekday(monday + weekday - 1)), \(number). \(parts.compactMap(\.self).joined(separator: ", "))"
+        return "\(visit.format.weekday(number: weekday)), \(number). \(parts.compactMap(\.self).joined(separator: ", "))"
     }
 
     /// What changes, class by class; a class that stays as it is is not there.
@@ -71,7 +70,7 @@ struct LineWords {
                     for what in busy {
                         let both = [one, other].map { "\(classes(of: $0.group).map(className).joined(separator: ", ")) \($0.subject)" }
                         found.append(
-                            "\(visit.format.weekday(Day(daysSince1970: 4) + one.weekday - 1)), \(one.number). \(what): \(both.joined(separator: "; "))"
+                            "\(visit.format.weekday(number: one.weekday)), \(one.number). \(what): \(both.joined(separator: "; "))"
                         )
                     }
                 }

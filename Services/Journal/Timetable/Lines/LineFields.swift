@@ -31,7 +31,7 @@ struct LineFields {
         let teachers = line?.teachers ?? []
         let staff = planner.staff.map { person in
             let busy = there.first { $0.teachers.contains(person.id) }.map { "\(planner.who($0.group)) \($0.subject)" }
-            return (id: person.id, title: person.name.listed + (busy.map { " (\($0))" } ?? ""), isFree: busy == nil)
+            return (id: person.id, title: person.listedName + (busy.map { " (\($0))" } ?? ""), isFree: busy == nil)
         }
         let others = (staff.filter(\.isFree) + staff.filter { !$0.isFree }).map { ([$0.id], $0.title) }
         let present = teachers.isEmpty ? [] : [(teachers, teachers.map(planner.name).joined(separator: ", "))]
@@ -44,7 +44,7 @@ struct LineFields {
         let usualWeeks = [("1", visit.tr("every week")), ("10", visit.tr("odd weeks")), ("01", visit.tr("even weeks"))]
             .compactMap { text, title in WeekMask(text).map { ($0, title) } }
         let weeks = usualWeeks + (usualWeeks.contains { $0.0 == cycle } ? [] : [(cycle, cycle.text)])
-        let weekdays = Set(1...6).union([weekday]).sorted().map { ($0, visit.format.weekday(Day(daysSince1970: 3 + $0))) }
+        let weekdays = Set(1...6).union([weekday]).sorted().map { ($0, visit.format.weekday(number: $0)) }
         let hours = numbers.map { number -> (Int, String) in
             let bell = classes.first.flatMap { planner.timetable.bell(number, of: $0, onEvery: weekday) }
             return (number, "\(number)" + (bell.map { ". \($0.starts.text)–\($0.ends.text)" } ?? ""))

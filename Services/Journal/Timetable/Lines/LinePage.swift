@@ -35,14 +35,14 @@ extension LinePage {
         let classes = planner.timetable.classes(of: line.group)
         let begin = planner.timetable.calendar.firstDay(ofYearWith: today)
         title = "\(planner.who(line.group)) \(line.subject)"
-        when = "\(visit.format.weekday(Day(daysSince1970: 3 + line.weekday))), \(visit.tr("lesson %@", line.number))"
+        when = "\(visit.format.weekday(number: line.weekday)), \(visit.tr("lesson %@", line.number))"
         fields = LineFields(planner, clashes, line, of: classes, from: max(today, begin, line.from ?? today), form).all
         clash = errors?["clash"]
         address = Routes.address("/journal/schools/{school}/timetable-lines/{line}", school, id)
         subjects = planner.subjects(inYearWith: today)
         free = clashes.weekdays.compactMap { weekday in
             let numbers = clashes.free(line, learning: planner.timetable.part(line.group), on: weekday)
-            let day = visit.format.weekday(Day(daysSince1970: 3 + weekday))
+            let day = visit.format.weekday(number: weekday)
             let links = numbers.map { number in
                 LinkRow.Link(
                     visit.tr("lesson %@", number),

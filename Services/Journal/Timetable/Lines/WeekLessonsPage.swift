@@ -104,7 +104,8 @@ extension WeekLessonsPage {
             }
             let free = clashes.hours(of: chosen.id, on: weekday).filter { number in !lines.contains { $0.number == number } }
             return (
-                weekday: weekday, title: visit.format.weekdayTitle(Day(daysSince1970: 3 + weekday)), lines: lines, rows: rows, free: free
+                weekday: weekday, title: visit.format.weekday(number: weekday).capitalized, lines: lines,
+                rows: rows, free: free
             )
         }
         days = columns.map { day in

@@ -72,7 +72,7 @@ struct TimetableReading: Sendable {
         self.own = own
         self.classes = classes
         var people = try Directory.people(Array(taught.union(timetable.teacherIDs)), in: tx)
-        teachers = taught.compactMap { people[$0] }.sorted { ($0.name.listed, $0.id) < ($1.name.listed, $1.id) }
+        teachers = taught.compactMap { people[$0] }.sortedByName { NameOrder($0.name, id: $0.id) }
         rooms = Set(used.flatMap(\.rooms)).union(clubs.rooms).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         if case .teacher(let id) = choice, !taught.contains(id) { throw Problem.notFound }
         try clubs.choose(choice, for: viewer, today: today, in: tx)

@@ -112,13 +112,13 @@ extension SchoolYearPage {
                 title: format.longDate(day),
                 detail: [
                     unusual.name,
-                    unusual.worksAs.map { visit.tr("lessons of %@", format.weekday(Day(daysSince1970: 3 + $0))) } ?? visit.tr("no lessons"),
+                    unusual.worksAs.map { visit.tr("lessons of %@", format.weekday(number: $0)) } ?? visit.tr("no lessons"),
                 ]
                 .filter { !$0.isEmpty }.joined(separator: ", "),
                 address: Routes.address("/journal/schools/{school}/school-year/days/{day}/end", school, day))
         }
         let unusual = SchoolYearForms.unusualDay
-        let weekdayLessons = (1...6).map { ($0, visit.tr("lessons of %@", format.weekday(Day(daysSince1970: 3 + $0)))) }
+        let weekdayLessons = (1...6).map { ($0, visit.tr("lessons of %@", format.weekday(number: $0))) }
         addingDay = [
             form.field(unusual.day), form.field(unusual.works, among: [(0, visit.tr("no lessons"))] + weekdayLessons),
             form.field(unusual.reason),
@@ -140,7 +140,7 @@ extension SchoolYearPage {
             (1...2).map { .init(visit.tr("Shift %@", $0), link(shift: $0, variant: rare?.id), isCurrent: $0 == plan.shift) })
         let weekly = (0...6).map { day in
             LinkRow.Link(
-                day == 0 ? visit.tr("every day") : format.weekday(Day(daysSince1970: 3 + day)),
+                day == 0 ? visit.tr("every day") : format.weekday(number: day),
                 link(shift: plan.shift, weekday: day), isCurrent: rare == nil && day == plan.weekday,
                 note: day > 0 && ringing.plans[.init(shift: plan.shift, weekday: day)] != nil ? "•" : nil)
         }

@@ -30,7 +30,7 @@ struct ErrandLine: Sendable, Equatable {
         let schoolClass = first.classID.flatMap { names.classes[$0] } ?? ""
         switch first.kind {
         case .unpaidMeal:
-            let children = Set(errands.compactMap(\.childID)).compactMap { names.people[$0]?.name.listed }.sorted()
+            let children = Set(errands.compactMap(\.childID)).compactMap { names.people[$0]?.listedName }.sortedByName()
             title = words.tr("%@: no money for the meals of %@", schoolClass, day)
             text = words.tr("There is no money on the account: %@. The parents have been told.", children.joined(separator: "; "))
             action = words.tr("Who has eaten")

@@ -34,8 +34,8 @@ struct ReportNames: Sendable {
 
     /// Teachers by name; those whose name is gone come last.
     static func sorted(staff: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
-        let names = try Directory.people(staff.sorted(), in: tx).mapValues(\.name.full)
-        return staff.sorted { (names[$0] == nil ? 1 : 0, names[$0] ?? "", $0) < (names[$1] == nil ? 1 : 0, names[$1] ?? "", $1) }
+        let people = try Directory.people(staff.sorted(), in: tx)
+        return staff.sortedByName { NameOrder(people[$0]?.name, id: $0) }
     }
 
     func value(of cell: ReportCell) -> Paper.Cell {
@@ -43,7 +43,9 @@ struct ReportNames: Sendable {
         if let hundredths = cell.fraction { return .hundredths(hundredths) }
         if let day = cell.date ?? cell.birthdayOf.flatMap({ birthdays[$0] }) { return .day(day) }
         if let pupil = cell.pupilID { return .text(pupils[pupil] ?? KeptBook.nobody) }
-        if let people = cell.staffIDs { return .text(people.map { staff[$0] ?? KeptBook.nobody }.sorted().joined(separator: ", ")) }
+        if let people = cell.staffIDs {
+            return .text(people.map { staff[$0] ?? KeptBook.nobody }.sortedByName().joined(separator: ", "))
+        }
         return cell.words.map { .text($0) } ?? .empty
     }
 
