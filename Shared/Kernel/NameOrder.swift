@@ -37,10 +37,15 @@ public struct NameOrder: Sendable, Hashable, Comparable {
 
 extension NameOrder {
     /// The arguments of SQL's `translate` that turn a name into a text whose code points are in this order.
-    public static let translation = (
-        from: String(String.UnicodeScalarView(pairs.map(\.letter) + ignored)),
-        to: String(String.UnicodeScalarView(pairs.map(\.substitute)))
-    )
+    public static let translation: (from: String, to: String) = {
+        // `translate` searches its table from the beginning for every letter, so the frequent ones lead.
+        let frequent = Array("аниевор лсктмдчяйгьубюхпшыфзёцжщэъАМСВКДИЕПНБГЛРТОЮФЗШЯЧХЖЭУЦЩЁ-".unicodeScalars)
+        let letters = frequent + pairs.map(\.letter).filter { !frequent.contains($0) }
+        return (
+            from: String(String.UnicodeScalarView(letters + ignored)),
+            to: String(String.UnicodeScalarView(letters.map { substitutes[$0] ?? $0 }))
+        )
+    }()
 
     /// The letters of one word share a place.
     private static let cyrillic = """
@@ -55,7 +60,7 @@ extension NameOrder {
     private static let ignored = Array("'`ʻʼ‘’\u{301}".unicodeScalars)
     private static let substitutes = Dictionary(pairs.map { ($0.letter, $0.substitute) }) { first, _ in first }
 
-    /// Each sign with the one that it is sorted as. `translate` searches from the beginning, so small letters lead.
+    /// Each sign with the one that it is sorted as.
     private static let pairs: [(letter: Unicode.Scalar, substitute: Unicode.Scalar)] = {
         var small: [(letter: Unicode.Scalar, substitute: Unicode.Scalar)] = []
         // The places are numbered from U+0400: all letters up to U+045F are listed, so none shares a place by chance.
@@ -67,7 +72,7 @@ extension NameOrder {
             let letters = Array(word.unicodeScalars)
             for letter in letters { small.append((letter, letters[0])) }
         }
-        var pairs: [(letter: Unicode.Scalar, substitute: Unicode.Scalar)] = [(" ", " ")] + small
+        var pairs = small
         for (letter, substitute) in small {
             for capital in letter.properties.uppercaseMapping.unicodeScalars { pairs.append((capital, substitute)) }
         }

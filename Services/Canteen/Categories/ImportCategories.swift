@@ -119,7 +119,7 @@ struct ImportCategories {
                 let meals = coverage[child.id]?.categories.flatMap(\.meals) ?? []
                 return Set(meals).count < meals.count
             }.map { $0.listedName }
-        ).sorted()
+        ).sortedByName()
         guard !names.isEmpty else { return [] }
         let named = names.prefix(10).joined(separator: ", ") + (names.count > 10 ? " …" : "")
         return [Sentence("Two categories cover the same meal for: %@. Only the one that can pay more pays for it.", named)]
