@@ -118,8 +118,8 @@ struct ImportCategories {
             children.filter { child in
                 let meals = coverage[child.id]?.categories.flatMap(\.meals) ?? []
                 return Set(meals).count < meals.count
-            }.map { $0.name?.listed ?? $0.pupilCode }
-        ).sorted()
+            }.map { $0.listedName }
+        ).sortedByName()
         guard !names.isEmpty else { return [] }
         let named = names.prefix(10).joined(separator: ", ") + (names.count > 10 ? " …" : "")
         return [Sentence("Two categories cover the same meal for: %@. Only the one that can pay more pays for it.", named)]
