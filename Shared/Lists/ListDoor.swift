@@ -9,17 +9,17 @@ public import Web
 /// The pages on which a school uploads, previews and loads one kind of list. Refused rows come back as a file.
 public struct ListDoor: Sendable {
     /// Applies a list. For the preview it runs in a transaction that is rolled back.
-    public typealias Take = @Sendable (Table, Bringing, borrowing Transaction, Outbox) throws -> ListOutcome
+    public typealias Take = @Sendable (Table, Context, borrowing Transaction, Outbox) throws -> ListOutcome
 
     /// Who uploads a list, and for which school.
-    public struct Bringing: Sendable {
+    public struct Context: Sendable {
         public let school: UUID
         public let viewer: Viewer
         public let now: Date
         /// What was chosen beside the file.
         public let about: String
         /// Whether this is the preview, which is rolled back and need not publish events.
-        public let isLook: Bool
+        public let isPreview: Bool
         /// The rows are counted here.
         public let done: RowsDone
     }
@@ -43,11 +43,11 @@ public struct ListDoor: Sendable {
         let label: String
         /// Said where there is nothing to choose from.
         let nothing: String
-        /// What it means to choose nothing, where that is allowed. ``Bringing/about`` is empty then.
+        /// What it means to choose nothing, where that is allowed. ``Context/about`` is empty then.
         var unchosen: String?
         let choices: @Sendable (UUID, borrowing Transaction) throws -> [Choice]
 
-        /// - Parameter choices: of a school, each with the value that ``Bringing/about`` has then.
+        /// - Parameter choices: of a school, each with the value that ``Context/about`` has then.
         public init(_ label: String, nothing: String, choices: @escaping @Sendable (UUID, borrowing Transaction) throws -> [Choice]) {
             self.label = label
             self.nothing = nothing
@@ -184,8 +184,8 @@ public struct ListDoor: Sendable {
         -> String
     {
         let file = FormFile(name: table.name, content: Data())
-        let id = try BroughtList.keep(file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, in: transaction)
-        try BroughtList.keepOnlyKnown(of: table, as: id, in: transaction)
+        let id = try ImportedList.keep(file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, in: transaction)
+        try ImportedList.keepOnlyKnown(of: table, as: id, in: transaction)
         return "\(address(of: school))/\(id.text)"
     }
 

@@ -27,9 +27,9 @@ struct ListForms: Sendable {
         return about.unchosen == nil ? choices : choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) }
     }
 
-    func start(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> BringListPage {
+    func start(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ImportListPage {
         let form = try await FormRenderer(for: visit, errors: errors)
-        return try BringListPage(visit, door, try await choices(visit), form)
+        return try ImportListPage(visit, door, try await choices(visit), form)
     }
 
     /// Stores an upload. A file that is no such list is refused at its field; unknown column titles lead to the question about columns.
@@ -59,8 +59,8 @@ struct ListForms: Sendable {
         let kept = FormFile(name: sent.name, content: bare == nil ? sent.content : Data())
         let (viewer, now, path) = (visit.viewer.personID, visit.now, door.path)
         let id = try await database.transaction { tx in
-            let id = try BroughtList.keep(kept, at: path, school, about: about, by: viewer, now: now, in: tx)
-            if let bare { try BroughtList.keepOnlyKnown(of: bare, as: id, in: tx) }
+            let id = try ImportedList.keep(kept, at: path, school, about: about, by: viewer, now: now, in: tx)
+            if let bare { try ImportedList.keepOnlyKnown(of: bare, as: id, in: tx) }
             return id
         }
         return .seeOther("\(door.address(of: school))/\(id.text)" + (settled == nil ? "/columns" : ""))
@@ -82,13 +82,13 @@ struct ListForms: Sendable {
         return try file.titled(door.reading.titles)
     }
 
-    func read(_ visit: Visit) async throws -> BroughtList {
+    func read(_ visit: Visit) async throws -> ImportedList {
         let (id, school, path) = (try visit.uuid("list"), try visit.uuid("school"), door.path)
-        guard let list = try await database.read({ try BroughtList.read(id, at: path, school, in: $0) }) else { throw Problem.notFound }
+        guard let list = try await database.read({ try ImportedList.read(id, at: path, school, in: $0) }) else { throw Problem.notFound }
         return list
     }
 
-    private func table(_ list: BroughtList, _ visit: Visit) async throws -> Table {
+    private func table(_ list: ImportedList, _ visit: Visit) async throws -> Table {
         let school = try visit.uuid("school")
         let names = try await names(school)
         do {
@@ -98,7 +98,7 @@ struct ListForms: Sendable {
         }
     }
 
-    func page(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> BroughtListPage {
+    func page(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> ImportedListPage {
         let list = try await read(visit)
         let table = try await table(list, visit)
         let (loading, failure) = try await database.read { tx in
@@ -107,27 +107,27 @@ struct ListForms: Sendable {
         var outcome = list.outcome
         if outcome == nil, loading == nil { outcome = try await tried(table, list, visit) }
         let about = try await choices(visit).first { $0.value == list.about }?.title
-        return try BroughtListPage(
+        return try ImportedListPage(
             visit, door, list, about: about, table, outcome ?? ListOutcome([], isNews: false, bad: []),
             loading: list.outcome == nil ? loading : nil, alarm: errors["form"] ?? (list.outcome == nil ? failure : nil))
     }
 
     /// The preview: applies the list in a transaction that is rolled back.
-    private func tried(_ table: Table, _ list: BroughtList, _ visit: Visit) async throws -> ListOutcome {
+    private func tried(_ table: Table, _ list: ImportedList, _ visit: Visit) async throws -> ListOutcome {
         struct Tried: Error { let outcome: ListOutcome }
-        let bringing = try bringing(list, visit, isLook: true)
+        let context = try context(list, visit, isPreview: true)
         do {
             return try await database.transaction { [door, outbox] tx -> ListOutcome in
-                throw Tried(outcome: try door.take(table, bringing, tx, outbox))
+                throw Tried(outcome: try door.take(table, context, tx, outbox))
             }
         } catch let tried as Tried {
             return tried.outcome
         }
     }
 
-    private func bringing(_ list: BroughtList, _ visit: Visit, isLook: Bool, _ done: RowsDone = RowsDone()) throws -> ListDoor.Bringing {
-        ListDoor.Bringing(
-            school: try visit.uuid("school"), viewer: visit.viewer, now: visit.now, about: list.about, isLook: isLook, done: done)
+    private func context(_ list: ImportedList, _ visit: Visit, isPreview: Bool, _ done: RowsDone = RowsDone()) throws -> ListDoor.Context {
+        ListDoor.Context(
+            school: try visit.uuid("school"), viewer: visit.viewer, now: visit.now, about: list.about, isPreview: isPreview, done: done)
     }
 
     func load(_ visit: Visit) async throws -> Answer {
@@ -139,11 +139,11 @@ struct ListForms: Sendable {
         try await LongLoading(list.id, rows: rows, for: visit, database).run(failure: { _ in failed }) { [self] done in
             // Read again in its turn: a list that waits holds only its bytes.
             let table = try await table(list, visit)
-            let bringing = try bringing(list, visit, isLook: false, done)
+            let context = try context(list, visit, isPreview: false, done)
             do {
                 try await database.transaction { tx in
-                    try list.loadOnce(at: bringing.now, in: tx) {
-                        let outcome = try door.take(table, bringing, tx, outbox)
+                    try list.loadOnce(at: context.now, in: tx) {
+                        let outcome = try door.take(table, context, tx, outbox)
                         guard outcome.isNews else { throw NothingToLoad() }
                         return outcome
                     }
@@ -194,7 +194,7 @@ struct ListForms: Sendable {
         try await question(school, try await names(school)).take(visit, about: file, database)
         if door.reading.keepsOnlyKnown {
             let table = try await table(list, visit)
-            try await database.transaction { try BroughtList.keepOnlyKnown(of: table, as: list.id, in: $0) }
+            try await database.transaction { try ImportedList.keepOnlyKnown(of: table, as: list.id, in: $0) }
         }
         return .seeOther("\(door.address(of: school))/\(list.id.text)")
     }

@@ -4,7 +4,7 @@ import Tables
 public import Web
 
 /// Where a list is brought: one field, and a list to begin with.
-struct BringListPage: Page {
+struct ImportListPage: Page {
     static let template = "lists/bring"
 
     let title: String
@@ -75,7 +75,7 @@ struct BadCell: Sendable {
 }
 
 /// What a list would do, or has done.
-public struct BroughtListPage: Page {
+public struct ImportedListPage: Page {
     public static let template = "lists/show"
     /// So many rows that cannot be loaded are shown; the file has all.
     static let shownLines = 40
@@ -150,12 +150,12 @@ public struct BroughtListPage: Page {
     /// - Parameters:
     ///   - outcome: with its `account` and what is `stored`. The page is a result once the list has an outcome of its own.
     ///   - about: what the list is for, in the reader's language.
-    public init(_ visit: Visit, _ list: BroughtList, _ outcome: ListOutcome, about: String? = nil, links: Links, alarm: String? = nil) {
+    public init(_ visit: Visit, _ list: ImportedList, _ outcome: ListOutcome, about: String? = nil, links: Links, alarm: String? = nil) {
         self.init(visit, list, outcome, table: nil, showsStored: list.outcome == nil, about: about, links: links, alarm: alarm)
     }
 
     init(
-        _ visit: Visit, _ door: ListDoor, _ list: BroughtList, about: String?, _ table: Table, _ outcome: ListOutcome, loading: LoadingNow?,
+        _ visit: Visit, _ door: ListDoor, _ list: ImportedList, about: String?, _ table: Table, _ outcome: ListOutcome, loading: LoadingNow?,
         alarm: String?
     ) throws {
         let (home, another) = (try door.home(of: visit), door.address(of: try visit.uuid("school")))
@@ -171,7 +171,7 @@ public struct BroughtListPage: Page {
     }
 
     private init(
-        _ visit: Visit, _ list: BroughtList, _ outcome: ListOutcome, table: Table?, showsStored: Bool, about: String?, links: Links,
+        _ visit: Visit, _ list: ImportedList, _ outcome: ListOutcome, table: Table?, showsStored: Bool, about: String?, links: Links,
         alarm: String?
     ) {
         (isDone, isTable) = (list.outcome != nil, table != nil)

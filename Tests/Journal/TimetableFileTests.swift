@@ -145,7 +145,7 @@ private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().a
     }
 }
 
-@Suite("A new timetable from a file", .serialized, .database(JournalService.migrations)) struct BringTimetableTests {
+@Suite("A new timetable from a file", .serialized, .database(JournalService.migrations)) struct ImportTimetableTests {
     private let divided = DividedClass()
 
     @Test("TI-1 to TI-3: names are explained once, the difference is shown, and weeks before the first day stay as they were")

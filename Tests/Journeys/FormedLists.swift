@@ -87,12 +87,12 @@ struct FormedSchool: Sendable {
 
     /// A list that is brought on a page: by what the page itself does.
     private func door(_ name: String, _ door: ListDoor, about: String = "", state: [SQL]) -> FormedList {
-        let bringing = ListDoor.Bringing(
+        let context = ListDoor.Context(
             school: school, viewer: Viewer(personID: curator, sessionID: .v7(), rightsNumber: 1, name: "Кто-то"), now: Self.now,
             about: about,
-            isLook: false, done: RowsDone())
+            isPreview: false, done: RowsDone())
         return FormedList(name, state: state) { file, tx in
-            try door.take(Table(file, as: [door.kind]), bringing, tx, Outbox(service: "test")).bad.map { "\($0.line): \($0.why)" }
+            try door.take(Table(file, as: [door.kind]), context, tx, Outbox(service: "test")).bad.map { "\($0.line): \($0.why)" }
         }
     }
 

@@ -16,11 +16,11 @@ extension ListDoor {
             "How the numbers are written", unchosen: "tell by each number",
             among: CardFormat.ofLists.map { .init($0.value, $0.english) }),
         kind: CardList.cards, example: [("ФИО", "Лосев Фёдор Ильич"), ("Класс", "7Б"), ("Номер карты", "0001234567")]
-    ) { table, bringing, tx, outbox in
-        let format = CardFormat.ofLists.first { $0.value == bringing.about }?.format ?? CardFormat()
+    ) { table, context, tx, outbox in
+        let format = CardFormat.ofLists.first { $0.value == context.about }?.format ?? CardFormat()
         var list = CardList.withZeros(NamedRows(table), format: format)
         list.account.add(CardList.namesBesideNumbers(in: list))
-        let report = try ImportCards(list, school: bringing.school, format: format).run(in: tx, outbox: outbox) { bringing.done.add(1) }
+        let report = try ImportCards(list, school: context.school, format: format).run(in: tx, outbox: outbox) { context.done.add(1) }
         let refused = Set(report.bad.map(\.line))
         let stored = list.rows.filter { !refused.contains($0.line) }.map { ListOutcome.Stored(table.shown($0)) }
         return ListOutcome(

@@ -14,8 +14,8 @@ extension ListDoor {
     }
 
     /// The device that was chosen; it may have been taken out of service since.
-    private static func device(_ bringing: Bringing, in transaction: borrowing Transaction) throws -> Device {
-        guard let device = try Device.named([bringing.about], in: transaction)[bringing.about], device.schoolID == bringing.school,
+    private static func device(_ context: Context, in transaction: borrowing Transaction) throws -> Device {
+        guard let device = try Device.named([context.about], in: transaction)[context.about], device.schoolID == context.school,
             !device.isEnded
         else { throw Problem.notFound }
         return device
@@ -27,8 +27,8 @@ extension ListDoor {
             title: "Users of a terminal", field: "A list of its users",
             hint: "The number that the terminal knows somebody by, and who that is: surname, name and class, or the number of the lists."),
         about: terminal, kind: CardList.users, example: [("Номер в терминале", "901"), ("ФИО", "Лосев Фёдор Ильич"), ("Класс", "7Б")]
-    ) { table, bringing, tx, _ in
-        let device = try device(bringing, in: tx)
+    ) { table, context, tx, _ in
+        let device = try device(context, in: tx)
         var bad = table.damage.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }
         var listed: [(line: Int, user: String, whose: ImportCards.Whose)] = []
         for row in table.rows {
@@ -42,7 +42,7 @@ extension ListDoor {
                     (row.line, TerminalUser.key(row["user"]), number.isEmpty ? .name(name, ClassName(row["class"])) : .number(number)))
             }
         }
-        let holders = try CardHolders(of: listed.map(\.whose), at: bringing.school, in: tx)
+        let holders = try CardHolders(of: listed.map(\.whose), at: context.school, in: tx)
         var people: [String: UUID] = [:]
         for one in listed {
             switch holders.find(one.whose) {
@@ -56,7 +56,7 @@ extension ListDoor {
             }
         }
         let changed = try TerminalUser.put(people, of: device.id, in: tx)
-        bringing.done.add(table.rows.count)
+        context.done.add(table.rows.count)
         return ListOutcome(
             [.init("new or changed", changed), .init("as before", people.count - changed)], isNews: changed > 0, bad: bad,
             account: CardList.namesBesideNumbers(in: NamedRows(table)))
@@ -70,21 +70,21 @@ extension ListDoor {
                 "attlog.dat, or a table with the user's number and the time. What is known already is not counted again; earlier days alarm nobody."
         ),
         about: terminal, kind: CardList.log, reading: Reading(titles: CardList.logColumns)
-    ) { table, bringing, tx, outbox in
-        let device = try device(bringing, in: tx)
-        let zone = try Directory.zone(of: bringing.school, in: tx)
+    ) { table, context, tx, outbox in
+        let device = try device(context, in: tx)
+        let zone = try Directory.zone(of: context.school, in: tx)
         let people = try TerminalUser.all(of: device.id, in: tx)
         let log = TerminalLog(table.rows.map { ($0.line, [$0["user"], $0["time"], "", $0["direction"]]) })
         let read = log.readings(
-            of: device, whose: { people[TerminalUser.key($0)] }, listed: try log.listUsers(at: device, in: tx), in: zone, at: bringing.now)
+            of: device, whose: { people[TerminalUser.key($0)] }, listed: try log.listUsers(at: device, in: tx), in: zone, at: context.now)
         var (passages, repeats, touches) = (0, 0, 0)
         for start in stride(from: 0, to: read.arrivals.count, by: 500) {
             let some = Array(read.arrivals[start..<min(start + 500, read.arrivals.count)])
-            let result = try RecordReadings(arrivals: some, today: zone.day(of: bringing.now)).run(in: tx, outbox: outbox)
+            let result = try RecordReadings(arrivals: some, today: zone.day(of: context.now)).run(in: tx, outbox: outbox)
             passages += result.passages
             repeats += result.repeats
             touches += result.doubleTouches
-            bringing.done.add(some.count)
+            context.done.add(some.count)
         }
         let unread =
             table.damage.map { ListOutcome.BadRow(line: $0.line, why: $0.why) }

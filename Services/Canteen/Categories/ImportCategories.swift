@@ -24,13 +24,13 @@ extension ListDoor {
             ("ФИО", "Ветрова Анна Сергеевна"), ("Класс", "7Б"), ("Документ", "Справка соцзащиты"), ("Номер документа", "118"),
             ("Действует с", "01.09.2026"), ("Действует по", "31.08.2027"),
         ]
-    ) { table, bringing, tx, outbox in
-        try MealCategory.lock(bringing.school, in: tx)
+    ) { table, context, tx, outbox in
+        try MealCategory.lock(context.school, in: tx)
         let list = try ImportCategories(
-            school: bringing.school, chosen: bringing.about, by: bringing.viewer.personID, at: bringing.now, in: tx)
+            school: context.school, chosen: context.about, by: context.viewer.personID, at: context.now, in: tx)
         let outcome = try list.run(table, in: tx, outbox: outbox)
-        bringing.done.add(table.rows.count)
-        return bringing.isLook
+        context.done.add(table.rows.count)
+        return context.isPreview
             ? outcome : ListOutcome(outcome.counts, isNews: outcome.isNews, bad: outcome.bad, remarks: outcome.remarks ?? [], stored: [])
     }
 }

@@ -19,16 +19,16 @@ extension ListDoor {
             ("Рацион", "1-4 классы"), ("Дата", "14.05.2026"), ("Приём пищи", "Завтрак"), ("Блюдо", "Каша гречневая"), ("Выход, г", "150"),
             ("Калорийность", "220,5"), ("Цена", "16,13"),
         ], afterwards: { await CanteenService.ordersChanged.tell($0) }
-    ) { table, bringing, tx, outbox in
-        let today = try Directory.zone(of: bringing.school, in: tx).day(of: bringing.now)
-        let whole = ImportMenu(NamedRows(table), school: bringing.school)
+    ) { table, context, tx, outbox in
+        let today = try Directory.zone(of: context.school, in: tx).day(of: context.now)
+        let whole = ImportMenu(NamedRows(table), school: context.school)
         let menu = whole.beginning(today)
         let report = try menu.run(in: tx, outbox: outbox)
-        bringing.done.add(table.rows.count)
+        context.done.add(table.rows.count)
         let stored = menu.days.sorted { $0.key < $1.key }.flatMap { day, meals in
             meals.flatMap { ListOutcome.Stored.dishes(of: DraftMeal($0), on: CellValue.day.shown(day.iso)) }
         }
-        let calendar = try Directory.schoolDays(of: bringing.school, in: tx)
+        let calendar = try Directory.schoolDays(of: context.school, in: tx)
         let daysOff = menu.days.keys.filter { calendar.byCalendar($0) == false }.sorted().map { CellValue.day.shown($0.iso) }
         var account = menu.account
         if !daysOff.isEmpty {
@@ -40,7 +40,7 @@ extension ListDoor {
                 .init("days new or changed", report.days), .init("days as before", report.unchangedDays),
                 .init("days that are over", whole.days.count - menu.days.count),
             ], isNews: report.days > 0, bad: report.bad.map { .init(line: $0.line, why: $0.why) }, account: account,
-            stored: bringing.isLook ? stored : [])
+            stored: context.isPreview ? stored : [])
     }
 
     /// Where the kitchen brings the buffet's prices.
@@ -51,18 +51,18 @@ extension ListDoor {
             hint: "Product, price, group and allergens. What the list does not name stays on sale."),
         kind: MenuLists.products,
         example: [("Название", "Булочка с маком"), ("Цена", "35,00"), ("Группа", "Выпечка"), ("Аллергены", "глютен, молоко")]
-    ) { table, bringing, tx, _ in
-        let list = ImportProducts(NamedRows(table), school: bringing.school)
+    ) { table, context, tx, _ in
+        let list = ImportProducts(NamedRows(table), school: context.school)
         let (changed, bad) = try list.run(in: tx)
         let stored = list.products.map {
             ListOutcome.Stored([
                 ("Product", $0.name), ("Price", ListOutcome.Stored.shown($0.price)), ("Group", $0.group), ("Allergens", $0.allergens),
             ])
         }
-        bringing.done.add(table.rows.count)
+        context.done.add(table.rows.count)
         return ListOutcome(
             [.init("new or changed", changed), .init("as before", table.rows.count + table.damage.count - changed - bad.count)],
             isNews: changed > 0,
-            bad: bad.map { .init(line: $0.line, why: $0.why) }, account: list.account, stored: bringing.isLook ? stored : [])
+            bad: bad.map { .init(line: $0.line, why: $0.why) }, account: list.account, stored: context.isPreview ? stored : [])
     }
 }

@@ -26,7 +26,7 @@ struct MenuFileForms {
 
         init(day: Day, ration: String) { (self.day, self.ration) = (day, ration) }
 
-        init(_ list: BroughtList) throws {
+        init(_ list: ImportedList) throws {
             guard let day = Day(String(list.about.prefix(10))) else { throw Problem.notFound }
             self.init(day: day, ration: String(list.about.unicodeScalars.dropFirst(11)))
         }
@@ -34,7 +34,7 @@ struct MenuFileForms {
 
     /// A file that waits for its preview, or has been loaded.
     private struct Kept {
-        let list: BroughtList
+        let list: ImportedList
         let target: Target
         let source: TableFile
         let file: MenuFile
@@ -62,13 +62,13 @@ struct MenuFileForms {
     }
 
     private func keep(_ upload: FormFile, _ target: Target, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
-        try BroughtList.keep(
+        try ImportedList.keep(
             upload, at: Self.path, Self.school(visit, in: tx), about: target.text, by: visit.viewer.personID, now: visit.now, in: tx)
     }
 
     private func store(_ file: MenuFile, as id: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
         let school = try Self.school(visit, in: tx)
-        guard let list = try BroughtList.read(id, at: Self.path, school, in: tx) else { throw Problem.notFound }
+        guard let list = try ImportedList.read(id, at: Self.path, school, in: tx) else { throw Problem.notFound }
         let day = try Target(list).day
         try list.loadOnce(at: visit.now, in: tx) {
             try file.store(school, on: day, by: visit.viewer.personID, in: tx, at: visit.now)
@@ -106,7 +106,7 @@ struct MenuFileForms {
         let id = try visit.uuid("list")
         let (school, list, names) = try await database.read { tx in
             let school = try Self.school(visit, in: tx)
-            return (school, try BroughtList.read(id, at: Self.path, school, in: tx), try ColumnNames.of(school, in: tx))
+            return (school, try ImportedList.read(id, at: Self.path, school, in: tx), try ColumnNames.of(school, in: tx))
         }
         guard let list else { throw Problem.notFound }
         let target = try Target(list)
@@ -120,7 +120,7 @@ struct MenuFileForms {
         }
     }
 
-    func page(_ visit: Visit) async throws -> BroughtListPage {
+    func page(_ visit: Visit) async throws -> ImportedListPage {
         let kept = try await kept(visit)
         let (list, target) = (kept.list, kept.target)
         let about =
@@ -128,7 +128,7 @@ struct MenuFileForms {
             case .cycle: visit.tr("Replaces the cyclic menu of «%@»", target.ration)
             case .day: visit.tr("Replaces the meals of «%@» in the draft of %@", target.ration, visit.format.date(target.day))
             }
-        return BroughtListPage(
+        return ImportedListPage(
             visit, list, list.outcome ?? kept.file.outcome(for: target.day) { CyclicMenu.title(of: $0, visit) }, about: about,
             links: .init(
                 section: "menu", back: (visit.tr("Menu of the day"), target.page), another: target.upload, action: Self.address(of: list.id)
@@ -164,7 +164,7 @@ struct LoadedMenuFile: Encodable, Sendable {
     let address: String
 
     init?(_ id: UUID, of school: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws {
-        guard let outcome = try BroughtList.read(id, at: MenuFileForms.path, school, in: transaction)?.outcome else { return nil }
+        guard let outcome = try ImportedList.read(id, at: MenuFileForms.path, school, in: transaction)?.outcome else { return nil }
         remarks = (outcome.remarks ?? []).map { visit.tr($0) }
         refused = outcome.bad.map { "\(visit.tr(Sentence("Row %@", "\($0.line)"))): \(visit.tr($0.why))" }
         account = AccountView(outcome.account ?? CellAccount(), visit)

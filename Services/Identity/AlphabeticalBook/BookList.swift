@@ -44,15 +44,15 @@ struct BookList {
             ("Номер личного дела", "Л-14"), ("ФИО", "Лосев Фёдор Ильич"), ("Дата рождения", "14.05.2013"),
             ("Адрес", "Тверь, ул. Речная, д. 5, кв. 12"),
         ]
-    ) { table, bringing, tx, outbox in
-        try BookEntry.lock(bringing.school, in: tx)
-        let list = try BookList(table, of: bringing.school, in: tx)
-        if !bringing.isLook, list.outcome.isNews {
-            try list.store(at: bringing.school, outbox, in: tx)
+    ) { table, context, tx, outbox in
+        try BookEntry.lock(context.school, in: tx)
+        let list = try BookList(table, of: context.school, in: tx)
+        if !context.isPreview, list.outcome.isNews {
+            try list.store(at: context.school, outbox, in: tx)
             let detail = ["count": "\(list.rows.count)"]
-            try Audit.note(.bookCorrected, by: bringing.viewer.personID, school: bringing.school, detail: detail, at: bringing.now, in: tx)
+            try Audit.note(.bookCorrected, by: context.viewer.personID, school: context.school, detail: detail, at: context.now, in: tx)
         }
-        bringing.done.add(table.rows.count)
+        context.done.add(table.rows.count)
         return list.outcome
     }
 

@@ -47,15 +47,15 @@ struct RegisterList {
         example: [
             ("ФИО", "Лосев Фёдор Ильич"), ("Дата рождения", "14.05.2013"), ("Номер сертификата", "0123456789"), ("Активирован", "нет"),
         ]
-    ) { table, bringing, tx, outbox in
-        guard let register = try CertificateRegister.read(bringing.school, in: tx) else {
+    ) { table, context, tx, outbox in
+        guard let register = try CertificateRegister.read(context.school, in: tx) else {
             return ListOutcome([], isNews: false, bad: [], remarks: [Sentence("The municipality keeps the register")])
         }
-        let list = try RegisterList(table, of: register, now: bringing.now, in: tx)
-        if !bringing.isLook {
-            try SendDecisions(registerID: register.id, by: bringing.viewer.personID, now: bringing.now).run(list.decisions, in: tx, outbox)
+        let list = try RegisterList(table, of: register, now: context.now, in: tx)
+        if !context.isPreview {
+            try SendDecisions(registerID: register.id, by: context.viewer.personID, now: context.now).run(list.decisions, in: tx, outbox)
         }
-        bringing.done.add(table.rows.count)
+        context.done.add(table.rows.count)
         return list.outcome
     }
 

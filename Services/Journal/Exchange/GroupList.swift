@@ -88,11 +88,11 @@ extension ListDoor {
             ("Предмет", "Английский язык"), ("Группа", "1 группа"), ("Классы", "7Б"), ("Вид группы", "подгруппа"), ("Кто", "ученик"),
             ("Номер", "1001"), ("ФИО", "Ветрова Анна"),
         ]
-    ) { table, bringing, tx, outbox in
-        try StudyGroups.lock(bringing.school, in: tx)
-        let outcome = try ImportGroups(table, school: bringing.school, at: bringing.now, in: tx).run(in: tx)
-        if !bringing.isLook { try GroupStates.tell(in: tx, outbox: outbox) }
-        bringing.done.add(table.rows.count)
+    ) { table, context, tx, outbox in
+        try StudyGroups.lock(context.school, in: tx)
+        let outcome = try ImportGroups(table, school: context.school, at: context.now, in: tx).run(in: tx)
+        if !context.isPreview { try GroupStates.tell(in: tx, outbox: outbox) }
+        context.done.add(table.rows.count)
         return outcome
     }
 }

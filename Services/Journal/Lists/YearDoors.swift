@@ -46,15 +46,15 @@ extension ListDoor {
         ListDoor(
             "/journal/schools/{school}/\(name)", .manageTimetable,
             from: [Home("timetable", "School year", "/journal/schools/{school}/school-year")], words, kind: kind, example: example
-        ) { table, bringing, tx, outbox in
-            let school = bringing.school
-            let today = try Directory.zone(of: school, in: tx).day(of: bringing.now)
+        ) { table, context, tx, outbox in
+            let school = context.school
+            let today = try Directory.zone(of: school, in: tx).day(of: context.now)
             let before = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
             let report = try run(NamedRows(table), before.calendar.firstDay(ofYearWith: today), school, tx)
             let after = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
             let isWhole = report.bad.isEmpty
-            if isWhole, !bringing.isLook { try AnnounceClassDays(school: school).run(at: bringing.now, in: tx, outbox: outbox) }
-            bringing.done.add(table.rows.count)
+            if isWhole, !context.isPreview { try AnnounceClassDays(school: school).run(at: context.now, in: tx, outbox: outbox) }
+            context.done.add(table.rows.count)
             return ListOutcome(
                 [.init("rows understood", report.taken)], isNews: isWhole && before != after,
                 bad: report.bad.map { .init(line: $0.line, why: $0.why) },

@@ -74,13 +74,13 @@ enum TimetableRoutes {
     private static func addFiles(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let forms = TimetableFileForms(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
-        let files = BroughtFile.door
-        book.page(files, .manageTimetable, about: school, inputs: BringTimetablePage.query) {
-            try await BringTimetablePage(for: $0, database)
+        let files = ImportedTimetable.door
+        book.page(files, .manageTimetable, about: school, inputs: ImportTimetablePage.query) {
+            try await ImportTimetablePage(for: $0, database)
         }
         book.form(
             files, .manageTimetable, about: school, most: 8 << 20, inputs: TimetableFileForms.file.and(TimetableFileForms.from),
-            again: { visit, errors in try await BringTimetablePage(for: visit, database, errors: errors) }
+            again: { visit, errors in try await ImportTimetablePage(for: visit, database, errors: errors) }
         ) { try await forms.bring($0) }
         book.page(files + "/{file}", .manageTimetable, about: school) { try await FilePage(for: $0, database) }
         book.form(

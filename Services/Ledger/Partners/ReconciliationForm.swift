@@ -87,8 +87,8 @@ struct ReconciliationForm: Sendable {
     /// Keeps what a register's file had beside its payments, without the cells themselves (D-05).
     private static func keep(_ account: CellAccount, of name: String, _ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
         let file = FormFile(name: name, content: Data())
-        let id = try BroughtList.keep(file, at: door, school, about: "", by: visit.viewer.personID, now: visit.now, in: tx)
-        try BroughtList.read(id, at: door, school, in: tx)?.loadOnce(at: visit.now, in: tx) {
+        let id = try ImportedList.keep(file, at: door, school, about: "", by: visit.viewer.personID, now: visit.now, in: tx)
+        try ImportedList.read(id, at: door, school, in: tx)?.loadOnce(at: visit.now, in: tx) {
             ListOutcome([], isNews: true, bad: [], account: account.withoutExcerpts)
         }
     }

@@ -122,7 +122,7 @@ extension ReconciliationPage {
             }
             var account: CellAccount?
             if visit.query(Self.lineCount) != nil, let school = schools.first {
-                account = try BroughtList.latestOutcome(at: ReconciliationForm.door, school, by: visit.viewer.personID, in: tx)?.account
+                account = try ImportedList.latestOutcome(at: ReconciliationForm.door, school, by: visit.viewer.personID, in: tx)?.account
             }
             return try Reading(
                 partners: partners, lines: tx.registerDifferences(schools: schools), conflicts: conflicts,

@@ -20,10 +20,10 @@ extension ListDoor {
             try tx.partners().map { Choice($0.name, $0.title) }
         }, kind: LedgerLists.register, reading: Reading(keepsOnlyKnown: true) { try BankStatement.table(of: $0) },
         example: [("Номер платежа", "100234"), ("Дата", "14.05.2026"), ("Лицевой счёт", "0270000001"), ("Сумма", "1250,00")]
-    ) { table, bringing, tx, _ in
-        guard let partner = try tx.partners().first(where: { $0.name == bringing.about }) else { throw Problem.notFound }
+    ) { table, context, tx, _ in
+        guard let partner = try tx.partners().first(where: { $0.name == context.about }) else { throw Problem.notFound }
         let register = PartnerRegister(table)
-        bringing.done.add(table.rows.count)
+        context.done.add(table.rows.count)
         let days = Set(register.lines.map(\.day))
         var own = register.account
         let named: [String] = register.lines.map(\.account)
@@ -47,12 +47,12 @@ extension ListDoor {
         guard register.faults.isEmpty else {
             return answer([], Sentence("This list is loaded whole or not at all: mend the rows below and bring it again."))
         }
-        let schools = try tx.deskSchools(of: bringing.viewer)
+        let schools = try tx.deskSchools(of: context.viewer)
         if try tx.speaksOfOthers(register, of: partner, days: Array(days), than: schools) {
             return answer([], Sentence("It speaks of accounts of other schools too: the operator brings it in by a command."))
         }
         let before = try tx.registered(of: partner, on: days)
-        try register.bring(of: partner, file: table.name, in: tx, at: bringing.now)
+        try register.bring(of: partner, file: table.name, in: tx, at: context.now)
         let differing = try tx.registerDifferences(schools: schools).count { $0.name == partner.name && days.contains($0.day) }
         return answer([.init("differ from what came here", differing)], isNews: try tx.registered(of: partner, on: days) != before)
     }

@@ -320,9 +320,9 @@ extension ListDoor {
             ("Название", "Геометрия"), ("Автор", "Атанасян Л. С."), ("Год издания", "2023"), ("Вид", "Учебник"), ("Предмет", "Геометрия"),
             ("Класс", "7-9"), ("Экземпляров", ""), ("Инвентарные номера", "1001-1030"),
         ]
-    ) { table, bringing, tx, _ in
-        let report = try ImportBooks(school: bringing.school, table: NamedRows(table)).run(in: tx, at: bringing.now) {
-            bringing.done.add(1)
+    ) { table, context, tx, _ in
+        let report = try ImportBooks(school: context.school, table: NamedRows(table)).run(in: tx, at: context.now) {
+            context.done.add(1)
         }
         return ListOutcome(
             [.init("new books", report.books), .init("new copies", report.copies), .init("as before", report.unchanged)],

@@ -96,11 +96,11 @@ extension ListDoor {
             ("ФИО", "Лосев Фёдор Ильич"), ("Класс", "7Б"), ("Инвентарный номер", "1001"), ("Дата выдачи", "02.09.2026"),
             ("Вернуть до", "31.05.2027"),
         ]
-    ) { table, bringing, tx, outbox in
-        let today = try Directory.zone(of: bringing.school, in: tx).day(of: bringing.now)
+    ) { table, context, tx, outbox in
+        let today = try Directory.zone(of: context.school, in: tx).day(of: context.now)
         let counter = LibraryCounter(
-            school: bringing.school, librarian: bringing.viewer.personID, today: today, now: bringing.now, outbox: outbox)
-        var report = try ImportLoans(counter: counter, table: NamedRows(table)).run(in: tx) { bringing.done.add(1) }
+            school: context.school, librarian: context.viewer.personID, today: today, now: context.now, outbox: outbox)
+        var report = try ImportLoans(counter: counter, table: NamedRows(table)).run(in: tx) { context.done.add(1) }
         report.account.add(CardList.namesBesideNumbers(in: NamedRows(table)))
         return ListOutcome(
             [.init("books lent", report.lent), .init("as before", report.unchanged)], isNews: report.lent > 0, bad: report.bad,

@@ -101,7 +101,7 @@ struct PlannedBook: Sendable {
         Routes.address("/journal/groups/{group}/plan/preview", book.id, query: ["subject": book.subject, "plan": plan])
     }
 
-    var bringingAddress: String { Routes.address("/journal/groups/{group}/plan/new", book.id, query: query) }
+    var importAddress: String { Routes.address("/journal/groups/{group}/plan/new", book.id, query: query) }
 
     /// The gradebooks that follow a plan.
     func followers(of plan: UUID) -> [PlanBooks.Entry] { parallel.filter { year.use(of: $0.book)?.plan == plan } }

@@ -14,8 +14,8 @@ struct PlanForms {
     private static let replaced = Problem(.conflict, "This gradebook has another plan by now: open it again")
 
     /// Reads a plan and shows it. Nothing follows it yet.
-    func bring(_ visit: Visit) async throws -> Answer {
-        let (inputs, reader) = (PlanInputs.bringing, try await visit.formReader())
+    func upload(_ visit: Visit) async throws -> Answer {
+        let (inputs, reader) = (PlanInputs.upload, try await visit.formReader())
         let first = try await database.read { try PlannedBook(visit, in: $0) }
         guard first.entry.mayChange else { throw PlannedBook.notHis }
         let (text, sent) = try reader.read(inputs.text, inputs.file)

@@ -3,7 +3,7 @@ import Web
 
 /// The fields of the forms about plans. All of them name their gradebook's subject in the address.
 enum PlanInputs {
-    struct Bringing: Inputs {
+    struct Upload: Inputs {
         let text = Input.text(
             "text", .tr("A table from Word or Excel"), maximumLength: 400_000, hint: .tr("Copy it with its head and paste it here.")
         ).optional
@@ -49,7 +49,7 @@ enum PlanInputs {
         "minutes", .tr("Minutes of homework a day in the first grade"), in: 0...90, hint: .tr("0: the first grade gets none."))
     static let shownClass = Input.identifier("class").optional
 
-    static let bringing = Bringing()
+    static let upload = Upload()
     static let taking = Taking()
     static let joining = Joining()
     static let placing = Placing()

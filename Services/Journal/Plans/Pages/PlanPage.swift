@@ -64,7 +64,7 @@ extension PlanPage {
         heading = planned.title
         gradebook = TeacherAddress.gradebook(book.classID, book.subject, nil, nil, group: book.groupID)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        bringing = planned.entry.mayChange ? planned.bringingAddress : nil
+        bringing = planned.entry.mayChange ? planned.importAddress : nil
         guard let stored = read.plan, let course = planned.course,
             let progress = PlanProgress(book, of: book.classID, year, today: visit.today)
         else { return }

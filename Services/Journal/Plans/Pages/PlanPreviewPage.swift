@@ -70,7 +70,7 @@ extension PlanPreviewPage {
         replacing = year.use(of: planned.book).flatMap {
             $0.plan == stored.id ? nil : visit.tr("It takes the place of this gradebook's plan. What is written in lessons stays.")
         }
-        another = planned.bringingAddress
+        another = planned.importAddress
         account = stored.account.map { AccountView($0, visit) }
         lines = PlanRows(read, course, held: [], current: 0, visit) { _ in nil }
     }

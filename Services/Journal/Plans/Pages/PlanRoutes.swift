@@ -16,13 +16,13 @@ enum PlanRoutes {
             try await PlanPage.sheet($0, database)
         }
         book.page("/journal/groups/{group}/plan/new", .enterLessons, about: group, inputs: subject) {
-            try await BringPlanPage(for: $0, database)
+            try await ImportPlanPage(for: $0, database)
         }
         book.form(
             "/journal/groups/{group}/plan/new", .enterLessons, about: group, most: PlanFile.largest,
-            inputs: PlanInputs.bringing.and(subject),
-            again: { try await BringPlanPage(for: $0, database, errors: $1) }
-        ) { try await forms.bring($0) }
+            inputs: PlanInputs.upload.and(subject),
+            again: { try await ImportPlanPage(for: $0, database, errors: $1) }
+        ) { try await forms.upload($0) }
         book.markHeavy(from: "/journal/groups/{group}/plan/new")
         book.page("/journal/groups/{group}/plan/preview", .enterLessons, about: group, inputs: subject.and(PlanInputs.plan)) {
             try await PlanPreviewPage(for: $0, database)

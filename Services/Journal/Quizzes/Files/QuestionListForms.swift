@@ -36,14 +36,14 @@ struct QuestionListForms {
                 list.pictures[id] = list.pictures.removeValue(forKey: question.id)
             }
         }
-        let brought = BroughtQuestions(id: .v7(at: visit.now), list: list, isTaken: false)
+        let imported = ImportedQuestions(id: .v7(at: visit.now), list: list, isTaken: false)
         return try await database.transaction { tx in
-            let quiz = try BroughtQuestions.lockQuiz(visit, in: tx)
-            try brought.keep(for: quiz, from: source, visit, in: tx)
-            try brought.take(into: quiz.id, in: tx)
-            let hasRemarks = !brought.list.refused.isEmpty || !brought.list.account.isEmpty
+            let quiz = try ImportedQuestions.lockQuiz(visit, in: tx)
+            try imported.keep(for: quiz, from: source, visit, in: tx)
+            try imported.take(into: quiz.id, in: tx)
+            let hasRemarks = !imported.list.refused.isEmpty || !imported.list.account.isEmpty
             return .seeOther(
-                Routes.address("/journal/quizzes/{quiz}", quiz.id, query: ["saved": 1, "list": hasRemarks ? brought.id.text : nil]))
+                Routes.address("/journal/quizzes/{quiz}", quiz.id, query: ["saved": 1, "list": hasRemarks ? imported.id.text : nil]))
         }
     }
 
@@ -57,12 +57,12 @@ struct QuestionListForms {
     /// Reads the file again without the columns that the teacher has not chosen.
     func chooseColumns(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
-        let (quiz, brought, source) = try await database.read { tx in
+        let (quiz, imported, source) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
-            return (quiz, try BroughtQuestions.latest(of: quiz.id, in: tx), try BroughtQuestions.source(of: quiz.id, in: tx))
+            return (quiz, try ImportedQuestions.latest(of: quiz.id, in: tx), try ImportedQuestions.source(of: quiz.id, in: tx))
         }
-        guard let brought, brought.id == reader[Self.previewInputs.list], let source else { return Self.toPreview(quiz) }
-        let unneeded = brought.list.rivals.enumerated().flatMap { place, titles in
+        guard let imported, imported.id == reader[Self.previewInputs.list], let source else { return Self.toPreview(quiz) }
+        let unneeded = imported.list.rivals.enumerated().flatMap { place, titles in
             let chosen = titles.first { $0.oneLine == reader[Self.previewInputs.column.row(place)] } ?? titles.first
             return titles.filter { $0 != chosen }
         }
@@ -75,11 +75,11 @@ struct QuestionListForms {
     func confirm(_ visit: Visit) async throws -> Answer {
         let seen = try await visit.formReader()[Self.previewInputs.list]
         return try await database.transaction { tx in
-            let quiz = try BroughtQuestions.lockQuiz(visit, in: tx)
-            guard let brought = try BroughtQuestions.latest(of: quiz.id, in: tx), brought.id == seen, brought.list.rivals.isEmpty else {
+            let quiz = try ImportedQuestions.lockQuiz(visit, in: tx)
+            guard let imported = try ImportedQuestions.latest(of: quiz.id, in: tx), imported.id == seen, imported.list.rivals.isEmpty else {
                 return Self.toPreview(quiz)
             }
-            try brought.take(into: quiz.id, in: tx)
+            try imported.take(into: quiz.id, in: tx)
             return .seeOther(Routes.address("/journal/quizzes/{quiz}", quiz.id, query: ["saved": 1]))
         }
     }
@@ -101,21 +101,21 @@ struct QuestionListForms {
 
     private static func toPreview(_ quiz: Quiz) -> Answer { .seeOther(Routes.address("/journal/quizzes/{quiz}/list/preview", quiz.id)) }
 
-    private func show(_ list: QuestionList, from source: BroughtQuestions.Source, _ visit: Visit) async throws -> Answer {
+    private func show(_ list: QuestionList, from source: ImportedQuestions.Source, _ visit: Visit) async throws -> Answer {
         try await database.transaction { tx in
-            let quiz = try BroughtQuestions.lockQuiz(visit, in: tx)
-            try BroughtQuestions(id: .v7(at: visit.now), list: list, isTaken: false).keep(for: quiz, from: source, visit, in: tx)
+            let quiz = try ImportedQuestions.lockQuiz(visit, in: tx)
+            try ImportedQuestions(id: .v7(at: visit.now), list: list, isTaken: false).keep(for: quiz, from: source, visit, in: tx)
             return Self.toPreview(quiz)
         }
     }
 
-    private static func source(_ reader: FormReader) throws -> BroughtQuestions.Source {
+    private static func source(_ reader: FormReader) throws -> ImportedQuestions.Source {
         let (text, file) = try reader.read(inputs.text, inputs.file)
-        return BroughtQuestions.Source(text: text, file: file?.content.isEmpty == false ? file : nil)
+        return ImportedQuestions.Source(text: text, file: file?.content.isEmpty == false ? file : nil)
     }
 
     /// What was pasted, and then the file if there is one.
-    private static func read(_ source: BroughtQuestions.Source, without unneeded: [String] = [], _ visit: Visit) async throws
+    private static func read(_ source: ImportedQuestions.Source, without unneeded: [String] = [], _ visit: Visit) async throws
         -> QuestionList
     {
         var list: QuestionList

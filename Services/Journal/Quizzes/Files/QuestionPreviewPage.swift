@@ -44,19 +44,19 @@ struct QuestionPreviewPage: Page {
 
 extension QuestionPreviewPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (quiz, brought, files) = try await database.read { tx in
+        let (quiz, imported, files) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
-            let brought = try BroughtQuestions.latest(of: quiz.id, in: tx).flatMap { $0.isTaken ? nil : $0 }
-            return (quiz, brought, try AttachedFile.on(brought?.list.questions.map(\.id) ?? [], in: tx))
+            let imported = try ImportedQuestions.latest(of: quiz.id, in: tx).flatMap { $0.isTaken ? nil : $0 }
+            return (quiz, imported, try AttachedFile.on(imported?.list.questions.map(\.id) ?? [], in: tx))
         }
-        let read = brought?.list ?? QuestionList()
+        let read = imported?.list ?? QuestionList()
         title = visit.tr("Preview of the questions")
         name = quiz.title
         self.quiz = quiz.address
         another = Routes.address("/journal/quizzes/{quiz}/list", quiz.id)
-        list = brought?.id.text
+        list = imported?.id.text
         summary =
-            brought == nil
+            imported == nil
             ? visit.tr("No list waits to be added.")
             : visit.trn(read.questions.count, "%d question will be added.", "%d questions will be added.")
         confirmation =
@@ -68,7 +68,7 @@ extension QuestionPreviewPage {
                 label: visit.tr("These columns could mean the same. Which one is to be read?"))
         }
         columns = Routes.address("/journal/quizzes/{quiz}/list/columns", quiz.id)
-        report = brought.map { QuestionListReport($0.list, visit) }
+        report = imported.map { QuestionListReport($0.list, visit) }
         questions = read.questions.enumerated().map { place, question in
             Question(
                 number: place + 1, text: question.text,

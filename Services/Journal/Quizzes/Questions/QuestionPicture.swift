@@ -41,7 +41,7 @@ struct QuestionPicture: Encodable, Sendable, Equatable {
         return try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let isOwn = try tx.first("select id from quiz_question where id = \(question) and quiz_id = \(quiz.id)", as: UUID.self) != nil
-            guard try isOwn || BroughtQuestions.latest(of: quiz.id, in: tx)?.list.questions.contains(where: { $0.id == question }) == true
+            guard try isOwn || ImportedQuestions.latest(of: quiz.id, in: tx)?.list.questions.contains(where: { $0.id == question }) == true
             else { throw Problem.notFound }
             return try answer(on: question, visit, in: tx)
         }

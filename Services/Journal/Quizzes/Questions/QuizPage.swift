@@ -44,11 +44,11 @@ extension QuizPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let list = visit.query(Self.list)
-        let (quiz, questions, given, groups, brought) = try await database.read { tx in
+        let (quiz, questions, given, groups, imported) = try await database.read { tx in
             let quiz = try Quiz.named(visit, in: tx)
             let given = try AssignedQuiz.found("quiz_id = \(quiz.id)", in: tx)
-            let brought = try list == nil ? nil : BroughtQuestions.latest(of: quiz.id, in: tx)
-            return (quiz, try QuizQuestion.of(quiz.id, in: tx), given, try AssignedQuiz.titles(given, in: tx), brought)
+            let imported = try list == nil ? nil : ImportedQuestions.latest(of: quiz.id, in: tx)
+            return (quiz, try QuizQuestion.of(quiz.id, in: tx), given, try AssignedQuiz.titles(given, in: tx), imported)
         }
         title = quiz.title
         address = quiz.address
@@ -60,7 +60,7 @@ extension QuizPage {
                 number: index + 1, text: question.text, detail: "\(right) · \(worth)",
                 address: Routes.address("/journal/quizzes/{quiz}/questions/{question}", quiz.id, question.id))
         }.folded(after: 8, visit)
-        self.brought = brought.flatMap { $0.id == list && $0.isTaken ? QuestionListReport($0.list, visit) : nil }
+        self.brought = imported.flatMap { $0.id == list && $0.isTaken ? QuestionListReport($0.list, visit) : nil }
         gift = Routes.address("/journal/quizzes/{quiz}/gift", quiz.id)
         isEmpty = questions.isEmpty
         self.given = zip(given, groups).map { assigned, group in

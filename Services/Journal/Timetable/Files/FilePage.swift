@@ -68,7 +68,7 @@ extension FilePage {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("file"))
         let form = try await FormRenderer(for: visit, errors: errors)
         let (file, names, matched, difference, planner) = try await database.read { tx in
-            guard let file = try BroughtFile.find(id, school: school, in: tx) else { throw Problem.notFound }
+            guard let file = try ImportedTimetable.find(id, school: school, in: tx) else { throw Problem.notFound }
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             let difference = try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: file.from)
@@ -102,7 +102,7 @@ extension FilePage {
         hasNewGroups = !newGroups.isEmpty
         parts = words.parts(difference)
         let isAsked = try await database.read {
-            try file.timetable.hasDoubts == true && BroughtFile.list(id, school: school, in: $0) != nil
+            try file.timetable.hasDoubts == true && ImportedTimetable.list(id, school: school, in: $0) != nil
         }
         columns = isAsked ? Routes.address("/journal/schools/{school}/timetable-files/{file}/columns", school, id) : nil
         mayTake = !parts.isEmpty

@@ -27,8 +27,8 @@ struct TimetableFileForms {
         let id = try await database.transaction { tx in
             let id =
                 timetable.hasDoubts == true
-                ? try BroughtList.keep(file, at: BroughtFile.door, school, about: "", by: person, now: now, in: tx) : UUID.v7(at: now)
-            try BroughtFile(id: id, name: file.name, timetable: timetable, from: from).save(school: school, by: person, at: now, in: tx)
+                ? try ImportedList.keep(file, at: ImportedTimetable.door, school, about: "", by: person, now: now, in: tx) : UUID.v7(at: now)
+            try ImportedTimetable(id: id, name: file.name, timetable: timetable, from: from).save(school: school, by: person, at: now, in: tx)
             return id
         }
         return .seeOther(Routes.address("/journal/schools/{school}/timetable-files/{file}", school, id))
@@ -64,15 +64,15 @@ struct TimetableFileForms {
         let (school, (file, list, question)) = (try visit.uuid("school"), try await doubted(visit))
         try await question.take(visit, about: try await TableFile.read(list.content, name: list.fileName), database)
         let timetable = try await read(list.content, list.fileName, visit) { FieldErrors(["form": $0]) }
-        let anew = BroughtFile(id: file.id, name: file.name, timetable: timetable, from: file.from)
+        let anew = ImportedTimetable(id: file.id, name: file.name, timetable: timetable, from: file.from)
         try await database.transaction { try anew.save(school: school, by: visit.viewer.personID, at: visit.now, in: $0) }
         return .seeOther(Routes.address("/journal/schools/{school}/timetable-files/{file}", school, file.id))
     }
 
-    private func doubted(_ visit: Visit) async throws -> (BroughtFile, BroughtList, ColumnQuestion) {
+    private func doubted(_ visit: Visit) async throws -> (ImportedTimetable, ImportedList, ColumnQuestion) {
         let (school, id) = (try visit.uuid("school"), try visit.uuid("file"))
         return try await database.read { tx in
-            guard let file = try BroughtFile.find(id, school: school, in: tx), let list = try BroughtFile.list(id, school: school, in: tx)
+            guard let file = try ImportedTimetable.find(id, school: school, in: tx), let list = try ImportedTimetable.list(id, school: school, in: tx)
             else { throw Problem.notFound }
             let names = try ColumnNames.of(school, in: tx)
             return (file, list, ColumnQuestion(school: school, kinds: [.init(LessonList.kind, "Timetable")], names: names))
@@ -106,8 +106,8 @@ struct TimetableFileForms {
         let from = try reader.read(Self.from)
         // Nil while nothing was taken; else how many lessons have no class here.
         let left = try await database.transaction { [outbox] tx -> Int? in
-            guard let file = try BroughtFile.find(id, school: school, in: tx) else { throw Problem.notFound }
-            try BroughtFile(id: id, name: file.name, timetable: file.timetable, from: from)
+            guard let file = try ImportedTimetable.find(id, school: school, in: tx) else { throw Problem.notFound }
+            try ImportedTimetable(id: id, name: file.name, timetable: file.timetable, from: from)
                 .save(school: school, by: visit.viewer.personID, at: visit.now, in: tx)
             var names = try NameIndex(school, in: tx)
             var matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)

@@ -8,7 +8,7 @@ public import Tables
 public import Web
 
 /// A list that somebody has uploaded for his school.
-public struct BroughtList: Sendable {
+public struct ImportedList: Sendable {
     /// How long one is kept: it may name people.
     static let life: TimeInterval = 86_400
 
@@ -38,12 +38,12 @@ public struct BroughtList: Sendable {
     }
 
     /// The list that was uploaded at this route for this school; nil when there is none, or it has expired.
-    public static func read(_ id: UUID, at door: String, _ school: UUID, in transaction: borrowing Transaction) throws -> BroughtList? {
+    public static func read(_ id: UUID, at door: String, _ school: UUID, in transaction: borrowing Transaction) throws -> ImportedList? {
         try transaction.first(
             "select file_name, content, about, outcome, account from brought_list where id = \(id) and door = \(door) and school_id = \(school)",
             as: String.self, Data.self, String.self, JSON<ListOutcome>?.self, JSON<CellAccount>?.self
         ).map { name, content, about, outcome, account in
-            BroughtList(id: id, fileName: name, content: content, about: about, outcome: outcome?.value, account: account?.value)
+            ImportedList(id: id, fileName: name, content: content, about: about, outcome: outcome?.value, account: account?.value)
         }
     }
 
@@ -166,7 +166,7 @@ public struct ForgetLists: RepeatedWork {
     }
 
     public func round() async throws -> Int {
-        let end = Date() - BroughtList.life
+        let end = Date() - ImportedList.life
         _ = try await database.execute("delete from list_loading where seen_at < \(end)")
         return try await database.execute("delete from brought_list where brought_at < \(end)")
     }

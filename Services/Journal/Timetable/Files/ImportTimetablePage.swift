@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 /// Where the deputy head brings in a timetable that another program has made.
-struct BringTimetablePage: Page {
+struct ImportTimetablePage: Page {
     /// What came of the file before.
     struct Query: Inputs {
         let taken = Input.tick("taken", value: "1")

@@ -4,7 +4,7 @@ import Lists
 import Postgres
 
 /// An uploaded timetable that the deputy head has not accepted yet.
-struct BroughtFile: Sendable {
+struct ImportedTimetable: Sendable {
     let id: UUID
     let name: String
     let timetable: FileTimetable
@@ -15,15 +15,15 @@ struct BroughtFile: Sendable {
     /// For how many days it is kept.
     private static let patience = 14
 
-    static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> BroughtFile? {
+    static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> ImportedTimetable? {
         try transaction.record(
             "select name, lessons, from_on from timetable_file where id = \(id) and school_id = \(school)"
-        ) { try BroughtFile(id: id, name: $0["name"], timetable: $0["lessons", as: JSON<FileTimetable>.self].value, from: $0["from_on"]) }
+        ) { try ImportedTimetable(id: id, name: $0["name"], timetable: $0["lessons", as: JSON<FileTimetable>.self].value, from: $0["from_on"]) }
     }
 
     /// The file as it came. It is kept for a day, and only where its columns are in doubt.
-    static func list(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> BroughtList? {
-        try BroughtList.read(id, at: door, school, in: transaction)
+    static func list(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> ImportedList? {
+        try ImportedList.read(id, at: door, school, in: transaction)
     }
 
     func save(school: UUID, by person: UUID, at now: Date, in transaction: borrowing Transaction) throws {

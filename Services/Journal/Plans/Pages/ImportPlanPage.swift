@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 /// Where a plan is pasted or loaded, or one is chosen that the school has for the subject and grade.
-struct BringPlanPage: Page {
+struct ImportPlanPage: Page {
     struct Known: Encodable, Sendable, Equatable {
         let title: String
         let detail: String
@@ -23,7 +23,7 @@ struct BringPlanPage: Page {
     let known: [Known]
 }
 
-extension BringPlanPage {
+extension ImportPlanPage {
     private static let listedAtMost = 6
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
@@ -36,9 +36,9 @@ extension BringPlanPage {
         title = visit.tr("A new plan")
         heading = planned.title
         back = planned.address()
-        address = planned.bringingAddress
-        text = form.field(PlanInputs.bringing.text)
-        file = form.field(PlanInputs.bringing.file)
+        address = planned.importAddress
+        text = form.field(PlanInputs.upload.text)
+        file = form.field(PlanInputs.upload.file)
         let others = plans.filter { $0.account == nil && $0.id != planned.year.use(of: planned.book)?.plan }
             .map { (plan: $0, followers: planned.followers(of: $0.id).map(\.title)) }
         known = (others.filter { !$0.followers.isEmpty } + others.filter(\.followers.isEmpty)).prefix(Self.listedAtMost).map {

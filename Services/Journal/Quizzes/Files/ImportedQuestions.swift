@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 /// The latest list that was brought for a test: waiting in its preview, or taken. Its pictures hang on its questions from the start.
-struct BroughtQuestions: Sendable {
+struct ImportedQuestions: Sendable {
     /// What a teacher has pasted and chosen.
     struct Source: Sendable {
         let text: String
@@ -19,9 +19,9 @@ struct BroughtQuestions: Sendable {
     /// How long a preview waits at least, in seconds. Older ones go when their teacher brings any list.
     private static let waits: TimeInterval = 86_400
 
-    static func latest(of quiz: UUID, in transaction: borrowing Transaction) throws -> BroughtQuestions? {
+    static func latest(of quiz: UUID, in transaction: borrowing Transaction) throws -> ImportedQuestions? {
         try transaction.records("select id, reading, is_taken from quiz_list where quiz_id = \(quiz)") { row in
-            try BroughtQuestions(id: row["id"], list: row["reading", as: JSON<QuestionList>.self].value, isTaken: row["is_taken"])
+            try ImportedQuestions(id: row["id"], list: row["reading", as: JSON<QuestionList>.self].value, isTaken: row["is_taken"])
         }.first
     }
 
