@@ -3,21 +3,21 @@ enum ODSWorkbook {
     static func sheets(_ archive: Archive) throws(FileRefused) -> [Sheet] {
         let content = Content(archive.budget)
         let manifest = Manifest()
-        try Markup.read("META-INF/manifest.xml", of: archive, by: manifest)
+        try XMLReader.read("META-INF/manifest.xml", of: archive, by: manifest)
         guard !manifest.isEncrypted else { throw Archive.locked }
-        try Markup.read("content.xml", of: archive, by: content, limit: .max)
+        try XMLReader.read("content.xml", of: archive, by: content, limit: .max)
         return content.sheets
     }
 
-    private final class Manifest: MarkupReader {
+    private final class Manifest: XMLHandler {
         var isEncrypted = false
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) { if name == "encryption-data" { isEncrypted = true } }
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) { if name == "encryption-data" { isEncrypted = true } }
         func says(_ text: UnsafeBufferPointer<CChar>) {}
         func ends(_ name: String) {}
     }
 
-    private final class Content: MarkupReader {
+    private final class Content: XMLHandler {
         var sheets: [Sheet] = []
         private var builder: SheetBuilder
         private var name = ""
@@ -37,7 +37,7 @@ enum ODSWorkbook {
 
         init(_ budget: TableBudget) { builder = SheetBuilder(budget) }
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) throws(FileRefused) {
             switch name {
             case "style": style = attributes["name"] ?? ""
             case "table-properties" where attributes["display"] == "false":
@@ -58,7 +58,7 @@ enum ODSWorkbook {
                 cellTimes = Self.times(attributes["number-columns-repeated"])
                 text.removeAll(keepingCapacity: true)
                 paragraphs = 0
-                (type, hasFormula) = (attributes["value-type"], attributes["formula"] != nil)
+                (type, hasFormula) = (attributes["value-type"], attributes.contains("formula"))
                 try builder.span(
                     from: builder.column, columns: Self.times(attributes["number-columns-spanned"]),
                     rows: Self.times(attributes["number-rows-spanned"]))

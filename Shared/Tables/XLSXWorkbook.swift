@@ -3,13 +3,13 @@ enum XLSXWorkbook {
     /// - Parameter account: is told of the rows in which something is struck through.
     static func sheets(_ archive: Archive, noting account: inout CellAccount) throws(FileRefused) -> [Sheet] {
         let book = Workbook()
-        try Markup.read("xl/workbook.xml", of: archive, by: book)
+        try XMLReader.read("xl/workbook.xml", of: archive, by: book)
         let links = Links()
-        try Markup.read("xl/_rels/workbook.xml.rels", of: archive, by: links)
+        try XMLReader.read("xl/_rels/workbook.xml.rels", of: archive, by: links)
         let styles = Styles()
-        try Markup.read("xl/styles.xml", of: archive, by: styles)
+        try XMLReader.read("xl/styles.xml", of: archive, by: styles)
         let texts = Texts(archive.budget)
-        try Markup.read("xl/sharedStrings.xml", of: archive, by: texts, limit: .max)
+        try XMLReader.read("xl/sharedStrings.xml", of: archive, by: texts, limit: .max)
         var sheets: [Sheet] = []
         var builder = SheetBuilder(archive.budget)
         for sheet in book.sheets {
@@ -18,7 +18,7 @@ enum XLSXWorkbook {
             (cells.struckStyles, cells.struckTexts) = (styles.struck, texts.struck)
             let path = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/" + target
             // A sheet of charts has no cells.
-            guard try Markup.read(path, of: archive, by: cells, limit: .max) else { continue }
+            guard try XMLReader.read(path, of: archive, by: cells, limit: .max) else { continue }
             sheets.append(try cells.builder.finish(sheet.name, isHidden: sheet.isHidden))
             builder = cells.builder
             guard !cells.struckRows.isEmpty else { continue }
@@ -33,7 +33,7 @@ enum XLSXWorkbook {
     }
 
     /// Whether a `strike` element turns the line on: some programs write one that turns it off into every font.
-    private static func strikes(_ attributes: Markup.Attributes) -> Bool { !["0", "false"].contains(attributes["val"]) }
+    private static func strikes(_ attributes: XMLReader.Attributes) -> Bool { !["0", "false"].contains(attributes["val"]) }
 
     /// A text without the escapes in which the format keeps what XML cannot: `_x000D_`. Lines end with a line feed.
     private static func unescaped(_ bytes: [UInt8]) -> String {
@@ -55,11 +55,11 @@ enum XLSXWorkbook {
     }
 
     /// Which sheets there are, in their order.
-    private final class Workbook: MarkupReader {
+    private final class Workbook: XMLHandler {
         var sheets: [(name: String, link: String, isHidden: Bool)] = []
         var startsIn1904 = false
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) throws(FileRefused) {
             if name == "sheet" {
                 guard sheets.count < TableLimits.sheets else { throw TableLimits.tooComplex }
                 sheets.append((attributes["name"] ?? "", attributes["id"] ?? "", attributes["state"].map { $0 != "visible" } ?? false))
@@ -72,10 +72,10 @@ enum XLSXWorkbook {
     }
 
     /// Where the parts lie.
-    private final class Links: MarkupReader {
+    private final class Links: XMLHandler {
         var targets: [String: String] = [:]
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) {
             if name == "Relationship", let id = attributes["Id"] { targets[id] = attributes["Target"] }
         }
         func says(_ text: UnsafeBufferPointer<CChar>) {}
@@ -83,7 +83,7 @@ enum XLSXWorkbook {
     }
 
     /// How cells show their numbers, by the number of their style.
-    private final class Styles: MarkupReader {
+    private final class Styles: XMLHandler {
         var formats: [WrittenNumber.Format] = []
         private var codes: [Int: WrittenNumber.Format] = [:]
         private var isOfCells = false
@@ -93,7 +93,7 @@ enum XLSXWorkbook {
         /// The number of the font that is being read; nil outside the list of fonts.
         private var font: Int?
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) throws(FileRefused) {
             guard formats.count + codes.count <= TableLimits.styles else { throw TableLimits.tooComplex }
             switch name {
             case "numFmt":
@@ -118,7 +118,7 @@ enum XLSXWorkbook {
     }
 
     /// The texts that cells refer to by number.
-    private final class Texts: MarkupReader {
+    private final class Texts: XMLHandler {
         var all: [String] = []
         /// Those of which a part is struck through.
         var struck: Set<Int> = []
@@ -130,7 +130,7 @@ enum XLSXWorkbook {
 
         init(_ budget: TableBudget) { self.budget = budget }
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) {
             switch name {
             case "si": current.removeAll(keepingCapacity: true)
             case "rPh": isSpoken = true
@@ -152,7 +152,7 @@ enum XLSXWorkbook {
         }
     }
 
-    private final class Cells: MarkupReader {
+    private final class Cells: XMLHandler {
         var builder: SheetBuilder
         var struckStyles: Set<Int> = []
         var struckTexts: Set<Int> = []
@@ -176,7 +176,7 @@ enum XLSXWorkbook {
             self.startsIn1904 = startsIn1904
         }
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) throws(FileRefused) {
             switch name {
             case "row":
                 builder.beginRow(attributes["r"].flatMap { Int($0) }, isHidden: ["1", "true"].contains(attributes["hidden"]))

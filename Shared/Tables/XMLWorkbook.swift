@@ -3,15 +3,15 @@ enum XMLWorkbook {
     /// - Returns: no sheets for XML of another kind.
     static func sheets(_ text: String, within budget: TableBudget) throws(FileRefused) -> [Sheet] {
         let content = Content(budget)
-        let markup = try Markup(content, isUTF8: true)
+        let xml = try XMLReader(content, isUTF8: true)
         let bytes = Array(text.utf8.drop { $0 != UInt8(ascii: "<") })
-        try bytes.withUnsafeBytes { piece in Result { () throws(FileRefused) in try markup.take(piece) } }.get()
+        try bytes.withUnsafeBytes { piece in Result { () throws(FileRefused) in try xml.take(piece) } }.get()
         // A file that is cut off would lose its last sheet.
         guard !content.isInSheet else { throw Archive.damaged }
         return content.sheets
     }
 
-    private final class Content: MarkupReader {
+    private final class Content: XMLHandler {
         private static let namedFormats: [String: WrittenNumber.Format] = [
             "Fixed": .decimals(2), "Standard": .decimals(2), "Currency": .decimals(2), "Euro Currency": .decimals(2),
             "Percent": .percent(decimals: 2), "Scientific": .plain, "Yes/No": .plain, "True/False": .plain,
@@ -28,7 +28,7 @@ enum XMLWorkbook {
 
         init(_ budget: TableBudget) { builder = SheetBuilder(budget) }
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) throws(FileRefused) {
             func number(_ name: StaticString) -> Int? { attributes[name].flatMap { Int($0) }.map { min(max(0, $0), SheetBuilder.last) } }
             switch name {
             case "Style": style = attributes["ID"] ?? ""
@@ -43,7 +43,7 @@ enum XMLWorkbook {
                 rowTimes = 1 + (number("Span") ?? 0)
             case "Cell":
                 (place, across) = (number("Index").map { max(0, $0 - 1) } ?? builder.column, number("MergeAcross") ?? 0)
-                (style, type, hasFormula, text) = (attributes["StyleID"] ?? "", "", attributes["Formula"] != nil, [])
+                (style, type, hasFormula, text) = (attributes["StyleID"] ?? "", "", attributes.contains("Formula"), [])
                 try builder.span(from: place, columns: across + 1, rows: 1 + (number("MergeDown") ?? 0))
             case "Comment": isComment = true
             case "Data" where !isComment: (type, isData) = (attributes["Type"] ?? "String", true)

@@ -22,6 +22,24 @@ import Testing
         #expect(throws: FileRefused.self) { try TableFile(Data(count: TableLimits.bytes + 1), name: "large.csv") }
     }
 
+    @Test("An attribute has one limit in workbooks and in other XML, and is never cut short", arguments: [8192, 8193])
+    func longAttribute(_ length: Int) {
+        let name = String(repeating: "a", count: length)
+        let row = "<table-row><table-cell formula='\(name)\(name)'><p>1</p></table-cell></table-row>"
+        let xml = "<table name='\(name)'>\(row)</table>"
+        let workbook = try? TableFile(SampleBook.zip([("content.xml", xml)]), name: "")
+        #expect((workbook != nil) == (length == 8192))
+        let events: Void? = try? XMLReader.read(Data("<table name='\(name)'/>".utf8)) { _ in }
+        #expect((events != nil) == (length == 8192))
+    }
+
+    @Test("A sheet that is cut off is refused, like any other XML") func cutOff() {
+        let parts = SampleBook("Имя\nАнна\nПётр").parts.map { part in
+            (name: part.name, text: part.text.components(separatedBy: "Пётр")[0])
+        }
+        #expect(throws: Archive.damaged) { try TableFile(SampleBook.zip(parts), name: "") }
+    }
+
     @Test("A damaged workbook is refused and nothing worse, wherever the damage is", arguments: ["xlsx", "xls", "ods"])
     func damaged(_ form: String) throws {
         let whole = try Data(contentsOf: AnyFormTests.folder.appending(path: "pupils.\(form)"))

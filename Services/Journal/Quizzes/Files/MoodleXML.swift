@@ -29,7 +29,7 @@ enum MoodleXML {
         var (list, open, lines) = (QuestionList(), [Element](), linesOfQuestions(content)[...])
         var (elements, bytes) = (0, 0)
         do {
-            try XMLFile.read(content) { event in
+            try XMLReader.read(content) { event in
                 guard elements <= maximumElements, bytes <= QuestionList.maximumTextBytes else { return }
                 switch event {
                 case .begins(let name, let attributes):

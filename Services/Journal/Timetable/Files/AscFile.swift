@@ -8,7 +8,7 @@ import Tables
 enum AscFile {
     static func read(_ data: Data) throws(FileTimetable.Refused) -> FileTimetable {
         let reader = Reader()
-        do throws(XMLFile.Unreadable) { try XMLFile.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
+        do throws(XMLReader.Unreadable) { try XMLReader.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
         return try reader.timetable()
     }
 
@@ -43,7 +43,7 @@ enum AscFile {
     private final class Reader {
         private var elements: [String: [[String: String]]] = [:]
 
-        func handle(_ event: XMLFile.Event) {
+        func handle(_ event: XMLReader.Event) {
             if case .begins(let element, let attributes) = event { elements[element, default: []].append(attributes) }
         }
 

@@ -43,7 +43,7 @@ struct XHSTTTimetable: Sendable, Equatable {
     /// - Parameter solution: which of the archive's solutions, 0 for the first.
     init(_ data: Data, solution: Int = 0) throws(Refused) {
         let reader = ArchiveReader()
-        do throws(XMLFile.Unreadable) { try XMLFile.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
+        do throws(XMLReader.Unreadable) { try XMLReader.read(data, reader.handle) } catch { throw .notXML(line: error.line) }
         guard reader.solutions.indices.contains(solution) else { throw .noSolution }
         guard reader.times.count <= Self.mostTimes, reader.days.count <= Self.mostTimes else { throw .tooLarge }
         var (placements, unplaced): ([Placement], [String]) = ([], [])
@@ -104,7 +104,7 @@ private final class ArchiveReader {
     private var currentEvent: String?
     private var currentResource: String?
 
-    func handle(_ event: XMLFile.Event) {
+    func handle(_ event: XMLReader.Event) {
         switch event {
         case .begins(let element, let attributes): begin(element, attributes)
         case .text(let more): text += more

@@ -1,9 +1,10 @@
 import CExpat
 import Glibc
+import Kernel
 
-/// What hears of an XML text as it is read; names come without their prefixes.
-protocol MarkupReader: AnyObject {
-    func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused)
+/// Receives the elements and texts of an XML document as it is read. Names come without their prefixes.
+protocol XMLHandler: AnyObject {
+    func begins(_ name: String, _ attributes: XMLReader.Attributes) throws(FileRefused)
     func says(_ text: UnsafeBufferPointer<CChar>) throws(FileRefused)
     func ends(_ name: String) throws(FileRefused)
 }
@@ -16,46 +17,68 @@ extension [UInt8] {
     }
 }
 
-/// Reads XML in pieces, with expat. A text that defines a document type is refused: no office program writes one, and through it a
-/// little text can become a giant one.
+/// Reads all XML that people upload, in pieces, with expat. Foundation's `XMLParser` traps on bytes that are no UTF-8.
+///
+/// A document that defines its own type is refused: no office program writes one, and its entities can make a small
+/// text a giant one.
 ///
 /// Expat keeps every open element, every name that it has met and the whole of an unfinished tag, so each of the three has a limit.
-final class Markup {
+public final class XMLReader {
     private static let maximumDepth = 100
     private static let maximumNames = 2000
     private static let maximumNameLength = 256
     private static let maximumTagLength = 1 << 20
+    /// In bytes; a list of all teachers of a school fits. It holds only for the attributes that a handler reads.
+    private static let maximumAttributeLength = 8192
     private static let pieceLength = 1 << 16
 
-    /// The attributes of an element, as expat lends them for the moment.
+    /// The attributes of an element, valid only during the handler's call. Reading one that is too long, or is no
+    /// text, refuses the file.
     struct Attributes {
         fileprivate let pairs: UnsafeMutablePointer<UnsafePointer<CChar>?>?
+        fileprivate let reader: XMLReader
 
-        /// By the name without its prefix; the first kilobyte, which is more than a name, a number or a format has.
-        subscript(_ name: StaticString) -> String? {
+        /// Returns the value of the attribute with this name, whatever its prefix.
+        subscript(_ name: StaticString) -> String? { find(name).flatMap { text($0) } }
+
+        func contains(_ name: StaticString) -> Bool { find(name) != nil }
+
+        /// All values, by their names without prefixes.
+        var all: [String: String] {
+            var all: [String: String] = [:]
+            var pair = pairs
+            while let key = pair?[0], let value = pair?[1] {
+                all[XMLReader.local(key)] = text(value)
+                pair = pair.map { $0 + 2 }
+            }
+            return all
+        }
+
+        private func find(_ name: StaticString) -> UnsafePointer<CChar>? {
             guard var pair = pairs else { return nil }
             while let key = pair[0], let value = pair[1] {
-                if Markup.local(key, is: name) {
-                    return String(decoding: UnsafeRawBufferPointer(start: value, count: strnlen(value, 1024)), as: UTF8.self)
-                }
+                if XMLReader.local(key, is: name) { return value }
                 pair += 2
             }
             return nil
         }
 
-        /// All of them, by their names without prefixes.
-        var all: [String: String] {
-            var (all, pair): ([String: String], _) = ([:], pairs)
-            while let key = pair?[0], let value = pair?[1] {
-                all[Markup.local(key)] = String(cString: value)
-                pair = pair.map { $0 + 2 }
+        private func text(_ value: UnsafePointer<CChar>) -> String? {
+            guard strlen(value) <= XMLReader.maximumAttributeLength else {
+                reader.stop(TableLimits.tooComplex)
+                return nil
             }
-            return all
+            let text = String(cString: value)
+            guard text.canBeKept else {
+                reader.stop(TableLimits.cannotBeKept)
+                return nil
+            }
+            return text
         }
     }
 
     private let parser: XML_Parser
-    private let reader: any MarkupReader
+    private let handler: any XMLHandler
     private var refused: FileRefused?
     private var depth = 0
     /// The hashes of the names of elements and attributes.
@@ -64,25 +87,25 @@ final class Markup {
     private var pending = 0
 
     /// - Parameter isUTF8: whether the text was decoded already, so that the encoding which it declares no longer holds.
-    init(_ reader: any MarkupReader, isUTF8: Bool = false) throws(FileRefused) {
+    init(_ handler: any XMLHandler, isUTF8: Bool = false) throws(FileRefused) {
         guard let parser = isUTF8 ? XML_ParserCreate("UTF-8") : XML_ParserCreate(nil) else { throw Archive.damaged }
         self.parser = parser
-        self.reader = reader
+        self.handler = handler
         // The parser is gone before this object is.
         XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
         XML_SetElementHandler(
-            parser, { Markup.from($0)?.begins($1, $2) }, { Markup.from($0)?.ends($1) })
-        XML_SetCharacterDataHandler(parser) { markup, text, count in
-            Markup.from(markup)?.says(UnsafeBufferPointer(start: text, count: Int(count)))
+            parser, { XMLReader.from($0)?.begins($1, $2) }, { XMLReader.from($0)?.ends($1) })
+        XML_SetCharacterDataHandler(parser) { xml, text, count in
+            XMLReader.from(xml)?.says(UnsafeBufferPointer(start: text, count: Int(count)))
         }
-        XML_SetStartDoctypeDeclHandler(parser) { markup, _, _, _, hasDefinitions in
-            if hasDefinitions != 0 { Markup.from(markup)?.stop(Archive.damaged) }
+        XML_SetStartDoctypeDeclHandler(parser) { xml, _, _, _, hasDefinitions in
+            if hasDefinitions != 0 { XMLReader.from(xml)?.stop(Archive.damaged) }
         }
         XML_SetUnknownEncodingHandler(
             parser,
             { _, name, encoding in
                 guard let name, let encoding else { return 0 }
-                return Markup.describe(name, in: &encoding.pointee) ? 1 : 0
+                return XMLReader.describe(name, in: &encoding.pointee) ? 1 : 0
             }, nil)
     }
 
@@ -114,18 +137,23 @@ final class Markup {
     /// - Parameter limit: in bytes. The default is for styles and links, which are kept without a budget.
     /// - Returns: whether there is such a part.
     @discardableResult
-    static func read(_ name: String, of archive: Archive, by reader: any MarkupReader, limit: Int = 16 << 20) throws(FileRefused) -> Bool {
-        let markup = try Markup(reader)
+    static func read(
+        _ name: String, of archive: Archive, by handler: any XMLHandler, limit: Int = 16 << 20
+    ) throws(FileRefused) -> Bool {
+        let xml = try XMLReader(handler)
         var left = limit
-        return try archive.read(name) { piece throws(FileRefused) in
+        let isThere = try archive.read(name) { piece throws(FileRefused) in
             left -= piece.count
             guard left >= 0 else { throw TableLimits.tooComplex }
-            try markup.take(piece)
+            try xml.take(piece)
         }
+        // A part that is cut off would lose its last rows.
+        if xml.depth > 0 { try xml.take(UnsafeRawBufferPointer(start: nil, count: 0), isLast: true) }
+        return isThere
     }
 
-    private static func from(_ pointer: UnsafeMutableRawPointer?) -> Markup? {
-        pointer.map { Unmanaged<Markup>.fromOpaque($0).takeUnretainedValue() }
+    private static func from(_ pointer: UnsafeMutableRawPointer?) -> XMLReader? {
+        pointer.map { Unmanaged<XMLReader>.fromOpaque($0).takeUnretainedValue() }
     }
 
     private func begins(_ name: UnsafePointer<CChar>?, _ attributes: UnsafeMutablePointer<UnsafePointer<CChar>?>?) {
@@ -137,7 +165,8 @@ final class Markup {
             guard admits(key) else { return stop(TableLimits.tooComplex) }
             pair = pair?.advanced(by: 2)
         }
-        do throws(FileRefused) { try reader.begins(Self.local(name), Attributes(pairs: attributes)) } catch { stop(error) }
+        let lent = Attributes(pairs: attributes, reader: self)
+        do throws(FileRefused) { try handler.begins(Self.local(name), lent) } catch { stop(error) }
     }
 
     /// Counts a name.
@@ -152,16 +181,17 @@ final class Markup {
     private func says(_ text: UnsafeBufferPointer<CChar>) {
         guard refused == nil else { return }
         pending = 0
-        do throws(FileRefused) { try reader.says(text) } catch { stop(error) }
+        do throws(FileRefused) { try handler.says(text) } catch { stop(error) }
     }
 
     private func ends(_ name: UnsafePointer<CChar>?) {
         guard refused == nil, let name else { return }
         (depth, pending) = (depth - 1, 0)
-        do throws(FileRefused) { try reader.ends(Self.local(name)) } catch { stop(error) }
+        do throws(FileRefused) { try handler.ends(Self.local(name)) } catch { stop(error) }
     }
 
     private func stop(_ why: FileRefused) {
+        guard refused == nil else { return }
         refused = why
         XML_StopParser(parser, 0)
     }

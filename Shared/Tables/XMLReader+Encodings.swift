@@ -1,7 +1,7 @@
 import CExpat
 import Glibc
 
-extension Markup {
+extension XMLReader {
     /// Tells expat the letters of an encoding of one byte a letter, as the system knows them: windows-1251, ISO-8859-2.
     ///
     /// - Returns: whether the system knows the encoding.

@@ -1,8 +1,7 @@
 public import Foundation
-import Kernel
 
-/// An XML file that somebody brings, read with expat. Foundation's `XMLParser` traps on a damaged file whose bytes are no UTF-8.
-public enum XMLFile {
+/// Reading a whole XML file of another program, as a sequence of events.
+extension XMLReader {
     /// What stands in the file, in its order. Names come without their prefixes.
     public enum Event: Sendable, Equatable {
         case begins(String, attributes: [String: String])
@@ -17,29 +16,26 @@ public enum XMLFile {
 
     /// Reads a file in UTF-8, UTF-16, or the encoding of one byte a letter that it declares.
     public static func read(_ data: Data, _ handle: @escaping (Event) -> Void) throws(Unreadable) {
-        guard data.count <= TableLimits.bytes, let markup = try? Markup(Reader(handle)) else { throw Unreadable(line: 1) }
+        guard data.count <= TableLimits.bytes, let xml = try? XMLReader(EventHandler(handle)) else {
+            throw Unreadable(line: 1)
+        }
         do {
-            try data.withUnsafeBytes { try markup.take($0, isLast: true) }
+            try data.withUnsafeBytes { try xml.take($0, isLast: true) }
         } catch {
-            throw Unreadable(line: markup.line)
+            throw Unreadable(line: xml.line)
         }
     }
 
-    private final class Reader: MarkupReader {
-        /// In bytes; a list of all teachers of a school fits.
-        private static let maximumAttributeLength = 8192
+    private final class EventHandler: XMLHandler {
         private let handle: (Event) -> Void
         /// Elements and attributes count as cells.
         private var budget = TableBudget.page
 
         init(_ handle: @escaping (Event) -> Void) { self.handle = handle }
 
-        func begins(_ name: String, _ attributes: Markup.Attributes) throws(FileRefused) {
+        func begins(_ name: String, _ attributes: XMLReader.Attributes) throws(FileRefused) {
             let all = attributes.all
             try budget.spend(cells: 1 + all.count)
-            guard all.values.allSatisfy({ $0.utf8.count <= Self.maximumAttributeLength && $0.canBeKept }) else {
-                throw Archive.damaged
-            }
             handle(.begins(name, attributes: all))
         }
 
