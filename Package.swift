@@ -208,7 +208,7 @@ let sharedTests: [Target] = [
     .tests(of: "Mail", ["Kernel"]),
     .tests(of: "Paper", ["Kernel", "Directory", "Spreadsheet", "Tables", "Web", .httpTypes]),
     .tests(of: "Tables", ["Kernel", "Spreadsheet"], beside: ["Files"]),
-    .tests(of: "Lists", ["Kernel", "Postgres", "Tables", "Web"]),
+    .tests(of: "Lists", ["Kernel", "Postgres", "Tables", "Web", .logging]),
 ]
 let serviceTests: [Target] = services.map { name in
     let extra: [String: [Target.Dependency]] = [

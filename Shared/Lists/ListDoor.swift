@@ -149,27 +149,20 @@ public struct ListDoor: Sendable {
     }
 
     public func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
-        let forms = ListForms(door: self, database: database, outbox: outbox)
-        let school = RouteSubject.school(parameter: "school")
-        let list = path + "/{list}"
-        let (inputs, answer) = (ListInputs(self), ColumnQuestion.inputs)
-        book.page(path, permission, about: school, inputs: inputs.about) { try await forms.start($0) }
-        book.form(path, permission, about: school, most: 10 << 20, inputs: inputs, again: { try await forms.start($0, errors: $1) }) {
-            try await forms.bring($0)
+        let importer = ListImporter(door: self, database: database, outbox: outbox)
+        importer.addRoutes(to: &book, pages)
+        guard !example.isEmpty else { return }
+        book.file(path + "-example", permission, about: .school(parameter: "school"), holding: .noNames) {
+            try importer.example($0)
         }
-        if !example.isEmpty { book.file(path + "-example", permission, about: school, holding: .noNames) { try forms.example($0) } }
-        book.page(list, permission, about: school) { try await forms.page($0) }
-        book.form(list, permission, about: school, again: { try await forms.page($0, errors: $1) }) { try await forms.load($0) }
-        book.file(list + "/refused", permission, about: school, holding: .refusedRows) { try await forms.refused($0) }
-        book.page(list + "/columns", permission, about: school, inputs: answer.kind) { try await forms.columns($0) }
-        book.form(list + "/columns", permission, about: school, inputs: answer, again: { try await forms.columns($0, errors: $1) }) {
-            try await forms.name($0)
-        }
-        book.markHeavy(from: path)
-        book.live(list + "/loading", permission, about: school) { visit in
-            let id = try await forms.read(visit).id
-            return LoadingNow.live(id, for: visit, database, pages)
-        }
+    }
+
+    var endpoint: ImportEndpoint {
+        let inputs = ListInputs(self)
+        var endpoint = ImportEndpoint(path, parameter: "list", permission, file: inputs.file)
+        endpoint.query = inputs.about
+        endpoint.uploadInputs = inputs
+        return endpoint
     }
 
     func home(of visit: Visit) throws -> Home {
@@ -186,9 +179,9 @@ public struct ListDoor: Sendable {
         let file = FormFile(name: table.name, content: Data())
         let id = try ImportedList.keep(file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, in: transaction)
         try ImportedList.keepOnlyKnown(of: table, as: id, in: transaction)
-        return "\(address(of: school))/\(id.text)"
+        return endpoint.address(of: id, at: school)
     }
 
     /// The address of a school's upload page.
-    public func address(of school: UUID) -> String { path.replacing("{school}", with: school.text) }
+    public func address(of school: UUID) -> String { endpoint.address(at: school) }
 }

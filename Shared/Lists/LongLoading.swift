@@ -1,7 +1,7 @@
-public import Foundation
-public import Postgres
+import Foundation
+import Postgres
 import Synchronization
-public import Web
+import Web
 
 /// Counts the rows of a list while it is loaded.
 public final class RowsDone: Sendable {
@@ -15,7 +15,7 @@ public final class RowsDone: Sendable {
 }
 
 /// Loads a list. A long one goes on without whoever has sent it, and tells him how far it is.
-public struct LongLoading: Sendable {
+struct LongLoading: Sendable {
     let database: Database
     let list: UUID
     /// How many it has.
@@ -25,7 +25,7 @@ public struct LongLoading: Sendable {
     /// How long somebody waits without being told anything.
     var patience: Duration = .seconds(4)
 
-    public init(_ list: UUID, rows: Int, for visit: Visit?, _ database: Database) {
+    init(_ list: UUID, rows: Int, for visit: Visit?, _ database: Database) {
         self.visit = visit
         self.list = list
         self.rows = rows
@@ -38,7 +38,7 @@ public struct LongLoading: Sendable {
     ///   - failure: what its page says when it fails later.
     ///   - work: does it, as a whole or not at all.
     /// - Throws: what the work throws, where one has waited for it.
-    public func run(
+    func run(
         failure: @escaping @Sendable (any Error) -> String, _ work: @escaping @Sendable (RowsDone) async throws -> Void
     ) async throws {
         let done = RowsDone()
@@ -98,7 +98,7 @@ public struct LoadingNow: Encodable, Sendable, Equatable {
     let done: Int
 
     /// Nil when the list is not being loaded; a process that has died loads nothing.
-    public static func of(_ list: UUID, for visit: Visit, in transaction: borrowing Transaction) throws -> LoadingNow? {
+    static func of(_ list: UUID, for visit: Visit, in transaction: borrowing Transaction) throws -> LoadingNow? {
         let found = try transaction.first(
             """
             select rows_in_all, rows_done from list_loading
@@ -109,12 +109,12 @@ public struct LoadingNow: Encodable, Sendable, Equatable {
     }
 
     /// Why nothing came of it the last time; nil when nothing went wrong.
-    public static func failure(of list: UUID, in transaction: borrowing Transaction) throws -> String? {
+    static func failure(of list: UUID, in transaction: borrowing Transaction) throws -> String? {
         try transaction.first("select failure from list_loading where list_id = \(list)", as: String?.self) ?? nil
     }
 
     /// Says it anew until it is over; then the page is loaded again.
-    public static func live(_ list: UUID, for visit: Visit, _ database: Database, _ pages: Pages) -> AsyncStream<ServerEvent> {
+    static func live(_ list: UUID, for visit: Visit, _ database: Database, _ pages: Pages) -> AsyncStream<ServerEvent> {
         AsyncStream { continuation in
             let task = Task {
                 while !Task.isCancelled, let now = try? await database.read({ try LoadingNow.of(list, for: visit, in: $0) }) {

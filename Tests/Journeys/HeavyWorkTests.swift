@@ -3,7 +3,6 @@ import Events
 import Foundation
 import HTTPTypes
 import Hummingbird
-import Lists
 import Logging
 import Postgres
 import Service
@@ -11,6 +10,7 @@ import Support
 import Testing
 
 @testable import Access
+@testable import Lists
 @testable import Web
 
 @Suite("Heavy work behind a route", .database(AccessService.migrations)) struct HeavyWorkTests {

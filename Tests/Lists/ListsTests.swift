@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Logging
 import Postgres
 import Support
 import Testing
@@ -40,6 +41,23 @@ import Web
         try await short.run(failure: { _ in "" }) { $0.add(1) }
         await #expect(throws: Late.self) { try await short.run(failure: { _ in "" }) { _ in throw Late() } }
         #expect(try await database.rows("select count(*) from list_loading", as: Int.self) == [0])
+    }
+
+    @Test("An upload is deleted after a day, unless its endpoint keeps it longer") func forgotten() async throws {
+        let now = Date()
+        let uploads: [(name: String, age: TimeInterval, until: Date?)] = [
+            ("fresh", 3600, nil), ("old", 90_000, nil), ("waiting", 90_000, now + 3600), ("over", 90_000, now - 60),
+        ]
+        try await database.transaction { tx in
+            for upload in uploads {
+                _ = try ImportedList.keep(
+                    FormFile(name: upload.name, content: Data()), at: "/", .v7(), about: "", by: .v7(),
+                    now: now - upload.age, until: upload.until, in: tx)
+            }
+        }
+        #expect(try await ForgetLists(database, logger: Logger(label: "test")).round() == 2)
+        let kept = try await database.rows("select file_name from brought_list order by 1", as: String.self)
+        #expect(kept == ["fresh", "waiting"])
     }
 
     @Test("every text of the pages has its Russian") func catalogue() throws {

@@ -1,0 +1,50 @@
+public import Directory
+public import Foundation
+import Kernel
+public import Postgres
+public import Web
+
+/// Where a school imports one kind of file: the address, who may use it, and the fields of its forms.
+public struct ImportEndpoint: Sendable {
+    /// The size of a form with a file to import.
+    public static let maximumBytes = 10 << 20
+    /// How long an upload is kept, in seconds: it may name people.
+    public static let usualLife: TimeInterval = 86_400
+
+    /// `/access/schools/{school}/card-lists`
+    let path: String
+    /// The name of the path's parameter that identifies an upload.
+    let parameter: String
+    let permission: Permission
+    /// The field beside which a file is refused.
+    let file: Input<FormFile>
+    /// The parameters of the upload page.
+    public var query: (any Inputs)?
+    /// All fields of the form that uploads.
+    public var uploadInputs: any Inputs
+    /// The fields of the form that loads.
+    public var loadInputs: (any Inputs)?
+    /// How long an upload is kept, in seconds, where that is longer than ``usualLife``.
+    public var life: TimeInterval?
+    /// Makes the statement that moves an upload into `brought_list` from the table where earlier versions put it.
+    ///
+    /// It runs when the upload is opened. A migration would miss what an earlier version stores until it is stopped.
+    public var adoption: (@Sendable (_ upload: UUID, _ school: UUID) -> SQL)?
+
+    public init(_ path: String, parameter: String, _ permission: Permission, file: Input<FormFile>) {
+        self.path = path
+        self.parameter = parameter
+        self.permission = permission
+        self.file = file
+        uploadInputs = file
+    }
+
+    /// The route of one upload.
+    var uploadPath: String { "\(path)/{\(parameter)}" }
+
+    /// Returns the address of a school's upload page.
+    public func address(at school: UUID) -> String { path.replacing("{school}", with: school.text) }
+
+    /// Returns the address of an upload's preview.
+    public func address(of upload: UUID, at school: UUID) -> String { "\(address(at: school))/\(upload.text)" }
+}

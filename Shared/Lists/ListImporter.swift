@@ -1,0 +1,157 @@
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Spreadsheet
+import Tables
+import Web
+
+/// The importer of a ``ListDoor``: one kind of table, with the shared pages.
+struct ListImporter: TableImporter {
+    typealias Outcome = ListOutcome
+
+    let door: ListDoor
+    let database: Database
+    let outbox: Outbox
+
+    var endpoint: ImportEndpoint { door.endpoint }
+
+    func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ImportListPage {
+        let form = try await FormRenderer(for: visit, errors: errors)
+        return try ImportListPage(visit, door, try await choices(visit), form)
+    }
+
+    func receive(_ visit: Visit) async throws -> ReceivedFile {
+        let reader = try await visit.formReader()
+        let inputs = ListInputs(door)
+        let offered = try await choices(visit).map(\.value)
+        let chosen = inputs.about?.checked(.tr("Choose one.")) { value, _ in offered.contains(value) }
+        var errors = FieldErrors()
+        let about = chosen.flatMap { reader.read(door.about?.unchosen == nil ? $0 : $0.or(""), noting: &errors) } ?? ""
+        let sent = try reader.read(inputs.file, besides: errors)
+        let question = try await question(visit)
+        let file = try await read(sent.content, sent.name, question)
+        var table: Table?
+        do throws(FileRefused) { table = try Table(file, as: [question.names.callsColumns(of: door.kind)]) } catch {
+            guard question.isWorthAsking(about: file) else { throw error }
+        }
+        if let table, table.rows.isEmpty, table.damage.isEmpty { throw FileRefused.noRows }
+        // A file with columns in doubt is kept whole until they are answered for.
+        let settled = table?.doubts.isEmpty == true ? table : nil
+        var received = ReceivedFile(sent, about: about, asksForColumns: settled == nil)
+        if door.reading.keepsOnlyKnown { received.reduced = settled }
+        return received
+    }
+
+    func columns(of list: ImportedList, _ visit: Visit) async throws -> ColumnChoice {
+        let file = try await converted(list.content, list.fileName)
+        return ColumnChoice(try await question(visit), about: file, section: try door.home(of: visit).section)
+    }
+
+    func didChooseColumns(of list: ImportedList, _ visit: Visit) async throws {
+        guard door.reading.keepsOnlyKnown else { return }
+        let table = try await table(list, visit)
+        try await database.transaction { try ImportedList.keepOnlyKnown(of: table, as: list.id, in: $0) }
+    }
+
+    func preview(of list: ImportedList, _ visit: Visit, errors: FieldErrors) async throws -> ImportedListPage {
+        let table = try await table(list, visit)
+        let progress = try await progress(of: list, visit)
+        var outcome = ListOutcome([], isNews: false, bad: [])
+        if progress.loading == nil { outcome = try await self.outcome(of: list, table, visit) }
+        let about = try await choices(visit).first { $0.value == list.about }?.title
+        return try ImportedListPage(
+            visit, door, list, about: about, table, outcome, loading: progress.loading,
+            alarm: errors["form"] ?? progress.failure)
+    }
+
+    func load(_ list: ImportedList, _ visit: Visit) async throws -> Answer {
+        /// Rolls back a list for which the page offers no button, if the request is sent anyway.
+        struct NothingToLoad: Error {}
+        let rows = try await table(list, visit).rows.count
+        return try await loadInBackground(list, rows: rows, visit) { [self] done in
+            let table = try await table(list, visit)
+            let context = try context(list, visit, isPreview: false, done)
+            do {
+                try await database.transaction { tx in
+                    try list.loadOnce(at: context.now, in: tx) {
+                        let outcome = try door.take(table, context, tx, outbox)
+                        guard outcome.isNews else { throw NothingToLoad() }
+                        return outcome
+                    }
+                }
+            } catch is NothingToLoad {
+                return
+            }
+            await door.afterwards(database)
+        }
+    }
+
+    func refusedRows(of list: ImportedList, _ visit: Visit) async throws -> Spreadsheet {
+        let table = try await table(list, visit)
+        var why: [Int: [String]] = [:]
+        for bad in BadCell.all(of: table, try await outcome(of: list, table, visit).bad) {
+            let cell = bad.column.map { "\($0) «\(bad.value ?? "")»: " } ?? ""
+            why[bad.line, default: []].append(cell + visit.tr(bad.why))
+        }
+        return RefusedRows.sheet(of: [table], why, fileName: list.fileName, visit)
+    }
+
+    func example(_ visit: Visit) throws -> Answer {
+        let sheet = Spreadsheet(
+            name: visit.tr("Example"), heading: visit.tr("Put your own in the place of this row"), facts: [],
+            columns: door.example.map { .init($0.title, width: 22) },
+            rows: [door.example.map { $0.value.isEmpty ? .empty : .text($0.value) }])
+        return try .importSheet(sheet, named: "example")
+    }
+
+    private func question(_ visit: Visit) async throws -> ColumnQuestion {
+        let school = try visit.uuid("school")
+        let names = try await database.read { try ColumnNames.of(school, in: $0) }
+        return ColumnQuestion(school: school, kinds: [.init(door.kind, door.words.title)], names: names)
+    }
+
+    private func choices(_ visit: Visit) async throws -> [ListDoor.Choice] {
+        guard let about = door.about else { return [] }
+        let school = try visit.uuid("school")
+        let choices = try await database.read { try about.choices(school, $0) }
+        return about.unchosen == nil ? choices : choices.map { ListDoor.Choice($0.value, visit.tr($0.title)) }
+    }
+
+    private func converted(_ content: Data, _ name: String) async throws -> TableFile {
+        if let unpacking = door.reading.unpacking, let roster = try await OneRoster.read(content, name: name) {
+            return try unpacking(roster)
+        }
+        let file = try await TableFile.read(content, name: name)
+        return try door.reading.converting(file) ?? file
+    }
+
+    /// Reads a file, and adds a header where its program writes none.
+    private func read(_ content: Data, _ name: String, _ question: ColumnQuestion) async throws -> TableFile {
+        let file = try await converted(content, name)
+        let isKnown = { (try? Table(file, as: [question.names.callsColumns(of: door.kind)])) != nil }
+        guard !door.reading.titles.isEmpty, !isKnown(), !question.isWorthAsking(about: file) else { return file }
+        return try file.titled(door.reading.titles)
+    }
+
+    private func table(_ list: ImportedList, _ visit: Visit) async throws -> Table {
+        let question = try await question(visit)
+        let file = try await read(list.content, list.fileName, question)
+        return try Table(file, as: [question.names.callsColumns(of: door.kind)])
+    }
+
+    /// Returns what the list has done, or what it would do if it is not loaded yet.
+    private func outcome(of list: ImportedList, _ table: Table, _ visit: Visit) async throws -> ListOutcome {
+        if let outcome = list.outcome { return outcome }
+        let context = try context(list, visit, isPreview: true, RowsDone())
+        return try await database.dryRun { [door, outbox] in try door.take(table, context, $0, outbox) }
+    }
+
+    private func context(
+        _ list: ImportedList, _ visit: Visit, isPreview: Bool, _ done: RowsDone
+    ) throws -> ListDoor.Context {
+        ListDoor.Context(
+            school: try visit.uuid("school"), viewer: visit.viewer, now: visit.now, about: list.about,
+            isPreview: isPreview, done: done)
+    }
+}

@@ -1,0 +1,36 @@
+public import Directory
+import Foundation
+public import Logging
+public import Postgres
+public import Service
+
+/// The tables of lists, for the schema of a service that takes them.
+public enum ListTables {
+    public static let migrations = Migrations("lists", in: .module)
+
+    /// Their rule of erasure.
+    public static let kept = KeptTable(
+        "brought_list", about: [], merely: ["brought_by"], .kept("A list that somebody has loaded is deleted after a day."))
+}
+
+/// Deletes uploads after a day, or after the longer time for which their endpoint keeps them.
+public struct ForgetLists: RepeatedWork {
+    public static let name = "old lists forgotten"
+
+    let database: Database
+    public let logger: Logger
+    public var pause: Duration { .seconds(3600) }
+
+    public init(_ database: Database, logger: Logger) {
+        self.database = database
+        self.logger = logger
+    }
+
+    public func round() async throws -> Int {
+        let now = Date()
+        let end = now - ImportEndpoint.usualLife
+        _ = try await database.execute("delete from list_loading where seen_at < \(end)")
+        return try await database.execute(
+            "delete from brought_list where brought_at < \(end) and (kept_until is null or kept_until < \(now))")
+    }
+}
