@@ -41,6 +41,12 @@ extension Importer {
         book.markHeavy(from: endpoint.path)
     }
 
+    /// Returns what the path's school calls the columns of its lists.
+    public func columnNames(_ visit: Visit) async throws -> ColumnNames {
+        let school = try visit.uuid("school")
+        return try await database.read { try ColumnNames.of(school, in: $0) }
+    }
+
     /// Stores an upload. It is read at once, so that a file of another kind is refused beside its field.
     private func store(_ visit: Visit) async throws -> Answer {
         let endpoint = endpoint

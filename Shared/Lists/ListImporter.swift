@@ -107,7 +107,7 @@ struct ListImporter: TableImporter {
 
     private func question(_ visit: Visit) async throws -> ColumnQuestion {
         let school = try visit.uuid("school")
-        let names = try await database.read { try ColumnNames.of(school, in: $0) }
+        let names = try await columnNames(visit)
         return ColumnQuestion(school: school, kinds: [.init(door.kind, door.words.title)], names: names)
     }
 

@@ -136,6 +136,26 @@ import Testing
         }
     }
 
+    @Test("A list that an earlier version has stored is previewed and loaded, and its result is kept")
+    func earlier() async throws {
+        try await story { browser, school, place in
+            let before = try await people(school)
+            let id = UUID.v7()
+            try await school.database.execute(
+                """
+                insert into list_upload (id, school_id, uploaded_by, uploaded_at, file_name, content)
+                select \(id), s.id, p.id, now(), 'Контингент.csv', \(Data(Self.list.utf8))
+                from school s, person p limit 1
+                """)
+            let address = "\(place)/\(id.text)"
+            #expect(try await browser.get(address).body.contains("Лосев Илья Ильич"))
+            #expect(try await browser.post(address).location == address)
+            #expect(try await people(school) == before + 1)
+            #expect(try await browser.get(address).body.contains("Список загружен"))
+            #expect(try await school.database.rows("select count(*) from list_upload", as: Int.self) == [0])
+        }
+    }
+
     @Test("The examples are lists that can be loaded as they are")
     func examples() async throws {
         try await story { browser, school, place in

@@ -119,8 +119,9 @@ extension World {
                 """)
             try tx.execute(
                 """
-                insert into list_upload (id, school_id, uploaded_by, uploaded_at, file_name, content)
-                values (\(upload), \(world.school), \(curator), now(), 'Тайнова.csv', \(Data("Фамилия;Имя\nТайнова;Секретина\n".utf8)))
+                insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content)
+                values (\(upload), '/identity/schools/{school}/lists', \(world.school), \(curator), now(), 'Тайнова.csv',
+                    \(Data("Фамилия;Имя\nТайнова;Секретина\n".utf8)))
                 """)
             try tx.execute(
                 """

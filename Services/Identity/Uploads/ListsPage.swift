@@ -188,8 +188,8 @@ struct ListPage: Page {
         _ visit: Visit, school: (id: UUID, name: String), _ upload: ListUpload, _ roster: Roster, tried: TriedList?, loading: LoadingNow?,
         alarm: String?, form: FormRenderer
     ) {
-        let report = upload.report ?? tried?.report ?? ImportRoster.Report()
-        isDone = upload.report != nil
+        let report = upload.outcome ?? tried?.report ?? ImportRoster.Report()
+        isDone = upload.outcome != nil
         title =
             loading != nil
             ? visit.tr("The list is being loaded") : isDone ? visit.tr("The list is loaded") : visit.tr("What the list would do")

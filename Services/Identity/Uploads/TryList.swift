@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Lists
 import Messaging
 import Postgres
 
@@ -75,23 +76,18 @@ struct TriedList: Sendable {
         var list = list
         list.isComplete = true
         let trial = list
-        let found: Found
-        do {
-            found = try await database.transaction { transaction -> Found in
-                let pupils =
-                    try transaction.first(
-                        "select count(*) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0
-                let (report, trace) = try trial.run(in: transaction, outbox)
-                let added = try ListedPerson.first(shown, of: trace.added, in: transaction)
-                let changed = try ListedPerson.first(shown, of: trace.changed, in: transaction)
-                let ended = Array(trace.ended.prefix(named))
-                let after = try ListedPerson.read(added + changed + ended, at: school, in: transaction)
-                throw Found(
-                    report: report, classes: trace.classes, added: added.compactMap { after[$0] }, changed: changed, after: after,
-                    missing: ended.compactMap { after[$0] }.sorted { $0.name.full < $1.name.full }, pupils: pupils)
-            }
-        } catch let taken as Found {
-            found = taken
+        let found = try await database.dryRun { transaction -> Found in
+            let pupils =
+                try transaction.first(
+                    "select count(*) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0
+            let (report, trace) = try trial.run(in: transaction, outbox)
+            let added = try ListedPerson.first(shown, of: trace.added, in: transaction)
+            let changed = try ListedPerson.first(shown, of: trace.changed, in: transaction)
+            let ended = Array(trace.ended.prefix(named))
+            let after = try ListedPerson.read(added + changed + ended, at: school, in: transaction)
+            return Found(
+                report: report, classes: trace.classes, added: added.compactMap { after[$0] }, changed: changed, after: after,
+                missing: ended.compactMap { after[$0] }.sorted { $0.name.full < $1.name.full }, pupils: pupils)
         }
         let before = try await database.read { try ListedPerson.read(found.changed, at: school, in: $0) }
         return TriedList(
@@ -101,8 +97,8 @@ struct TriedList: Sendable {
             pupils: found.pupils)
     }
 
-    /// Thrown to roll the transaction back; it carries the preview.
-    private struct Found: Error {
+    /// What the dry run has found.
+    private struct Found: Sendable {
         let report: ImportRoster.Report
         let classes: [ClassName]
         let added: [ListedPerson]
@@ -113,14 +109,12 @@ struct TriedList: Sendable {
     }
 }
 
-/// Imports a previewed list, at most once.
+/// Imports a previewed list, unless many pupils would leave and their number was not typed.
 struct TakeList: Sendable {
-    let upload: UUID
     let school: UUID
     let list: ImportRoster
     /// How many pupils would leave, as it was typed; nil when the list is not said to be complete.
     let leaving: Int?
-    let now: Date
 
     enum Refused: Error, Equatable {
         /// More than a quarter of the school would leave: the number must be typed.
@@ -131,10 +125,9 @@ struct TakeList: Sendable {
     static func isMany(_ leaving: Int, of pupils: Int) -> Bool { leaving * 4 > pupils }
 
     /// - Parameter counted: told how many people are done.
-    func run(in transaction: borrowing Transaction, _ outbox: Outbox, counted: @escaping @Sendable (Int) -> Void = { _ in }) throws {
-        let isOpen = try transaction.first(
-            "select taken_at is null from list_upload where id = \(upload) and school_id = \(school) for update", as: Bool.self)
-        guard isOpen == true else { return }
+    func run(
+        in transaction: borrowing Transaction, _ outbox: Outbox, counted: @escaping @Sendable (Int) -> Void
+    ) throws -> ImportRoster.Report {
         let pupils = try transaction.first("select count(*) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0
         var list = list
         list.counted = counted
@@ -142,6 +135,6 @@ struct TakeList: Sendable {
         list.batch = 250
         let (report, _) = try list.run(in: transaction, outbox)
         if Self.isMany(report.pupils.ended, of: pupils), leaving != report.pupils.ended { throw Refused.confirm(report.pupils.ended) }
-        try transaction.execute("update list_upload set taken_at = \(now), report = \(JSON(report)) where id = \(upload)")
+        return report
     }
 }

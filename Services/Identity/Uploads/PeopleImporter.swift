@@ -1,0 +1,165 @@
+import Directory
+import Foundation
+import Kernel
+import Lists
+import Messaging
+import Postgres
+import Spreadsheet
+import Tables
+import Web
+
+/// Imports lists of people and ZIPs of OneRoster. Its preview also shows who would leave.
+struct PeopleImporter: TableImporter {
+    typealias Outcome = ImportRoster.Report
+
+    let database: Database
+    let outbox: Outbox
+
+    var endpoint: ImportEndpoint {
+        let path = "/identity/schools/{school}/lists"
+        var endpoint = ImportEndpoint(path, parameter: "upload", .managePeople, file: UploadInputs.file)
+        endpoint.query = UploadInputs.ofNewcomers
+        endpoint.loadInputs = UploadInputs.loading
+        endpoint.adoption = { ListUpload.adoption(of: $0, at: path, $1) }
+        return endpoint
+    }
+
+    func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ListsPage {
+        ListsPage(visit, school: try await school(visit), errors: errors)
+    }
+
+    func receive(_ visit: Visit) async throws -> ReceivedFile {
+        let sent = try await visit.formReader().read(UploadInputs.file)
+        if let zip = try await OneRoster.read(sent.content, name: sent.name) {
+            guard !zip.rows(.users).isEmpty else { throw FileRefused.noRows }
+            return ReceivedFile(sent)
+        }
+        let names = try await columnNames(visit)
+        let file = try await TableFile.read(sent.content, name: sent.name)
+        let school = try visit.uuid("school")
+        var roster: Roster?
+        do throws(FileRefused) { roster = try Roster(file, as: ListUpload.kinds, names: names) } catch {
+            // Where only its titles are strange, they are asked about.
+            guard !error.isTooLarge, Self.question(school, names, about: file).isWorthAsking(about: file) else {
+                throw error
+            }
+        }
+        if let roster, roster.tables.allSatisfy({ $0.rows.isEmpty && $0.damage.isEmpty }) { throw FileRefused.noRows }
+        let about = visit.isAsked(UploadInputs.ofNewcomers) ? ListUpload.ofNewcomers : ""
+        return ReceivedFile(sent, about: about, asksForColumns: roster?.hasDoubts ?? true)
+    }
+
+    func columns(of upload: ListUpload, _ visit: Visit) async throws -> ColumnChoice {
+        let school = try visit.uuid("school")
+        let file = try await TableFile.read(upload.content, name: upload.fileName)
+        return ColumnChoice(
+            Self.question(school, try await columnNames(visit), about: file), about: file, section: "people",
+            another: ListsPage.address(at: school, ofNewcomers: upload.isOfNewcomers))
+    }
+
+    func preview(of upload: ListUpload, _ visit: Visit, errors: FieldErrors) async throws -> ListPage {
+        let roster = try await roster(upload, visit)
+        let progress = try await progress(of: upload, visit)
+        var tried: TriedList?
+        if upload.outcome == nil, progress.loading == nil { tried = try await self.tried(upload, roster, visit) }
+        return ListPage(
+            visit, school: try await school(visit), upload, roster, tried: tried, loading: progress.loading,
+            alarm: progress.failure, form: try await FormRenderer(for: visit, errors: errors))
+    }
+
+    func load(_ upload: ListUpload, _ visit: Visit) async throws -> Answer {
+        if upload.isOfNewcomers { return try await loadNewcomers(upload, visit) }
+        let rows = try await roster(upload, visit).tables.map(\.rows.count).reduce(0, +)
+        let reader = try await visit.formReader()
+        let inputs = UploadInputs.loading
+        let school = try visit.uuid("school")
+        let isComplete = reader[inputs.isComplete] ?? false
+        let scope = ImportScope(
+            school: school, by: visit.viewer.personID, renumbers: reader[inputs.renumbers] ?? false,
+            trustsNumbers: reader[inputs.trustsNumbers] ?? false)
+        let leaving = isComplete ? reader[inputs.leaving] : nil
+        let explain: @Sendable (any Error) -> String? = { ($0 as? FieldErrors)?[inputs.leaving] }
+        return try await loadInBackground(upload, rows: rows, visit, explain: explain) { done in
+            let list = ImportRoster(roster: try await roster(upload, visit), isComplete: isComplete, scope: scope)
+            let command = TakeList(school: school, list: list, leaving: leaving)
+            do {
+                try await database.transaction { tx in
+                    try upload.loadOnce(at: visit.now, in: tx) { try command.run(in: tx, outbox) { done.add($0) } }
+                }
+            } catch TakeList.Refused.confirm(let count) {
+                throw FieldErrors(
+                    inputs.leaving,
+                    visit.tr(
+                        "By this list %@ pupils would leave. Write this number, or say that the list is not complete.",
+                        count))
+            }
+        }
+    }
+
+    func refusedRows(of upload: ListUpload, _ visit: Visit) async throws -> Spreadsheet {
+        let roster = try await roster(upload, visit)
+        let report = if let report = upload.outcome { report } else { try await tried(upload, roster, visit).report }
+        let why = Dictionary(grouping: report.badLines, by: \.line).mapValues { $0.map { visit.tr($0) } }
+        return RefusedRows.sheet(of: roster.tables, why, fileName: upload.fileName, visit)
+    }
+
+    private func loadNewcomers(_ upload: ListUpload, _ visit: Visit) async throws -> Answer {
+        let trustsNumbers = try await visit.formReader()[UploadInputs.loading.trustsNumbers] ?? false
+        let list = try newcomers(await roster(upload, visit), trustsNumbers: trustsNumbers, visit)
+        do {
+            try await database.transaction { tx in
+                try upload.loadOnce(at: visit.now, in: tx) { try list.run(in: tx, outbox).report }
+            }
+        } catch let refused as YearRefused {
+            throw Problem(refused, visit)
+        }
+        return .seeOther(endpoint.address(of: upload.id, at: list.school))
+    }
+
+    private func newcomers(_ roster: Roster, trustsNumbers: Bool, _ visit: Visit) throws -> ExpectNewcomers {
+        ExpectNewcomers(
+            roster: roster, school: try visit.uuid("school"), by: visit.viewer.personID, today: visit.today,
+            now: visit.now, trustsNumbers: trustsNumbers)
+    }
+
+    private func tried(_ upload: ListUpload, _ roster: Roster, _ visit: Visit) async throws -> TriedList {
+        guard upload.isOfNewcomers else {
+            let school = try visit.uuid("school")
+            let list = ImportRoster(roster: roster, scope: ImportScope(school: school, by: visit.viewer.personID))
+            return try await TriedList.run(list, of: school, database, outbox)
+        }
+        do {
+            return try await newcomers(roster, trustsNumbers: false, visit).tried(database, outbox)
+        } catch let refused as YearRefused {
+            throw Problem(refused, visit)
+        }
+    }
+
+    /// Reads a list by what the school calls its columns and knows of its people.
+    private func roster(_ upload: ListUpload, _ visit: Visit) async throws -> Roster {
+        if let zip = try await OneRoster.read(upload.content, name: upload.fileName) {
+            let school = try visit.uuid("school")
+            let known = try await database.read { try KnownPeople(of: school, in: $0) }
+            return try Roster(zip, known: known, today: visit.today)
+        }
+        let file = try await TableFile.read(upload.content, name: upload.fileName)
+        return try Roster(file, as: ListUpload.kinds, names: await columnNames(visit))
+    }
+
+    private static func question(_ school: UUID, _ names: ColumnNames, about file: TableFile) -> ColumnQuestion {
+        let family = FamilyColumns(file, names: names)
+        let kinds = ListUpload.kinds.map { kind -> ColumnQuestion.Kind in
+            guard kind == .families, let family else { return .init(kind.table, kind.title) }
+            return .init(family.unanswered, kind.title, doubts: family.doubts)
+        }
+        let read = try? Roster(file, as: ListUpload.kinds, names: names)
+        return ColumnQuestion(school: school, kinds: kinds, names: names, readAs: read?.tables.first?.kind.name)
+    }
+
+    private func school(_ visit: Visit) async throws -> (id: UUID, name: String) {
+        let id = try visit.uuid("school")
+        let name = try await database.read { try $0.first("select name from school where id = \(id)", as: String.self) }
+        guard let name else { throw Problem.notFound }
+        return (id, name)
+    }
+}
