@@ -31,13 +31,13 @@ public struct AccountView: Encodable, Sendable {
 }
 
 /// A list of which a page shows the beginning and folds the rest.
-struct Folded<Item: Encodable & Sendable>: Encodable, Sendable {
+public struct Folded<Item: Encodable & Sendable>: Encodable, Sendable {
     let first: [Item]
     let rest: [Item]
     /// What opens the rest; nil where there is none.
     let opener: String?
 
-    init(_ all: [Item], shown: Int, _ visit: Visit) {
+    public init(_ all: [Item], shown: Int, _ visit: Visit) {
         (first, rest) = (Array(all.prefix(shown)), Array(all.dropFirst(shown)))
         opener = rest.isEmpty ? nil : visit.tr("Show the other %@", rest.count)
     }

@@ -103,10 +103,57 @@ import Testing
             let meanings = ["class", "day", "number", "subject", "", "teacher", ""].enumerated().map { ("column-\($0)", $1) }
             #expect(try await deputy.post(address + "/columns", Dictionary(uniqueKeysWithValues: meanings)).location == address)
             let answered = try await deputy.get(address).body
-            #expect(answered.contains("name=\"take\"") && !answered.contains(address + "/columns") && !answered.contains("[["))
+            #expect(answered.contains("name=\"take\"") && !answered.contains("по-разному") && !answered.contains("[["))
+            #expect(answered.contains(address + "/columns"))
             #expect(try await deputy.post(address, ["from": "2026-11-23", "take": "yes"]).location == files + "?taken=1")
         }
         let thursday = try #require(Day("2026-11-26"))
         #expect(try await school.timetable().slots(of: school.schoolClass, on: thursday).map(\.teachers) == [[school.classTeacher]])
+    }
+
+    @Test("A list of lessons with a column of an unknown name is asked about") func unknownColumn() async throws {
+        try await school.open()
+        try await school.serve { [school] client in
+            let deputy = try await school.reader(school.director, client)
+            let files = "/journal/schools/\(school.school.text)/timetable-files"
+            let list = Data("Класс;День;Урок;Наука\n7Б;чт;2;Химия\n".utf8)
+            let sent = try await deputy.post(files, ["from": "2026-11-23"], file: "file", named: "list.csv", list)
+            let question = try #require(sent.location)
+            #expect(question.hasSuffix("/columns"))
+            let meanings = ["column-0": "class", "column-1": "day", "column-2": "number", "column-3": "subject"]
+            let preview = try #require(try await deputy.post(question, meanings).location)
+            #expect(try await deputy.get(preview).body.contains("Химия"))
+        }
+    }
+
+    @Test("A timetable that an earlier version has stored is previewed and taken", arguments: [false, true])
+    func earlier(hasItsFile: Bool) async throws {
+        try await school.open()
+        try await school.serve { [school] client in
+            let deputy = try await school.reader(school.director, client)
+            let id = UUID.v7()
+            let list = Data("Класс;День;Урок;Предмет\n7Б;чт;2;Химия\n".utf8)
+            try await school.database.execute(
+                """
+                insert into timetable_file (id, school_id, name, lessons, from_on, brought_by, brought_at)
+                values (\(id), \(school.school), 'list.csv', \(JSON(try FileTimetable(list))), '2026-11-23',
+                    \(school.director), now())
+                """)
+            if hasItsFile {
+                try await school.database.execute(
+                    """
+                    insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content)
+                    values (\(id), '/journal/schools/{school}/timetable-files', \(school.school), \(school.director),
+                        now(), 'list.csv', \(list))
+                    """)
+            }
+            let files = "/journal/schools/\(school.school.text)/timetable-files"
+            let address = "\(files)/\(id.text)"
+            let preview = try await deputy.get(address).body
+            #expect(preview.contains("Химия") && preview.contains("2026-11-23"))
+            #expect(try await deputy.get(address + "/columns").status == (hasItsFile ? .ok : .notFound))
+            #expect(try await deputy.post(address, ["from": "2026-11-23", "take": "yes"]).location == files + "?taken=1")
+            #expect(try await deputy.get(address).status == .notFound)
+        }
     }
 }

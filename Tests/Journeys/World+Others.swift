@@ -252,8 +252,9 @@ extension World {
                 """)
             try await database.execute(
                 """
-                insert into timetable_file (id, school_id, name, lessons, from_on, brought_by, brought_at)
-                values (\(file), \(world.school), 'Секретина', '{"lessons": [], "left": []}', '2026-11-20', \(colleague), now())
+                insert into brought_list (id, door, school_id, file_name, content, about, brought_by, brought_at)
+                values (\(file), '/journal/schools/{school}/timetable-files', \(world.school), 'Секретина',
+                    '{"lessons": [], "left": []}', '2026-11-20 parsed', \(colleague), now())
                 """)
             try await database.execute(
                 """

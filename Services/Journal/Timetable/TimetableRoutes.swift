@@ -12,7 +12,7 @@ enum TimetableRoutes {
         book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs) {
             try await TimetablePage(for: $0, database)
         }
-        addFiles(to: &book, database, outbox)
+        TimetableImporter(database: database, outbox: outbox).addRoutes(to: &book)
         addLines(to: &book, database, outbox)
         addYear(to: &book, database, outbox)
     }
@@ -69,30 +69,5 @@ enum TimetableRoutes {
         book.page(line, .manageTimetable, about: school, inputs: hour) { try await LinePage(for: $0, database) }
         book.form(line, .manageTimetable, about: school, inputs: LineEdit.inputs, again: lineAgain) { try await forms.change($0) }
         book.form(line + "/end", .manageTimetable, about: school, inputs: LineForms.last, again: lineAgain) { try await forms.end($0) }
-    }
-
-    private static func addFiles(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let forms = TimetableFileForms(database: database, outbox: outbox)
-        let school = RouteSubject.school(parameter: "school")
-        let files = ImportedTimetable.door
-        book.page(files, .manageTimetable, about: school, inputs: ImportTimetablePage.query) {
-            try await ImportTimetablePage(for: $0, database)
-        }
-        book.form(
-            files, .manageTimetable, about: school, most: 8 << 20, inputs: TimetableFileForms.file.and(TimetableFileForms.from),
-            again: { visit, errors in try await ImportTimetablePage(for: visit, database, errors: errors) }
-        ) { try await forms.bring($0) }
-        book.page(files + "/{file}", .manageTimetable, about: school) { try await FilePage(for: $0, database) }
-        book.form(
-            files + "/{file}", .manageTimetable, about: school,
-            inputs: NameFields.meaning.and(TimetableFileForms.from).and(TimetableFileForms.take),
-            again: { visit, errors in try await FilePage(for: visit, database, errors: errors) }
-        ) { try await forms.decide($0) }
-        let (columns, answer) = (files + "/{file}/columns", ColumnQuestion.inputs)
-        book.page(columns, .manageTimetable, about: school, inputs: answer.kind) { try await forms.columns($0) }
-        book.form(columns, .manageTimetable, about: school, inputs: answer, again: { try await forms.columns($0, errors: $1) }) {
-            try await forms.nameColumns($0)
-        }
-        book.markHeavy(from: files)
     }
 }

@@ -15,19 +15,6 @@ struct FilePage: Page {
         let ended: [String]
     }
 
-    /// A list of which the page shows the beginning and folds the rest.
-    struct Fold<Item: Encodable & Sendable>: Encodable, Sendable {
-        let first: [Item]
-        let rest: [Item]
-        /// What opens the rest; nil where there is none.
-        let opener: String?
-
-        init(_ all: [Item], shown: Int, _ visit: Visit) {
-            (first, rest) = (Array(all.prefix(shown)), Array(all.dropFirst(shown)))
-            opener = rest.isEmpty ? nil : visit.tr("Show the other %@", rest.count)
-        }
-    }
-
     static let template = "timetable-files/show"
     let title: String
     let section = "timetable"
@@ -55,28 +42,31 @@ struct FilePage: Page {
     let bring: String
     /// Where the columns are asked about, while some can be read in two ways.
     let columns: String?
+    /// Where the columns of a list are chosen otherwise, while none is in doubt.
+    let otherColumns: String?
     let account: AccountView
-    let foldedNames: Fold<Field>
-    let foldedLeft: Fold<String>
-    let foldedParts: Fold<ClassPart>
+    let foldedNames: Folded<Field>
+    let foldedLeft: Folded<String>
+    let foldedParts: Folded<ClassPart>
     let clashCount: Int
     let newGroupCount: Int
 }
 
 extension FilePage {
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let (school, id) = (try visit.uuid("school"), try visit.uuid("file"))
+    init(_ file: ImportedTimetable, for visit: Visit, _ database: Database, errors: FieldErrors) async throws {
+        let school = try visit.uuid("school")
+        let id = file.upload.id
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (file, names, matched, difference, planner) = try await database.read { tx in
-            guard let file = try ImportedTimetable.find(id, school: school, in: tx) else { throw Problem.notFound }
+        let from = file.settings.from
+        let (names, matched, difference, planner) = try await database.read { tx in
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
-            let difference = try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: file.from)
+            let difference = try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from)
                 .difference(at: visit.today, in: tx)
-            return (file, names, matched, difference, try Planner(school, in: tx))
+            return (names, matched, difference, try Planner(school, in: tx))
         }
         title = visit.tr("New timetable")
-        detail = "\(file.name), \(visit.trn(file.timetable.lessons.count, "%d lesson", "%d lessons"))"
+        detail = "\(file.upload.fileName), \(visit.trn(file.timetable.lessons.count, "%d lesson", "%d lessons"))"
         func field(_ name: NameIndex.Name, _ count: Int?) -> Field {
             NameFields.field(name, count, names, matched, form)
         }
@@ -101,20 +91,24 @@ extension FilePage {
         }.sorted()
         hasNewGroups = !newGroups.isEmpty
         parts = words.parts(difference)
-        let isAsked = try await database.read {
-            try file.timetable.hasDoubts == true && ImportedTimetable.list(id, school: school, in: $0) != nil
-        }
-        columns = isAsked ? Routes.address("/journal/schools/{school}/timetable-files/{file}/columns", school, id) : nil
+        let question = Routes.address("/journal/schools/{school}/timetable-files/{file}/columns", school, id)
+        // Only a list of lessons has columns.
+        let hasDoubts = file.settings.isParsed ? nil : file.timetable.hasDoubts
+        columns = hasDoubts == true ? question : nil
+        otherColumns = hasDoubts == false ? question : nil
         mayTake = !parts.isEmpty
         isNobody = matched.newLines.isEmpty
         isSame = parts.isEmpty && !matched.newLines.isEmpty
-        from = form.field(TimetableFileForms.from, file.from)
-        alarm = errors?["names"]
+        self.from = form.field(TimetableImporter.from, from)
+        alarm = errors["names"]
         address = Routes.address("/journal/schools/{school}/timetable-files/{file}", school, id)
         bring = Routes.address("/journal/schools/{school}/timetable-files", school)
         account = AccountView(file.timetable.account, visit)
-        (foldedNames, foldedLeft) = (Fold(self.names, shown: 2, visit), Fold(left, shown: 2, visit))
-        (foldedParts, clashCount, newGroupCount) = (Fold(parts, shown: 3, visit), clashes.count, newGroups.count)
+        foldedNames = Folded(self.names, shown: 2, visit)
+        foldedLeft = Folded(left, shown: 2, visit)
+        foldedParts = Folded(parts, shown: 3, visit)
+        clashCount = clashes.count
+        newGroupCount = newGroups.count
     }
 }
 

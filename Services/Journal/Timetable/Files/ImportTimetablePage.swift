@@ -29,8 +29,8 @@ struct ImportTimetablePage: Page {
         let calendar = try await database.read { try SchoolCalendar.of(school: school, in: $0) }
         let first = max(visit.today, calendar.firstDay(ofYearWith: visit.today))
         title = visit.tr("Bring in a timetable")
-        file = form.field(TimetableFileForms.file)
-        from = form.field(TimetableFileForms.from, first)
+        file = form.field(TimetableImporter.file)
+        from = form.field(TimetableImporter.from, first)
         address = Routes.address("/journal/schools/{school}/timetable-files", school)
         taken = visit.isAsked(Self.query.taken) ? visit.tr("The timetable is taken. Families and teachers see it already.") : nil
         left = visit.query(Self.query.left).map {

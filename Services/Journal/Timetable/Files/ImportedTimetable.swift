@@ -2,41 +2,54 @@ import Foundation
 import Kernel
 import Lists
 import Postgres
+import Web
 
 /// An uploaded timetable that the deputy head has not accepted yet.
 struct ImportedTimetable: Sendable {
-    let id: UUID
-    let name: String
+    /// What is stored beside the file, as its `about`.
+    struct Settings: Sendable {
+        /// The day from which the timetable is to hold.
+        var from: Day
+        /// Whether the upload holds a ``FileTimetable`` as JSON in place of the file, as earlier versions stored it.
+        var isParsed = false
+
+        var text: String { from.iso + (isParsed ? Self.parsedMark : "") }
+
+        fileprivate static let parsedMark = " parsed"
+    }
+
+    let upload: ImportedList
+    let settings: Settings
     let timetable: FileTimetable
-    let from: Day
 
-    /// The route at which files are brought.
-    static let door = "/journal/schools/{school}/timetable-files"
-    /// For how many days it is kept.
-    private static let patience = 14
+    /// How long it waits for a decision, in seconds.
+    static let life: TimeInterval = 14 * 86_400
 
-    static func find(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> ImportedTimetable? {
-        try transaction.record(
-            "select name, lessons, from_on from timetable_file where id = \(id) and school_id = \(school)"
-        ) { try ImportedTimetable(id: id, name: $0["name"], timetable: $0["lessons", as: JSON<FileTimetable>.self].value, from: $0["from_on"]) }
+    /// Returns the statement that moves an upload out of `timetable_file`, where versions before 0.4.0 put it.
+    ///
+    /// Where its columns were in doubt, the file itself is in `brought_list` already, and stays.
+    static func adoption(of id: UUID, at door: String, _ school: UUID) -> SQL {
+        """
+        with earlier as (delete from timetable_file where id = \(id) and school_id = \(school) returning *)
+        insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content, about, kept_until)
+        select id, \(door)::text, school_id, brought_by, now(), name, convert_to(lessons::text, 'UTF8'),
+            to_char(from_on, 'YYYY-MM-DD') || \(Settings.parsedMark)::text,
+            brought_at + \(Int(life)) * interval '1 second'
+        from earlier
+        on conflict (id) do update set about = left(excluded.about, 10), kept_until = excluded.kept_until
+        """
     }
 
-    /// The file as it came. It is kept for a day, and only where its columns are in doubt.
-    static func list(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> ImportedList? {
-        try ImportedList.read(id, at: door, school, in: transaction)
+    /// Returns the statement that deletes a school's uploads of earlier versions that nobody has opened in time.
+    static func sweep(_ school: UUID, now: Date) -> SQL {
+        "delete from timetable_file where school_id = \(school) and brought_at < \(now - life)"
     }
+}
 
-    func save(school: UUID, by person: UUID, at now: Date, in transaction: borrowing Transaction) throws {
-        try transaction.execute(
-            "delete from timetable_file where school_id = \(school) and brought_at < \(now.addingTimeInterval(-86_400 * Double(Self.patience)))"
-        )
-        try transaction.execute(
-            """
-            insert into timetable_file (id, school_id, name, lessons, from_on, brought_by, brought_at)
-            values (\(id), \(school), \(name), \(JSON(timetable)), \(from), \(person), \(now))
-            on conflict (id) do update set from_on = excluded.from_on, lessons = excluded.lessons
-            """)
+extension ImportedTimetable.Settings {
+    /// - Throws: `Problem.notFound` for the file of a timetable that an earlier version has taken already.
+    init(_ upload: ImportedList) throws {
+        guard let from = Day(String(upload.about.prefix(10))) else { throw Problem.notFound }
+        self.init(from: from, isParsed: upload.about.hasSuffix(Self.parsedMark))
     }
-
-    func forget(in transaction: borrowing Transaction) throws { try transaction.execute("delete from timetable_file where id = \(id)") }
 }
