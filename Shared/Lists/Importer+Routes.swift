@@ -78,7 +78,9 @@ extension Importer {
     }
 
     /// Runs a step on the path's upload, and answers with 422 if its file can no longer be read.
-    func withUpload<Value>(_ visit: Visit, _ step: (ImportedFile<Outcome>) async throws -> Value) async throws -> Value {
+    func withUpload<Value>(
+        _ visit: Visit, _ step: (ImportedFile<Outcome>) async throws -> Value
+    ) async throws -> Value {
         let upload = try await find(visit)
         do { return try await step(upload) } catch {
             throw Problem(.unprocessableContent, "This list cannot be read", detail: try visit.reason(of: error))

@@ -155,8 +155,8 @@ public struct ImportedListPage: Page {
     }
 
     init(
-        _ visit: Visit, _ door: ListDoor, _ list: ImportedList, about: String?, _ table: Table, _ outcome: ListOutcome, loading: LoadingNow?,
-        alarm: String?
+        _ visit: Visit, _ door: ListDoor, _ list: ImportedList, about: String?, _ table: Table, _ outcome: ListOutcome,
+        loading: LoadingNow?, alarm: String?
     ) throws {
         let (home, another) = (try door.home(of: visit), door.address(of: try visit.uuid("school")))
         let links = Links(

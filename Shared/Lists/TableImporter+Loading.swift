@@ -17,7 +17,8 @@ extension TableImporter {
         addRoutes(to: &book)
         let endpoint = endpoint
         let school = RouteSubject.school(parameter: "school")
-        book.file(endpoint.uploadPath + "/refused", endpoint.permission, about: school, holding: .refusedRows) { visit in
+        let refused = endpoint.uploadPath + "/refused"
+        book.file(refused, endpoint.permission, about: school, holding: .refusedRows) { visit in
             try .importSheet(await withUpload(visit) { try await refusedRows(of: $0, visit) }, named: "not-loaded")
         }
         book.live(endpoint.uploadPath + "/loading", endpoint.permission, about: school) { visit in

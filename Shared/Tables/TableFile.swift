@@ -108,9 +108,7 @@ public struct TableFile: Sendable {
 
     /// Reads a file on a background thread.
     public static func read(_ data: Data, name: String) async throws -> TableFile {
-        try await withCheckedThrowingContinuation { continuation in
-            DispatchQueue.global().async { continuation.resume(with: Result { try TableFile(data, name: name) }) }
-        }
+        try await BackgroundThread.run { try TableFile(data, name: name) }
     }
 
     private init(_ file: TableFile, sheets: [Sheet]) {

@@ -61,9 +61,7 @@ public final class ZipWriter: Sendable {
 
     /// Packs the files, on a background thread. The bytes are mapped from a file and take memory only while they are read.
     public func finish() async throws -> Data {
-        try await withCheckedThrowingContinuation { continuation in
-            DispatchQueue.global().async { continuation.resume(with: Result { try self.pack() }) }
-        }
+        try await BackgroundThread.run { try self.pack() }
     }
 
     private func pack() throws -> Data {

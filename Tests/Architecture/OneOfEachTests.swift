@@ -14,6 +14,16 @@ import Testing
         }
     }
 
+    @Test("uploads are stored by Lists, XML is read by XMLReader, and files are read on BackgroundThread")
+    func imports() throws {
+        let files = ["Services", "Shared"].flatMap { SourceTree.files(in: $0, ending: ".swift") }
+        let texts = try files.map { (path: $0, text: try SourceTree.text($0)) }
+        func places(_ word: String) -> [String] { texts.filter { $0.text.mentions(word) }.map(\.path) }
+        #expect(places("insert into list_upload") + places("insert into timetable_file") == [])
+        #expect(places("XML_ParserCreate") + places("XMLParser(") == ["Shared/Tables/XMLReader.swift"])
+        #expect(places("DispatchQueue.global()") == ["Shared/Tables/BackgroundThread.swift"])
+    }
+
     @Test("no new flag says that a list is not empty: a template asks the list by {{?list}}") func flags() throws {
         let released = Set(try SourceTree.text("Tests/Architecture/released-flags.txt").split(separator: "\n").map(String.init))
         for file in try SwiftFile.product.get() {

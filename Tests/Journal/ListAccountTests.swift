@@ -152,7 +152,8 @@ import Testing
             let preview = try await deputy.get(address).body
             #expect(preview.contains("Химия") && preview.contains("2026-11-23"))
             #expect(try await deputy.get(address + "/columns").status == (hasItsFile ? .ok : .notFound))
-            #expect(try await deputy.post(address, ["from": "2026-11-23", "take": "yes"]).location == files + "?taken=1")
+            let taken = try await deputy.post(address, ["from": "2026-11-23", "take": "yes"])
+            #expect(taken.location == files + "?taken=1")
             #expect(try await deputy.get(address).status == .notFound)
         }
     }

@@ -120,8 +120,8 @@ extension World {
             try tx.execute(
                 """
                 insert into brought_list (id, door, school_id, brought_by, brought_at, file_name, content)
-                values (\(upload), '/identity/schools/{school}/lists', \(world.school), \(curator), now(), 'Тайнова.csv',
-                    \(Data("Фамилия;Имя\nТайнова;Секретина\n".utf8)))
+                values (\(upload), '/identity/schools/{school}/lists', \(world.school), \(curator), now(),
+                    'Тайнова.csv', \(Data("Фамилия;Имя\nТайнова;Секретина\n".utf8)))
                 """)
             try tx.execute(
                 """

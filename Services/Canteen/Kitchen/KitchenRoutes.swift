@@ -29,9 +29,10 @@ extension CanteenRoutes {
             try await files.load($0)
         }
         book.markHeavy(from: "/canteen/kitchen/cycle")
-        book.form(MenuFileForms.path, .editMenu, about: .anySchool, most: 10 << 20, inputs: DraftForm.upload, again: again) {
-            try await files.bring($0)
-        }
+        book.form(
+            MenuFileForms.path, .editMenu, about: .anySchool, most: ImportEndpoint.maximumBytes,
+            inputs: DraftForm.upload, again: again
+        ) { try await files.bring($0) }
         book.page(MenuFileForms.path + "/{list}", .editMenu, about: .anySchool) { try await files.page($0) }
         book.post(MenuFileForms.path + "/{list}", .editMenu, about: .anySchool) { try await files.take($0) }
         let columns = MenuFileForms.path + "/{list}/columns"

@@ -21,9 +21,7 @@ struct MenuFile: Sendable {
 
     /// Reads a file on a background thread.
     static func read(_ file: TableFile, ration: String, names: ColumnNames) async throws -> MenuFile {
-        try await withCheckedThrowingContinuation { continuation in
-            DispatchQueue.global().async { continuation.resume(with: Result { try MenuFile(file, ration: ration, names: names) }) }
-        }
+        try await BackgroundThread.run { try MenuFile(file, ration: ration, names: names) }
     }
 
     /// - Throws: ``FileRefused`` with the cause.

@@ -86,7 +86,8 @@ struct TriedList: Sendable {
             let ended = Array(trace.ended.prefix(named))
             let after = try ListedPerson.read(added + changed + ended, at: school, in: transaction)
             return Found(
-                report: report, classes: trace.classes, added: added.compactMap { after[$0] }, changed: changed, after: after,
+                report: report, classes: trace.classes, added: added.compactMap { after[$0] }, changed: changed,
+                after: after,
                 missing: ended.compactMap { after[$0] }.sorted { $0.name.full < $1.name.full }, pupils: pupils)
         }
         let before = try await database.read { try ListedPerson.read(found.changed, at: school, in: $0) }

@@ -54,9 +54,7 @@ public struct OneRoster: Sendable {
     /// - Returns: nil for a file that is no ZIP of OneRoster.
     /// - Throws: ``FileRefused``.
     public static func read(_ data: Data, name: String) async throws -> OneRoster? {
-        try await withCheckedThrowingContinuation { continuation in
-            DispatchQueue.global().async { continuation.resume(with: Result { try OneRoster(data, name: name) }) }
-        }
+        try await BackgroundThread.run { try OneRoster(data, name: name) }
     }
 
     /// Nil for a file that is no ZIP of OneRoster.

@@ -7,8 +7,6 @@ struct PlanFile: Sendable {
     var lines: [PlanLine] = []
     var account = CellAccount()
 
-    /// In bytes.
-    static let largest = 4 << 20
     private static let maximumRows = 3000
     /// Of a cell no more is looked at, in characters.
     private static let longestCell = 2000
@@ -22,9 +20,7 @@ struct PlanFile: Sendable {
     ///   - name: of the file; nil for a pasted text.
     ///   - grade: chooses among the sheets of a workbook.
     static func read(_ content: Data, name: String?, grade: Int) async throws -> PlanFile {
-        try await withCheckedThrowingContinuation { continuation in
-            DispatchQueue.global().async { continuation.resume(with: Result { try PlanFile(content, name: name, grade: grade) }) }
-        }
+        try await BackgroundThread.run { try PlanFile(content, name: name, grade: grade) }
     }
 }
 

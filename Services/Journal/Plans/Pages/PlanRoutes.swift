@@ -1,4 +1,5 @@
 import Directory
+import Lists
 import Postgres
 import Web
 
@@ -19,7 +20,7 @@ enum PlanRoutes {
             try await ImportPlanPage(for: $0, database)
         }
         book.form(
-            "/journal/groups/{group}/plan/new", .enterLessons, about: group, most: PlanFile.largest,
+            "/journal/groups/{group}/plan/new", .enterLessons, about: group, most: ImportEndpoint.maximumBytes,
             inputs: PlanInputs.upload.and(subject),
             again: { try await ImportPlanPage(for: $0, database, errors: $1) }
         ) { try await forms.upload($0) }

@@ -84,7 +84,7 @@ extension QuestionList {
     ///
     /// - Parameter unneeded: the titles of columns that are not to be read.
     static func read(_ content: Data, name: String, without unneeded: [String] = []) async throws -> QuestionList {
-        try await inBackground {
+        try await BackgroundThread.run {
             guard content.count <= TableLimits.bytes else { throw TableLimits.tooLarge }
             if MoodleXML.isOne(content) { return try MoodleXML.read(content) }
             let file = try TableFile(content, name: name)
@@ -95,12 +95,6 @@ extension QuestionList {
                 return list
             }
             return try read(text: file.plainText ?? "")
-        }
-    }
-
-    static func inBackground(_ work: @escaping @Sendable () throws -> QuestionList) async throws -> QuestionList {
-        try await withCheckedThrowingContinuation { continuation in
-            DispatchQueue.global().async { continuation.resume(with: Result { try work() }) }
         }
     }
 }

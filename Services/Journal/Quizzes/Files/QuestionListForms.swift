@@ -120,7 +120,7 @@ struct QuestionListForms {
     {
         var list: QuestionList
         do {
-            list = try await QuestionList.inBackground { try QuestionList.read(text: source.text) }
+            list = try await BackgroundThread.run { try QuestionList.read(text: source.text) }
         } catch let refused as FileRefused {
             throw FieldErrors(inputs.text, visit.tr(refused.sentence))
         }

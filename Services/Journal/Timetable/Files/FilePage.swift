@@ -61,8 +61,9 @@ extension FilePage {
         let (names, matched, difference, planner) = try await database.read { tx in
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
-            let difference = try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from)
-                .difference(at: visit.today, in: tx)
+            let difference = try ReplaceLines(
+                school: school, homes: matched.homes, newLines: matched.newLines, from: from
+            ).difference(at: visit.today, in: tx)
             return (names, matched, difference, try Planner(school, in: tx))
         }
         title = visit.tr("New timetable")

@@ -89,15 +89,12 @@ struct FileTimetable: Codable, Sendable, Equatable {
     }
 
     /// Reads a file on a background thread.
+    ///
+    /// - Throws: ``Refused``.
     static func read(
         _ data: Data, name: String, columns: TableKind = LessonList.kind, bells: @escaping FoundLesson.Bells = { _, _, _ in nil }
-    ) async throws(Refused) -> FileTimetable {
-        try await withCheckedContinuation { (continuation: CheckedContinuation<Result<FileTimetable, Refused>, Never>) in
-            DispatchQueue.global().async {
-                continuation.resume(
-                    returning: Result { () throws(Refused) in try FileTimetable(data, name: name, columns: columns, bells: bells) })
-            }
-        }.get()
+    ) async throws -> FileTimetable {
+        try await BackgroundThread.run { try FileTimetable(data, name: name, columns: columns, bells: bells) }
     }
 
     private init(table file: TableFile, columns: TableKind, bells: FoundLesson.Bells) throws(Refused) {
