@@ -9,17 +9,17 @@ public import Web
 /// The pages on which a school uploads, previews and loads one kind of list. Refused rows come back as a file.
 public struct ListDoor: Sendable {
     /// Applies a list. For the preview it runs in a transaction that is rolled back.
-    public typealias Take = @Sendable (Table, Bringing, borrowing Transaction, Outbox) throws -> ListOutcome
+    public typealias Take = @Sendable (Table, Context, borrowing Transaction, Outbox) throws -> ListOutcome
 
     /// Who uploads a list, and for which school.
-    public struct Bringing: Sendable {
+    public struct Context: Sendable {
         public let school: UUID
         public let viewer: Viewer
         public let now: Date
         /// What was chosen beside the file.
         public let about: String
         /// Whether this is the preview, which is rolled back and need not publish events.
-        public let isLook: Bool
+        public let isPreview: Bool
         /// The rows are counted here.
         public let done: RowsDone
     }
@@ -43,11 +43,11 @@ public struct ListDoor: Sendable {
         let label: String
         /// Said where there is nothing to choose from.
         let nothing: String
-        /// What it means to choose nothing, where that is allowed. ``Bringing/about`` is empty then.
+        /// What it means to choose nothing, where that is allowed. ``Context/about`` is empty then.
         var unchosen: String?
         let choices: @Sendable (UUID, borrowing Transaction) throws -> [Choice]
 
-        /// - Parameter choices: of a school, each with the value that ``Bringing/about`` has then.
+        /// - Parameter choices: of a school, each with the value that ``Context/about`` has then.
         public init(_ label: String, nothing: String, choices: @escaping @Sendable (UUID, borrowing Transaction) throws -> [Choice]) {
             self.label = label
             self.nothing = nothing
@@ -149,27 +149,20 @@ public struct ListDoor: Sendable {
     }
 
     public func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages) {
-        let forms = ListForms(door: self, database: database, outbox: outbox)
-        let school = RouteSubject.school(parameter: "school")
-        let list = path + "/{list}"
-        let (inputs, answer) = (ListInputs(self), ColumnQuestion.inputs)
-        book.page(path, permission, about: school, inputs: inputs.about) { try await forms.start($0) }
-        book.form(path, permission, about: school, most: 10 << 20, inputs: inputs, again: { try await forms.start($0, errors: $1) }) {
-            try await forms.bring($0)
+        let importer = ListImporter(door: self, database: database, outbox: outbox)
+        importer.addRoutes(to: &book, pages)
+        guard !example.isEmpty else { return }
+        book.file(path + "-example", permission, about: .school(parameter: "school"), holding: .noNames) {
+            try importer.example($0)
         }
-        if !example.isEmpty { book.file(path + "-example", permission, about: school, holding: .noNames) { try forms.example($0) } }
-        book.page(list, permission, about: school) { try await forms.page($0) }
-        book.form(list, permission, about: school, again: { try await forms.page($0, errors: $1) }) { try await forms.load($0) }
-        book.file(list + "/refused", permission, about: school, holding: .refusedRows) { try await forms.refused($0) }
-        book.page(list + "/columns", permission, about: school, inputs: answer.kind) { try await forms.columns($0) }
-        book.form(list + "/columns", permission, about: school, inputs: answer, again: { try await forms.columns($0, errors: $1) }) {
-            try await forms.name($0)
-        }
-        book.markHeavy(from: path)
-        book.live(list + "/loading", permission, about: school) { visit in
-            let id = try await forms.read(visit).id
-            return LoadingNow.live(id, for: visit, database, pages)
-        }
+    }
+
+    var endpoint: ImportEndpoint {
+        let inputs = ListInputs(self)
+        var endpoint = ImportEndpoint(path, parameter: "list", permission, file: inputs.file)
+        endpoint.query = inputs.about
+        endpoint.uploadInputs = inputs
+        return endpoint
     }
 
     func home(of visit: Visit) throws -> Home {
@@ -184,11 +177,11 @@ public struct ListDoor: Sendable {
         -> String
     {
         let file = FormFile(name: table.name, content: Data())
-        let id = try BroughtList.keep(file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, in: transaction)
-        try BroughtList.keepOnlyKnown(of: table, as: id, in: transaction)
-        return "\(address(of: school))/\(id.text)"
+        let id = try ImportedList.keep(file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, in: transaction)
+        try ImportedList.keepOnlyKnown(of: table, as: id, in: transaction)
+        return endpoint.address(of: id, at: school)
     }
 
     /// The address of a school's upload page.
-    public func address(of school: UUID) -> String { path.replacing("{school}", with: school.text) }
+    public func address(of school: UUID) -> String { endpoint.address(at: school) }
 }

@@ -1,20 +1,13 @@
-import Events
 import Foundation
 import Kernel
+import Lists
 import Messaging
 import Postgres
-import Tables
 
 extension ExpectNewcomers {
     /// The preview of a list: puts it down in a transaction that is rolled back.
     func tried(_ database: Database, _ outbox: Outbox) async throws -> TriedList {
-        struct Tried: Error { let outcome: Outcome }
-        let outcome: Outcome
-        do {
-            outcome = try await database.transaction { tx -> Outcome in throw Tried(outcome: try run(in: tx, outbox)) }
-        } catch let tried as Tried {
-            outcome = tried.outcome
-        }
+        let outcome = try await database.dryRun { try run(in: $0, outbox) }
         func people(_ pupil: ExpectedPupil) -> [ListedPerson] {
             let child = ListedPerson(
                 name: pupil.name, birthDate: pupil.birthDate, className: pupil.className, roles: [], children: [], gender: pupil.gender,
@@ -33,15 +26,5 @@ extension ExpectNewcomers {
             for (old, new) in zip(was, now) where old != new { changed.append((old, new)) }
         }
         return TriedList(report: outcome.report, classes: [], added: added, changed: changed, missing: [], pupils: 0)
-    }
-
-    /// Puts down a previewed list, at most once.
-    func take(_ upload: UUID, in tx: borrowing Transaction, _ outbox: Outbox) throws {
-        let isOpen = try tx.first("select taken_at is null from list_upload where id = \(upload) for update", as: Bool.self)
-        guard isOpen ?? false else {
-            return
-        }
-        let report = try run(in: tx, outbox).report
-        try tx.execute("update list_upload set taken_at = \(now), report = \(JSON(report)) where id = \(upload)")
     }
 }
